@@ -547,6 +547,8 @@ qtTrId("alerting.noValue");
 qtTrId("alerting.and");
 //% "or"
 qtTrId("alerting.or");
+//% "or else"
+qtTrId("alerting.logicOr");
 //% "%1 of %2"
 qtTrId("alerting.reduced");
 //% "%1 of %2 for each %3"

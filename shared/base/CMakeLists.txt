@@ -1,5 +1,5 @@
 mdash_add_library(mdash_base
-    SOURCES badrequest.cpp duration.cpp error.cpp failpoint.cpp json.cpp jsonsplice.cpp network.cpp queryinterval.cpp regex.cpp
+    SOURCES badrequest.cpp duration.cpp error.cpp failpoint.cpp json.cpp jsonsplice.cpp memorybudget.cpp network.cpp queryinterval.cpp regex.cpp
             textfile.cpp timeformat.cpp timestamp.cpp timerange.cpp timezone.cpp
     LINKS Qt6::Core simdjson::simdjson tl::expected
     PRIVATE_LINKS pcre2-8 re2)

@@ -188,6 +188,8 @@ def test_a_recording_rule_writes_to_a_real_prometheus_and_alerts_nobody(scene):
     wait_until(stored, 30, "a sample", 0.2)
     assert [(each["metric"], each["value"][1]) for each in stored()] == [({"__name__": "host:load", "by": "us", "host": "a"}, "10")]
     assert scene.call("GET", "/api/alerting/history", rule="recorded")["transitions"] == []
+    scene.source.set(recorded=None)
+    wait_until(lambda: not stored(), 30, "a stale marker", 0.2)
 
 
 def test_a_rule_and_its_route_are_shown_before_it_is_saved(scene):
@@ -199,6 +201,15 @@ def test_a_rule_and_its_route_are_shown_before_it_is_saved(scene):
     assert scene.call("POST", "/api/v1/eval", rule)["results"]["C"]["frames"][0]["data"]["values"] == [[1]]
     [frame] = scene.call("POST", "/api/v1/rule/test/grafana", {"grafana_condition": rule})["instances"]
     assert frame["data"]["values"][:2] == [["a"], ["Alerting"]]
+
+
+def test_a_rule_with_a_limit_that_is_not_a_number_is_refused_by_each_route(scene):
+    rule = threshold_rule("wrong", above="90%")
+    problem = 'data[2].model.conditions[0].evaluator.params[0]: expected a number, got "90%"'
+    for refused in (scene.api("POST", f"{PROVISIONING}/alert-rules", json=rule),
+                    scene.api("PUT", f"{PROVISIONING}/alert-rules/plain", json={**rule, "uid": "plain"}),
+                    scene.api("PUT", f"{PROVISIONING}/folder/ops/rule-groups/other", json={"interval": 10, "rules": [rule]})):
+        assert refused.status_code == 400 and problem in refused.json()["message"]
 
 
 def test_too_many_series_are_refused_while_they_are_read(scene):

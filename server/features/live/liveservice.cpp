@@ -92,7 +92,9 @@ Result<void> LiveService::call(LiveClient &client, const LiveCommand &command, c
     // Data sources answer on a thread that is not to be kept.
     whenFinished(*results, [&hub = m_hub, self = client.shared_from_this(), id = command.id, turn](const QueryResults &done) {
         const bool isTaken = hub.run([self, id, turn, done](LiveService &) {
-            self->send(liveReply(id, "rpc", "{\"data\":" + writeQueryResults(done) + "}"));
+            const auto memory = chargeOutput(done);
+            self->send(memory ? liveReply(id, "rpc", "{\"data\":" + writeQueryResults(done) + "}")
+                              : liveErrorReply(id, toLiveError(memory.error())));
         });
         if (!isTaken)
             self->close(LiveEnd::serverError, "the server is too busy");

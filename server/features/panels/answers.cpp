@@ -5,16 +5,6 @@
 namespace mdash {
 namespace {
 
-std::size_t sizeOfColumn(const Column &column)
-{
-    if (column.type() != FieldType::String)
-        return column.size() * (column.type() == FieldType::Boolean ? 1 : 8);
-    std::size_t bytes = 0;
-    for (const std::string &text : column.strings())
-        bytes += sizeof(std::string) + (text.size() > 15 ? text.capacity() : 0);
-    return bytes;
-}
-
 std::size_t pointsInRow(const Frame &frame)
 {
     return frame.fields.size() > 1 ? frame.fields.size() - 1 : 1;
@@ -30,18 +20,6 @@ bool isFailure(const QueryResult &answer)
 bool isFailure(const VariableAnswer &answer)
 {
     return !answer.has_value();
-}
-
-std::size_t sizeOf(const QueryResult &answer)
-{
-    constexpr std::size_t ofSeries = 1'000; // names, labels and what holds them
-    std::size_t bytes = 200;
-    for (const Frame &frame : answer.frames) {
-        bytes += ofSeries * pointsInRow(frame) + frame.meta.executedQueryString.size();
-        for (const Field &field : frame.fields)
-            bytes += sizeOfColumn(field.values);
-    }
-    return bytes;
 }
 
 std::size_t sizeOf(const VariableAnswer &answer)

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "features/panels/flights.h"
-#include "features/queries/datasourcequery.h"
+#include "features/queries/resultmemory.h"
 
 namespace mdash {
 
@@ -11,7 +11,6 @@ using VariableAnswer = Result<std::vector<std::string>>;
 [[nodiscard]] bool isFailure(const QueryResult &answer);
 [[nodiscard]] bool isFailure(const VariableAnswer &answer);
 /// About how many bytes of memory an answer takes.
-[[nodiscard]] std::size_t sizeOf(const QueryResult &answer);
 [[nodiscard]] std::size_t sizeOf(const VariableAnswer &answer);
 /// How many values the frames have.
 [[nodiscard]] std::size_t pointsOf(const Frames &frames);

@@ -83,7 +83,10 @@ public:
         lock.unlock();
         if (isNew)
             begin(key, joined, start);
-        return Ticket([state = std::weak_ptr(m_state), key, joined, place] { leave(state, key, joined, place); });
+        return Ticket([state = std::weak_ptr(m_state), key, left = std::weak_ptr(joined), place] {
+            if (const auto alive = left.lock()) // a ticket must not keep an answer in memory
+                leave(state, key, alive, place);
+        });
     }
 
     /// Forgets answers that are too old to be given again; call now and then.

@@ -218,6 +218,19 @@ void writeStage(JsonWriter &json, JsonWriter &counts, const Frames &frames)
 
 } // namespace
 
+void chargeDrawing(const MemoryCharge &memory, PanelPlan &plan, QueryResults &answers)
+{
+    constexpr std::size_t bytesOfPoint = 40; // joined, formatted and written
+    std::size_t points = 0;
+    for (const auto &[refId, answer] : answers)
+        points += pointsOf(answer.frames);
+    if (const auto room = memory.add(std::min(points, mostPoints) * bytesOfPoint); !room) {
+        answers.clear();
+        plan.expressions.clear();
+        plan.errors.emplace_back(std::string(), room.error());
+    }
+}
+
 QueryResult shownData(const PanelPlan &plan, QueryResults answers, const Scope &scope, const QTimeZone &zone)
 {
     ViewContext context;

@@ -18,6 +18,9 @@ struct PanelRequest
     bool showsQueries = false; // the text of the queries too
 };
 
+/// Charges what viewOf() will need to @p memory. Over the budget, the panel loses its @p answers and @p plan gets that error.
+void chargeDrawing(const MemoryCharge &memory, PanelPlan &plan, QueryResults &answers);
+
 /// The panel with its answers, turned into what is drawn. @p scope: variables, built-ins and the repeat's values. Pure.
 [[nodiscard]] PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope,
                                const BuiltInValues &values, TimePoint now);

@@ -337,9 +337,11 @@ void ViewRun::askMore(std::size_t index)
 void ViewRun::askFor(std::size_t index, const PlannedQuery &planned, const AskableSource &source)
 {
     ++m_asking;
-    m_jobs[index].tickets.push_back(fly(planned.query, planned.keepFor, source, [index, refId = planned.query.refId](ViewRun &run, const QueryResult &answer) {
-        run.onAnswer(index, refId, answer);
-    }));
+    DataQuery query = planned.query;
+    query.memory = MemoryCharge(m_jobs[index].budget);
+    m_jobs[index].tickets.push_back(
+        fly(std::move(query), planned.keepFor, source,
+            [index, refId = planned.query.refId](ViewRun &run, const QueryResult &answer) { run.onAnswer(index, refId, answer); }));
 }
 
 QueryFlights::Ticket ViewRun::fly(DataQuery query, Millis keepFor, const AskableSource &source, std::function<void(ViewRun &, const QueryResult &)> then)
@@ -415,6 +417,8 @@ void ViewRun::draw(std::size_t index)
 {
     Job &job = m_jobs[index];
     m_bytes -= job.bytes;
+    const MemoryCharge drawing(job.budget);
+    chargeDrawing(drawing, job.plan, job.answers);
     if (m_subject.terms.onAnswers)
         m_subject.terms.onAnswers(job.instance, *job.scope, job.plan, job.answers);
     const bool inspects = m_subject.request.inspect;
@@ -434,6 +438,7 @@ void ViewRun::write(std::size_t index, const PanelView &view)
     job.questions.clear();
     job.plan = {};
     job.answers.clear();
+    job.budget = {};
 }
 
 void ViewRun::finishIfDone()

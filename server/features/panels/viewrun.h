@@ -39,6 +39,7 @@ private:
         std::size_t missing = 0; // answers
         std::size_t bytes = 0;   // of those that are there
         std::vector<QueryFlights::Ticket> tickets;
+        MemoryBudget budget{MemoryBudget::Owner::Request}; // of this panel, so that it fails alone
     };
 
     void onVariables();

@@ -5,13 +5,14 @@ pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 mdash_add_library(mdash_queries
     SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp csvrow.cpp datasourcehttp.cpp proxyrules.cpp queryservice.cpp
         expressions/classicconditions.cpp expressions/expressionengine.cpp expressions/mathparser.cpp expressions/mathvalue.cpp
+        expressions/comparison.cpp expressions/expressioncommand.cpp expressions/labeljoin.cpp expressions/expressionfield.cpp
         expressions/querymath.cpp expressions/reduction.cpp
         influx/fluxanswer.cpp influx/influxanswer.cpp influx/influxbackend.cpp influx/influxtarget.cpp
         loki/lokianswer.cpp loki/lokibackend.cpp
         prometheus/promanswer.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp
         testdata/csvframe.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
-        answerlimits.cpp querymodel.cpp sparsetable.cpp
+        answerlimits.cpp querymodel.cpp resultmemory.cpp sparsetable.cpp
         elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
         elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
         graphite/graphiteanswer.cpp graphite/graphitebackend.cpp

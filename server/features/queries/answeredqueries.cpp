@@ -1,6 +1,7 @@
 #include "features/queries/answeredqueries.h"
 
 #include "features/queries/answerlimits.h"
+#include "features/queries/resultmemory.h"
 #include "platform/work/continuation.h"
 
 namespace mdash {
@@ -27,7 +28,16 @@ Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::func
     const bool isCut = response->isCut;
     if (isCut)
         closeCutAnswer(response->body);
+    const MemoryCharge memory = response->memory;
+    const std::size_t body = response->body.size(), parsing = sizeOfParsing(response->body);
+    if (const auto room = memory.add(parsing); !room) {
+        memory.release(body);
+        return tl::unexpected(room.error());
+    }
     auto frames = read(*std::move(response));
+    memory.release(body + parsing);
+    if (const auto room = memory.add(frames ? sizeOf(*frames) : 0); !room)
+        return tl::unexpected(room.error());
     if (isCut && !frames)
         return fail(ErrorCode::TooLarge, QStringLiteral("The answer is larger than the 64 MiB that are accepted"),
                     QStringLiteral("egress.tooLarge"));
@@ -49,6 +59,7 @@ QFuture<QueryResults> sendAll(Egress &egress, const Executor &executor, const st
             continue;
         }
         ready->request.isUnwanted = asked.isUnwanted;
+        ready->request.memory = asked.memory;
         ready->request.keepsBeginning = asked.appliesFormat;
         auto sent = egress.send(std::move(ready->request));
         answers.push_back(

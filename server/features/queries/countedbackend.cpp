@@ -1,5 +1,6 @@
 #include "features/queries/countedbackend.h"
 
+#include "features/queries/resultmemory.h"
 #include "features/queries/runningqueries.h"
 #include "platform/work/executor.h"
 
@@ -16,6 +17,30 @@ void count(QueryCounters &counters, OrgId orgId, const std::string &uid, const Q
     }
 }
 
+using QueryCharges = std::vector<std::pair<std::string, MemoryCharge>>; // by refId
+
+/// Queries that come without a charge share a new budget.
+QueryCharges chargesOf(std::vector<DataQuery> &queries)
+{
+    std::optional<MemoryBudget> budget;
+    QueryCharges charges;
+    for (DataQuery &query : queries) {
+        if (!query.memory)
+            query.memory = MemoryCharge(budget ? *budget : budget.emplace(MemoryBudget::Owner::Request));
+        charges.emplace_back(query.refId, query.memory);
+    }
+    return charges;
+}
+
+QueryResults chargedResults(QueryResults results, const QueryCharges &charges)
+{
+    for (const auto &[refId, memory] : charges) {
+        if (const auto result = results.find(refId); result != results.end())
+            chargeResult(result->second, memory);
+    }
+    return results;
+}
+
 } // namespace
 
 CountedBackend::CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCounters &counters, RunningQueries &running)
@@ -24,16 +49,13 @@ CountedBackend::CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCo
 
 QFuture<QueryResults> CountedBackend::query(const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
-    auto answer = m_running.run(*m_inner, source, std::move(queries));
-    if (answer.isFinished()) {
-        count(m_counters, source.orgId, source.uid, *answer.constBegin());
-        return answer;
-    }
-    return whenFinished(answer, [this, orgId = source.orgId, uid = source.uid](const QFuture<QueryResults> &done) {
-        QueryResults results = takeResultOf(done);
+    auto finish = [this, orgId = source.orgId, uid = source.uid, charges = chargesOf(queries)](const QFuture<QueryResults> &done) mutable {
+        QueryResults results = chargedResults(takeResultOf(done), std::exchange(charges, {}));
         count(m_counters, orgId, uid, results);
         return results;
-    });
+    };
+    const auto answer = m_running.run(*m_inner, source, std::move(queries));
+    return answer.isFinished() ? readyFuture(finish(answer)) : whenFinished(answer, std::move(finish));
 }
 
 QFuture<Result<std::string>> CountedBackend::checkHealth(const DataSourceSettings &source)

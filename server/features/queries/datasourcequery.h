@@ -3,6 +3,7 @@
 #include "base/error.h"
 #include "base/id.h"
 #include "base/json.h"
+#include "base/memorybudget.h"
 #include "base/timerange.h"
 #include "features/datasources/datasourceregistry.h"
 #include "frames/frame.h"
@@ -40,6 +41,8 @@ struct DataQuery
     /// Who asks has no use for more: a backend may fail with TooLarge before they cost memory.
     std::size_t mostSeries = SIZE_MAX;
     bool feedsExpression = false; // which tells series apart by their labels only
+    /// Of this query alone, in the budget of its request or rule. Backends charge responses and frames to it.
+    MemoryCharge memory{};
 };
 
 /// What one refId gave. `frames` may be set beside `error`.
@@ -48,6 +51,7 @@ struct QueryResult
     Frames frames;
     std::optional<Error> error;
     Millis took{0};
+    MemoryCharge memory{}; // for the frames
 };
 using QueryResults = std::map<std::string, QueryResult>;
 

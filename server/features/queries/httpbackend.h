@@ -1,6 +1,7 @@
 #pragma once
 
 #include "features/queries/datasourcequery.h"
+#include "features/queries/resultmemory.h"
 #include "platform/net/egress.h"
 #include "platform/work/executor.h"
 
@@ -19,9 +20,13 @@ protected:
     {
         if (!request)
             return readyFuture(Result<Out>(tl::unexpected(request.error())));
+        request->memory = MemoryCharge(MemoryBudget(MemoryBudget::Owner::Request));
         return thenOn(m_executor, m_egress.send(*std::move(request)), [read = std::move(read)](Result<EgressResponse> response) -> Result<Out> {
             if (!response)
                 return tl::unexpected(response.error());
+            const MemoryCharge memory = response->memory;
+            if (const auto room = memory.add(sizeOfParsing(response->body)); !room)
+                return tl::unexpected(room.error());
             return read(*std::move(response));
         });
     }

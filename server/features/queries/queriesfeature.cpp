@@ -48,8 +48,12 @@ QueriesNode::QueriesNode(NodeBase &node)
                                       static_cast<std::size_t>(node.settings->integer(u"dataproxy"_s, u"row_limit"_s)))),
       m_queries(registeredCounter(*node.registry, "md_queries_total", "Queries to data sources.")),
       m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Queries to data sources that failed.")),
-      m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Time that data sources took, summed."))
-{}
+      m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Time that data sources took, summed.")),
+      m_memory(registeredGauge(*node.registry, "md_memory_budget_used_bytes", "Memory that counts toward [memory] node_limit_mb."))
+{
+    const auto bytes = [&node](const QString &key) { return static_cast<std::size_t>(node.settings->integer(u"memory"_s, key)) << 20; };
+    MemoryBudget::setLimits({bytes(u"request_limit_mb"_s), bytes(u"node_limit_mb"_s)});
+}
 
 void QueriesNode::followAskers()
 {
@@ -62,6 +66,7 @@ void QueriesNode::followAskers()
 void QueriesNode::tick()
 {
     m_sql->closeIdle();
+    m_memory.Set(static_cast<double>(MemoryBudget::usedByNode()));
     moveTo(m_queries, static_cast<double>(m_counters.queries));
     moveTo(m_errors, static_cast<double>(m_counters.errors));
     moveTo(m_seconds, static_cast<double>(m_counters.milliseconds) / 1000);

@@ -35,6 +35,7 @@ private:
     Egress m_egress;
     std::shared_ptr<SqlPool> m_sql;
     prometheus::Counter &m_queries, &m_errors, &m_seconds;
+    prometheus::Gauge &m_memory;
 };
 
 struct QueriesWorker

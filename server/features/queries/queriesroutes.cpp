@@ -13,7 +13,10 @@ Result<Response> toAnswer(const QueryResults &results, int statusOfFailure)
         if (result.error && result.error->messageId == "query.dataSourceNotFound"_L1)
             return tl::unexpected(*result.error);
     }
-    return Response::json(writeQueryResults(results), hasError(results) ? statusOfFailure : 200);
+    const auto memory = chargeOutput(results);
+    if (!memory)
+        return tl::unexpected(memory.error());
+    return chargedResponse(writeQueryResults(results), *memory, hasError(results) ? statusOfFailure : 200);
 }
 
 Result<Response> healthAnswer(const Result<std::string> &health, int statusOfFailure)

@@ -1,6 +1,7 @@
 #include "features/queries/queryjson.h"
 
 #include "api/framejson.h"
+#include "features/queries/resultmemory.h"
 #include "platform/http/response.h"
 
 #include <QTimeZone>
@@ -75,6 +76,27 @@ Result<std::vector<DataQuery>> readQueryRequest(const JsonValue &body, TimePoint
         queries.push_back(std::move(*query));
     }
     return queries;
+}
+
+Result<MemoryCharge> chargeOutput(const QueryResults &results)
+{
+    for (const auto &[refId, result] : results) {
+        if (result.error && isOverBudget(*result.error))
+            return tl::unexpected(*result.error);
+    }
+    MemoryCharge memory(budgetAfter(results, MemoryBudget::Owner::Request));
+    return memory.add(sizeOfJson(results)).map([&] { return memory; });
+}
+
+Response chargedResponse(std::string body, MemoryCharge memory, int status)
+{
+    constexpr std::size_t worthCounting = 1u << 20;
+    if (body.size() < worthCounting)
+        return Response::json(std::move(body), status);
+    const auto kept = std::make_shared<std::pair<MemoryCharge, std::string>>(std::move(memory), std::move(body));
+    Response response = Response::shared({kept, &kept->second});
+    response.status = status;
+    return response;
 }
 
 bool hasError(const QueryResults &results)

@@ -4,6 +4,8 @@
 
 namespace mdash {
 
+struct Response;
+
 // The bodies of POST /api/ds/query.
 
 /// Fails with InvalidInput, messageId query.noQueries, query.invalidDatasourceId or query.tooManyQueries.
@@ -11,6 +13,10 @@ namespace mdash {
 
 /// `{"results":{"A":{"status":200,"frames":[…]}}}`.
 [[nodiscard]] std::string writeQueryResults(const QueryResults &results);
+/// Charges what writeQueryResults() will need to the budget of @p results. Also fails if one of the results is over that budget.
+[[nodiscard]] Result<MemoryCharge> chargeOutput(const QueryResults &results);
+/// A response with the JSON @p body, which holds @p memory until it is sent.
+[[nodiscard]] Response chargedResponse(std::string body, MemoryCharge memory, int status = 200);
 [[nodiscard]] bool hasError(const QueryResults &results);
 
 } // namespace mdash

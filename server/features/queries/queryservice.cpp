@@ -92,8 +92,12 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
                 hidden.push_back(query.refId);
         }
     }
-    for (DataQuery &query : queries)
+    const MemoryBudget budget(MemoryBudget::Owner::Request);
+    for (DataQuery &query : queries) {
         query.feedsExpression = !expressions.empty();
+        if (!query.memory)
+            query.memory = MemoryCharge(budget);
+    }
     std::vector<QFuture<QueryResults>> asked;
     for (Batch &batch : batchesOf(orgId, std::move(queries), results))
         asked.push_back(ask(std::move(batch)));

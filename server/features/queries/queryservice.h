@@ -18,7 +18,7 @@ public:
     QueryService(DataSourceRegistry &registry, const QueryBackends &backends, Executor executor);
 
     /// A result for every query, by refId; a source that fails or is missing is an error of its own queries only. With
-    /// expressions among them, hidden queries are left out of the answer.
+    /// expressions among them, hidden queries are left out of the answer. Queries that bring no memory charge share one budget.
     /// A missing source is NotFound with messageId "query.dataSourceNotFound".
     [[nodiscard]] QFuture<QueryResults> run(OrgId orgId, std::vector<DataQuery> queries);
 

@@ -2,12 +2,14 @@
 
 #include "base/json.h"
 #include "base/textfile.h"
+#include "base/utf8.h"
 #include "features/yaml/references.h"
+#include "features/yaml/yamltree.h"
 
 #include <QRegularExpression>
 
 #include <set>
-#include <yaml-cpp/yaml.h>
+#include <yaml-cpp/exceptions.h>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -25,65 +27,88 @@ QString likelyCause(const std::string &text)
     return text.find("\u00a0") != std::string::npos ? u"; the file has no-break spaces (U+00A0), expected plain ones"_s : QString();
 }
 
-/// @p visits bounds the search: aliases can merge a mapping into itself.
-std::optional<YAML::Node> yamlMember(const YAML::Node &node, const char *key, int &visits)
+const YamlNode absentYamlNode;
+
+/// The value of the first key of the mapping @p node for which @p isWanted holds; else null.
+template<class IsWanted>
+const YamlNode *findYamlKey(const YamlNode &node, IsWanted isWanted)
 {
-    if (!node.IsMap() || --visits < 0)
-        return std::nullopt;
-    if (const YAML::Node exact = node[key])
-        return exact;
-    for (const auto &each : node) {
-        if (each.first.IsScalar() && qstricmp(each.first.Scalar().c_str(), key) == 0)
-            return each.second;
+    for (std::size_t i = 0; i + 1 < node.children.size(); i += 2) {
+        if (node.children[i]->kind == YamlNode::Kind::Scalar && isWanted(node.children[i]->text))
+            return node.children[i + 1];
     }
-    const YAML::Node merged = node["<<"];
-    if (!merged || !merged.IsSequence())
-        return merged ? yamlMember(merged, key, visits) : std::nullopt;
-    for (const YAML::Node &each : merged) {
-        if (auto found = yamlMember(each, key, visits))
-            return found;
-    }
-    return std::nullopt;
+    return nullptr;
 }
 
-using YamlMembers = std::vector<std::pair<std::string, YAML::Node>>;
+/// @p visits bounds the search: aliases can merge a mapping into itself.
+const YamlNode *yamlMember(const YamlNode &node, const char *key, int &visits)
+{
+    if (node.kind != YamlNode::Kind::Mapping || --visits < 0)
+        return nullptr;
+    if (const YamlNode *exact = findYamlKey(node, [key](const std::string &name) { return name == key; }))
+        return exact;
+    if (const YamlNode *alike = findYamlKey(node, [key](const std::string &name) { return qstricmp(name.c_str(), key) == 0; }))
+        return alike;
+    const YamlNode *merged = findYamlKey(node, [](const std::string &name) { return name == "<<"; });
+    if (!merged || merged->kind != YamlNode::Kind::List)
+        return merged ? yamlMember(*merged, key, visits) : nullptr;
+    for (const YamlNode *each : merged->children) {
+        if (const YamlNode *found = yamlMember(*each, key, visits))
+            return found;
+    }
+    return nullptr;
+}
+
+using YamlMembers = std::vector<std::pair<std::string_view, const YamlNode *>>;
 
 /// Adds the members of @p node, a mapping or a list of them, whose names are not @p taken, and then what they merge in.
-void addYamlMembers(YamlMembers &members, std::set<std::string> &taken, const YAML::Node &node, int &visits)
+void addYamlMembers(YamlMembers &members, std::set<std::string_view> &taken, const YamlNode &node, int &visits)
 {
     if (--visits < 0)
         return;
-    if (node.IsSequence()) {
-        for (const YAML::Node &each : node)
-            addYamlMembers(members, taken, each, visits);
+    if (node.kind == YamlNode::Kind::List) {
+        for (const YamlNode *each : node.children)
+            addYamlMembers(members, taken, *each, visits);
         return;
     }
     const std::size_t first = members.size();
-    std::vector<YAML::Node> merged;
-    for (const auto &each : node) {
-        const std::string key = each.first.IsScalar() ? each.first.Scalar() : std::string();
-        if (key == "<<" && !each.second.IsScalar())
-            merged.push_back(each.second);
+    std::vector<const YamlNode *> merged;
+    for (std::size_t i = 0; i + 1 < node.children.size(); i += 2) {
+        const std::string &key = node.children[i]->text;
+        if (key == "<<" && node.children[i + 1]->kind != YamlNode::Kind::Scalar)
+            merged.push_back(node.children[i + 1]);
         else if (!taken.contains(key))
-            members.emplace_back(key, each.second);
+            members.emplace_back(key, node.children[i + 1]);
     }
     for (std::size_t i = first; i < members.size(); ++i)
         taken.insert(members[i].first);
-    for (const YAML::Node &each : merged)
-        addYamlMembers(members, taken, each, visits);
+    for (const YamlNode *each : merged)
+        addYamlMembers(members, taken, *each, visits);
+}
+
+YamlMembers yamlMembersOf(const YamlNode &node)
+{
+    YamlMembers all;
+    std::set<std::string_view> taken;
+    int visits = 64;
+    if (node.kind == YamlNode::Kind::Mapping)
+        addYamlMembers(all, taken, node, visits);
+    return all;
+}
+
+QString yamlFieldOf(const QString &parent, const QString &key)
+{
+    return (parent.isEmpty() ? QString() : parent + u'.') + key.left(200);
 }
 
 /// Takes the size of @p node, with its aliases written out, from @p room.
-bool fitsWrittenOut(const YAML::Node &node, int levels, qint64 &room)
+bool fitsWrittenOut(const YamlNode &node, int levels, qint64 &room)
 {
     constexpr qint64 perValue = 16;
-    room -= perValue + (node.IsScalar() ? std::ssize(node.Scalar()) : 0);
+    room -= perValue + std::ssize(node.text);
     if (room < 0 || levels < 0)
         return false;
-    return std::all_of(node.begin(), node.end(), [&](const auto &each) {
-        return node.IsMap() ? fitsWrittenOut(each.first, levels - 1, room) && fitsWrittenOut(each.second, levels - 1, room)
-                            : fitsWrittenOut(each, levels - 1, room);
-    });
+    return std::ranges::all_of(node.children, [&](const YamlNode *each) { return fitsWrittenOut(*each, levels - 1, room); });
 }
 
 /// Where the document ends that begins at @p begin. YAML::LoadAll() would never end on some texts.
@@ -107,16 +132,17 @@ struct YamlValue::Document
     QMap<QString, QString> environment;
     Dollars dollars = Dollars::Expanded;
     bool isTextual = false;
+    std::shared_ptr<YamlTree> tree{};
 };
 
-YamlValue::YamlValue(std::shared_ptr<const Document> document, const YAML::Node &node, QString field)
-    : m_document(std::move(document)), m_node(std::make_shared<const YAML::Node>(node)), m_field(std::move(field))
+YamlValue::YamlValue(std::shared_ptr<const Document> document, const YamlNode &node, QString field)
+    : m_document(std::move(document)), m_node(&node), m_field(std::move(field))
 {}
 
 Result<YamlValue> YamlValue::parseFile(const QString &path, const QMap<QString, QString> &environment)
 {
     return parseDocuments(path, environment).map([&](const std::vector<YamlValue> &all) {
-        return all.empty() ? YamlValue(std::make_shared<const Document>(Document{path, environment}), YAML::Node(), {}) : all.front();
+        return all.empty() ? YamlValue(std::make_shared<const Document>(Document{path, environment}), absentYamlNode, {}) : all.front();
     });
 }
 
@@ -135,56 +161,61 @@ Result<std::vector<YamlValue>> YamlValue::parseSent(const std::string &text)
     return all;
 }
 
-Result<std::vector<YamlValue>> YamlValue::parseAll(const std::string &text, const Document &document)
+Result<std::vector<YamlValue>> YamlValue::parseAll(const std::string &text, Document document)
 {
+    document.tree =
+        std::make_shared<YamlTree>(MemoryBudget(document.path.isEmpty() ? MemoryBudget::Owner::Request : MemoryBudget::Owner::Node));
     const auto shared = std::make_shared<const Document>(document);
     std::vector<YamlValue> all;
     for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
         end = endOfYamlDocument(text, begin);
-        const std::string part = text.substr(begin, end - begin);
         try {
-            const auto json = JsonDocument::parse(part); // the YAML parser refuses JSON's escaped surrogate pairs
-            if (const YAML::Node node = YAML::Load(json ? json->root().json() : part); !node.IsNull())
-                all.push_back({shared, node, {}});
+            const auto node = document.tree->parse(std::string_view(text).substr(begin, end - begin));
+            if (!node)
+                return fail(node.error().code, (document.path.isEmpty() ? QString() : document.path + u": "_s) + node.error().detail,
+                            node.error().messageId);
+            if ((*node)->kind != YamlNode::Kind::Null)
+                all.push_back({shared, **node, {}});
         } catch (const YAML::Exception &error) {
             const auto line = std::ranges::count(std::string_view(text).substr(0, begin), '\n') + error.mark.line + 1;
             const QString why = QString::fromStdString(error.msg) + likelyCause(text);
             return fail(ErrorCode::InvalidInput, u"%1 line %2: %3"_s.arg(document.path, QString::number(line), why).trimmed());
         }
     }
+    document.tree->finish();
     return all;
 }
 
 bool YamlValue::isMapping() const
 {
-    return m_node->IsMap();
+    return m_node->kind == YamlNode::Kind::Mapping;
 }
 
 bool YamlValue::isList() const
 {
-    return m_node->IsSequence();
+    return m_node->kind == YamlNode::Kind::List;
 }
 
 tl::unexpected<Error> YamlValue::failExpecting(const QString &what) const
 {
-    const QString got = m_node->IsScalar()     ? u"\"%1\""_s.arg(QString::fromStdString(m_node->Scalar()))
-                        : m_node->IsMap()      ? u"a mapping"_s
-                        : m_node->IsSequence() ? u"a list"_s
-                                               : u"nothing"_s;
+    const QString got = m_node->kind == YamlNode::Kind::Scalar ? u"\"%1\""_s.arg(QString::fromStdString(m_node->text))
+                        : isMapping()                          ? u"a mapping"_s
+                        : isList()                             ? u"a list"_s
+                                                               : u"nothing"_s;
     const QString file = m_document->path.isEmpty() ? QString() : m_document->path + u": "_s;
     return fail(ErrorCode::InvalidInput, u"%1%2: expected %3, got %4"_s.arg(file, m_field.isEmpty() ? u"the file"_s : m_field, what, got));
 }
 
 bool YamlValue::exists() const
 {
-    return !m_node->IsNull();
+    return m_node->kind != YamlNode::Kind::Null;
 }
 
 YamlValue YamlValue::operator[](const char *key) const
 {
-    const QString field = (m_field.isEmpty() ? QString() : m_field + u'.') + QString::fromLatin1(key);
     int visits = 64;
-    return {m_document, yamlMember(*m_node, key, visits).value_or(YAML::Node(YAML::NodeType::Null)), field};
+    const YamlNode *found = yamlMember(*m_node, key, visits);
+    return {m_document, found ? *found : absentYamlNode, yamlFieldOf(m_field, QString::fromLatin1(key))};
 }
 
 YamlValue YamlValue::verbatim() const
@@ -211,39 +242,31 @@ YamlValue YamlValue::textual() const
 std::vector<YamlValue> YamlValue::elements() const
 {
     std::vector<YamlValue> values;
-    if (!m_node->IsSequence())
+    if (!isList())
         return values;
-    for (const YAML::Node &each : *m_node)
-        values.push_back({m_document, each, u"%1[%2]"_s.arg(m_field).arg(values.size())});
+    for (const YamlNode *each : m_node->children)
+        values.push_back({m_document, *each, u"%1[%2]"_s.arg(m_field).arg(values.size())});
     return values;
 }
 
 std::vector<std::pair<QString, YamlValue>> YamlValue::members() const
 {
     std::vector<std::pair<QString, YamlValue>> values;
-    if (!m_node->IsMap())
-        return values;
-    YamlMembers all;
-    std::set<std::string> taken;
-    int visits = 64;
-    addYamlMembers(all, taken, *m_node, visits);
-    for (const auto &[name, node] : all) {
-        const QString key = QString::fromStdString(name);
-        values.emplace_back(key, YamlValue{m_document, node, (m_field.isEmpty() ? QString() : m_field + u'.') + key.left(200)});
-    }
+    for (const auto &[name, node] : yamlMembersOf(*m_node))
+        values.emplace_back(fromUtf8(name), YamlValue{m_document, *node, yamlFieldOf(m_field, fromUtf8(name))});
     return values;
 }
 
 Result<std::vector<YamlValue>> YamlValue::list() const
 {
-    if (exists() && !m_node->IsSequence())
+    if (exists() && !isList())
         return failExpecting(u"a list"_s);
     return elements();
 }
 
 Result<std::vector<std::pair<QString, YamlValue>>> YamlValue::mapping() const
 {
-    if (exists() && !m_node->IsMap())
+    if (exists() && !isMapping())
         return failExpecting(u"a mapping"_s);
     return members();
 }
@@ -251,10 +274,10 @@ Result<std::vector<std::pair<QString, YamlValue>>> YamlValue::mapping() const
 Result<std::string> YamlValue::scalar() const
 {
     if (m_document->dollars == Document::Dollars::Unescaped)
-        return QByteArray::fromStdString(m_node->Scalar()).replace("$$", "$").toStdString();
+        return QByteArray::fromStdString(m_node->text).replace("$$", "$").toStdString();
     if (m_document->dollars == Document::Dollars::Verbatim)
-        return m_node->Scalar();
-    auto expanded = withReferences(QString::fromStdString(m_node->Scalar()), m_document->environment);
+        return m_node->text;
+    auto expanded = withReferences(QString::fromStdString(m_node->text), m_document->environment);
     if (!expanded)
         return fail(ErrorCode::InvalidInput, u"%1: %2: %3"_s.arg(m_document->path, m_field, expanded.error().detail));
     return expanded->toStdString();
@@ -264,7 +287,7 @@ Result<QString> YamlValue::text(const QString &fallback) const
 {
     if (!exists())
         return fallback;
-    if (!m_node->IsScalar())
+    if (m_node->kind != YamlNode::Kind::Scalar)
         return failExpecting(u"text"_s);
     return scalar().map([](const std::string &text) { return QString::fromStdString(text); });
 }
@@ -309,7 +332,7 @@ Result<void> YamlValue::writeScalar(std::string &out) const
     const QString text = QString::fromStdString(*value);
     static const QRegularExpression jsonNumber(u"^-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?$"_s);
     static const QStringList truths{u"true"_s, u"True"_s, u"TRUE"_s, u"false"_s, u"False"_s, u"FALSE"_s};
-    const bool isQuoted = m_document->isTextual || m_node->Tag() == "!";
+    const bool isQuoted = m_document->isTextual || m_node->isQuoted;
     if (!isQuoted && jsonNumber.match(text).hasMatch())
         out += *value; // as it stands: long ids keep all their digits
     else if (!isQuoted && truths.contains(text))
@@ -326,25 +349,22 @@ Result<void> YamlValue::writeJson(std::string &out, int depth, std::size_t large
         return failExpecting(u"at most %1 MiB and 64 levels"_s.arg(largest >> 20));
     if (!exists()) {
         out += "null";
-    } else if (m_node->IsScalar()) {
+    } else if (m_node->kind == YamlNode::Kind::Scalar) {
         return writeScalar(out);
     } else {
-        const bool isMap = m_node->IsMap();
+        const bool isMap = isMapping();
         out += isMap ? '{' : '[';
-        bool first = true;
-        const auto next = [&](const YamlValue &value) { return value.writeJson(out, depth + 1, largest); };
-        for (const auto &[key, value] : members()) {
-            out += first ? "" : ",";
-            first = false;
-            JsonWriter(out).value(key);
-            out += ':';
-            if (auto done = next(value); !done)
-                return done;
-        }
-        for (const YamlValue &value : elements()) {
-            out += first ? "" : ",";
-            first = false;
-            if (auto done = next(value); !done)
+        const YamlMembers fields = yamlMembersOf(*m_node);
+        for (std::size_t i = 0; i < (isMap ? fields.size() : m_node->children.size()); ++i) {
+            out += i == 0 ? "" : ",";
+            const QString key = isMap ? fromUtf8(fields[i].first) : QString();
+            if (isMap) {
+                JsonWriter(out).value(key);
+                out += ':';
+            }
+            const YamlValue value = isMap ? YamlValue(m_document, *fields[i].second, yamlFieldOf(m_field, key))
+                                          : YamlValue(m_document, *m_node->children[i], u"%1[%2]"_s.arg(m_field).arg(i));
+            if (auto done = value.writeJson(out, depth + 1, largest); !done)
                 return done;
         }
         out += isMap ? '}' : ']';

@@ -9,17 +9,15 @@
 #include <string>
 #include <vector>
 
-namespace YAML {
-class Node;
-}
-
 namespace mdash {
+
+struct YamlNode;
 
 /// A value of a provisioning file that knows where it stands, so that errors can say so. Copies share the document.
 class YamlValue
 {
 public:
-    /// Fails with InvalidInput that names the file and the line.
+    /// Fails with InvalidInput that names the file and the line, and if the file is over its memory budget.
     [[nodiscard]] static Result<YamlValue> parseFile(const QString &path, const QMap<QString, QString> &environment);
 
     /// Every document of the file that is not empty.
@@ -60,14 +58,14 @@ public:
 
 private:
     struct Document;
-    YamlValue(std::shared_ptr<const Document> document, const YAML::Node &node, QString field);
-    [[nodiscard]] static Result<std::vector<YamlValue>> parseAll(const std::string &text, const Document &document);
+    YamlValue(std::shared_ptr<const Document> document, const YamlNode &node, QString field);
+    [[nodiscard]] static Result<std::vector<YamlValue>> parseAll(const std::string &text, Document document);
     [[nodiscard]] Result<std::string> scalar() const;
     Result<void> writeScalar(std::string &out) const;
     Result<void> writeJson(std::string &out, int depth, std::size_t largest) const;
 
     std::shared_ptr<const Document> m_document;
-    std::shared_ptr<const YAML::Node> m_node;
+    const YamlNode *m_node; // owned by the document
     QString m_field; // "datasources[0].url"
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/error.h"
+#include "base/memorybudget.h"
 #include "base/secret.h"
 #include "platform/net/bodygate.h"
 
@@ -55,6 +56,7 @@ struct EgressRequest
     /// the kernel delivers nothing afterwards.
     std::shared_ptr<BodyGate> gate{};
     bool keepsBeginning = false; // of a body above maxBody, which is then no error
+    MemoryCharge memory{}; // grows with the response body; a refusal ends the transfer with its error
     bool connectsOnly = false; // a new connection is made, with TLS for https, and closed; nothing is sent
 };
 
@@ -64,6 +66,7 @@ struct EgressResponse
     std::vector<std::pair<std::string, std::string>> headers; // names in lower case
     std::string body;
     bool isCut = false; // see EgressRequest::keepsBeginning
+    MemoryCharge memory{}; // that of the request
 };
 
 struct EgressOptions

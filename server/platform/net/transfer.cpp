@@ -302,7 +302,7 @@ std::size_t Transfer::takeBody(std::string_view bytes)
     }
     m_bodyBytes += bytes.size();
     m_isTooLarge = isTooLarge();
-    if (m_isTooLarge)
+    if (m_isTooLarge || !(m_charged = m_request.memory.add(bytes.size())))
         return 0;
     if (m_request.sink)
         m_request.sink->write(bytes);
@@ -367,6 +367,8 @@ Error Transfer::errorOf(CURLcode code) const
         return unreachable(m_request.server);
     case CURLE_FILESIZE_EXCEEDED:
     case CURLE_WRITE_ERROR:
+        if (!m_charged)
+            return m_charged.error();
         if (m_isTooLarge || code == CURLE_FILESIZE_EXCEEDED)
             return {ErrorCode::TooLarge, u"The answer is larger than the %1 MiB that are accepted"_s.arg(m_request.maxBody >> 20),
                     u"egress.tooLarge"_s, {}};
@@ -395,6 +397,7 @@ void Transfer::answer()
     long status = 0;
     curl_easy_getinfo(handle(), CURLINFO_RESPONSE_CODE, &status);
     m_response.status = static_cast<int>(status);
+    m_response.memory = m_request.memory;
     m_promise.addResult(Result<EgressResponse>(std::move(m_response)));
     m_promise.finish();
 }

@@ -71,6 +71,7 @@ private:
     std::string m_host;
     int m_port = 0;
     bool m_isTooLarge = false;
+    Result<void> m_charged; // for the response body
     bool m_isAnswered = false;
     bool m_isPaused = false; // the sink was full
     bool m_isHeldBack = false; // the body, by the gate

@@ -93,17 +93,32 @@ private Q_SLOTS:
         row("{'type':'math','expression':'$B + 1'}", "expression 'B' cannot reference itself");
         row("{'type':'math','expression':'$Missing + 1'}", "unable to find dependent node 'Missing'");
         row("{'type':'math','expression':'1 +'}", "failed to parse expression 'B'");
-        row("{'type':'no-such-kind','expression':'A'}", "'no-such-kind' is not a recognized expression type");
-        row("{'type':'reduce','expression':'A','reducer':'nope'}", "reducer 'nope': expected sum, mean");
-        row("{'type':'reduce','reducer':'sum'}", "no variable specified");
-        row("{'type':'reduce','expression':'A','reducer':'sum','settings':{'mode':'replaceNN'}}", "replaceWithValue");
-        row("{'type':'resample','expression':'A','window':'x'}", "failed to parse duration 'x'");
-        row("{'type':'resample','expression':'A','window':'1s','downsampler':'sum','upsampler':'no'}", "upsampler 'no': expected pad, backfilling or fillna");
-        row("{'type':'resample','expression':'A','window':'1s','downsampler':'count','upsampler':'pad'}", "downsampler 'count': expected sum, mean");
+        row("{'type':'no-such-kind','expression':'A'}", "type: 'no-such-kind' is not a recognized expression type");
+        row("{'type':'sql','expression':'SELECT 1'}", "type: SQL expressions are not supported");
+        row("{'type':'reduce','expression':'A','reducer':'nope'}", "reducer: expected one of sum, mean");
+        row("{'type':'reduce','reducer':'sum'}", "expression: expected the name of a query or expression, got nothing");
+        row("{'type':'reduce','expression':'A','reducer':'sum','settings':{'mode':'replaceNN'}}",
+            "settings.replaceWithValue: expected a number");
+        row("{'type':'reduce','expression':'A','reducer':'sum','settings':{'mode':'drop'}}",
+            "settings.mode: expected one of strict, dropNN");
+        row("{'type':'reduce','expression':'A','reducer':'sum','settings':'dropNN'}", "settings: expected an object");
+        row("{'type':'resample','expression':'A','window':'x'}", "window: expected a duration such as 10s, got \"x\"");
+        row("{'type':'resample','expression':'A','window':'1s','downsampler':'sum','upsampler':'no'}", "upsampler: expected one of pad");
+        row("{'type':'resample','expression':'A','window':'1s','downsampler':'count','upsampler':'pad'}",
+            "downsampler: expected one of sum");
         row("{'type':'threshold','expression':'A','conditions':[]}", "exactly one condition");
-        row("{'type':'threshold','expression':'A','conditions':[{'evaluator':{'type':'within_range','params':[1]}}]}", "needs 2 numbers");
+        row("{'type':'threshold','expression':'A','conditions':[{'evaluator':{'type':'within_range','params':[1]}}]}", "needs two numbers");
+        row("{'type':'threshold','expression':'A','conditions':[{'evaluator':{'type':'above','params':[1]}}]}",
+            "evaluator.type: expected one of gt");
+        row("{'type':'threshold','expression':'A','conditions':[{'evaluator':{'type':'gt','params':['90%']}}]}",
+            "conditions[0].evaluator.params[0]: expected a number, got \"90%\"");
+        row("{'type':'threshold','expression':'A','conditions':[{'evaluator':{'type':'gt','params':[1]},'unloadEvaluator':{'type':'lt','params':[null]}}]}",
+            "conditions[0].unloadEvaluator.params[0]: expected a number, got null");
         row("{'type':'classic_conditions'}", "expected at least one");
-        row("{}", "no expression command type in query for refId B");
+        row("{'type':'classic_conditions','conditions':[{'query':{'params':['A']},'evaluator':{'type':'no_value'}},"
+            "{'query':{'params':['A']},'evaluator':{'type':'no_value'},'operator':{'type':'xor'}}]}",
+            "conditions[1].operator.type: expected one of and, or, logic-or, got \"xor\"");
+        row("{}", "no expression command type in query");
     }
     void errors()
     {
@@ -113,6 +128,52 @@ private Q_SLOTS:
         QVERIFY(results.at("B").error);
         QVERIFY2(results.at("B").error->detail.contains(part), qPrintable(results.at("B").error->detail));
         QVERIFY(!results.at("A").error);
+    }
+
+    void otherTypes_areConvertedWhereThatIsUnambiguous()
+    {
+        const auto results = evaluateExpressions(
+            {expression("B", "{'type':'reduce','expression':'A','reducer':'Last','settings':{'mode':'replaceNN','replaceWithValue':'91'}}"),
+             expression("C", "{'type':'threshold','expression':'A','conditions':[{'evaluator':{'type':'gt','params':['90',null]}}]}"),
+             expression("D", "{'type':'math','expression':1}")},
+            data({seriesOf({1, 95, notANumber})}), {});
+        QCOMPARE(numbers(results.at("B")), std::vector<double>{91});
+        QCOMPARE(numbers(results.at("C")), (std::vector<double>{0, 1, 0}));
+        QCOMPARE(numbers(results.at("D")), std::vector<double>{1});
+    }
+
+    void rowsOfTables_areSortedByTime()
+    {
+        Frame wide = seriesOf({99, 10});
+        wide.fields[0].values = Column::times({5'000, 1'000});
+        Frame withHosts = wide;
+        withHosts.fields.push_back(plainField("host", Column::strings({"a", "a"})));
+        for (const Frame &table : {wide, withHosts}) {
+            const auto results =
+                evaluateExpressions({expression("B", "{'type':'reduce','expression':'A','reducer':'last'}")}, data({table}), {});
+            QCOMPARE(numbers(results.at("B")), std::vector<double>{99});
+        }
+    }
+
+    void exemplars_areNoSeries()
+    {
+        Frame exemplars = seriesOf({500}, Labels{{"trace_id", "t"}});
+        exemplars.meta.resultType = "exemplar";
+        QCOMPARE(valuesOf({seriesOf({1}), exemplars}, "A")->values.size(), std::size_t(1));
+    }
+
+    void allSteps_shareOneMemoryBudget()
+    {
+        std::vector<DataQuery> steps;
+        for (int i = 10; i < 30; ++i)
+            steps.push_back(
+                expression(std::to_string(i), "{'type':'resample','expression':'A','window':'1ms','downsampler':'sum','upsampler':'pad'}"));
+        MemoryBudget::setLimits({.each = 4u << 20}); // each step has 60,001 points of 24 bytes
+        const auto few = evaluateExpressions({steps.front()}, data({seriesOf({1})}), {});
+        const auto many = evaluateExpressions(steps, data({seriesOf({1})}), {});
+        MemoryBudget::setLimits({});
+        QVERIFY(!few.at("10").error);
+        QCOMPARE(many.at("29").error->detail, u"More than 4 MiB of memory are needed ([memory] request_limit_mb): use less data"_s);
     }
 
     void circles_areErrorsOnAllOfThem()
@@ -156,7 +217,8 @@ private Q_SLOTS:
         QFETCH(double, expected);
         const auto results = evaluateExpressions({expression("B", classicAbove2)}, data({seriesOf({value}, Labels{{"job", "a"}})}), {});
         QCOMPARE(numbers(results.at("B")), std::vector<double>{expected});
-        QCOMPARE(results.at("B").frames[0].meta.customJson, expected == 1 ? json("[{'value':'3','metric':'job=a','labels':{'job':'a'}}]") : std::string("[]"));
+        QCOMPARE(results.at("B").frames[0].meta.customJson,
+                 expected == 1 ? json("[{'value':'3','metric':'value','labels':{'job':'a'}}]") : std::string("[]"));
     }
 
     void classic_withoutDataHasNoValue()
@@ -180,6 +242,13 @@ private Q_SLOTS:
         QCOMPARE(value(condition(yes.c_str(), "or") + "," + condition(no.c_str(), "and")), 0.0);
         QCOMPARE(value(condition(yes.c_str(), "and") + "," + condition(yes.c_str(), "or") + "," + condition(no.c_str(), "and")), 0.0);
         QCOMPARE(value(condition("{'type':'no_value','params':[]}", "and")), 0.0);
+        // logic-or ends the evaluation if what stands before it holds.
+        QCOMPARE(value(condition(yes.c_str(), "and") + "," + condition(no.c_str(), "logic-or") + "," + condition(no.c_str(), "and")), 1.0);
+        QCOMPARE(value(condition(no.c_str(), "and") + "," + condition(yes.c_str(), "logic-or") + "," + condition(no.c_str(), "and")), 0.0);
+        QCOMPARE(value(condition(no.c_str(), "and") + "," + condition(yes.c_str(), "logic-or")), 1.0);
+        for (const char *holds : {"'eq','params':[5]", "'ne','params':[4]", "'gte','params':['5']", "'lte','params':[5]",
+                                  "'within_range_included','params':[9,5]", "'outside_range_included','params':[1,5]"})
+            QVERIFY2(value(condition((std::string("{'type':") + holds + '}').c_str(), "and")) == 1.0, holds);
     }
 
     void valuesOf_shapes()

@@ -82,7 +82,10 @@ private Q_SLOTS:
         row("round(-2.5)", -3);
         row("log(1)", 0);
         row("is_nan(nan())", 1);
-        row("is_nan(null())", 0);
+        for (const char *text :
+             {"is_nan(null())", "is_inf(null())", "abs(null())", "log(null())", "round(null())", "ceil(null())", "floor(null())"})
+            row(text, notANumber); // perFloat() in Grafana's pkg/expr/mathexp/funcs.go
+        row("is_null(-null())", 1);
         row("is_inf(inf())", 1);
         row("is_inf(infn())", 1);
         row("is_null(null())", 1);
@@ -213,6 +216,19 @@ private Q_SLOTS:
         QVERIFY(framesOf(*values, "B").empty());
     }
 
+    void math_joinsTenThousandSeriesAndSaysWhatItDrops()
+    {
+        ValueSet hosts, racks;
+        for (int i = 0; i < 10'000; ++i) {
+            hosts.values.emplace_back(Number{{{"host", std::to_string(i)}, {"rack", std::to_string(i / 2)}}, i});
+            racks.values.emplace_back(Number{{{"rack", std::to_string(i)}}, 1});
+        }
+        const auto result = math("$B + $A", {{"A", hosts}, {"B", racks}});
+        QCOMPARE(result->values.size(), std::size_t(10'000));
+        QVERIFY(result->values[7] == MathValue(Number{{{"host", "7"}, {"rack", "3"}}, 8}));
+        QVERIFY(result->notices.at(0).text.starts_with("5000 series were dropped"));
+    }
+
     void math_boundsCombinations()
     {
         std::vector<MathValue> many(2000, MathValue(Number{{}, 1}));
@@ -220,7 +236,10 @@ private Q_SLOTS:
         QVERIFY(!result);
         QCOMPARE(result.error().code, ErrorCode::TooLarge);
         std::vector<MathValue> long_(900, MathValue(series({}, std::vector<Maybe>(1000, Maybe(1)))));
-        QVERIFY(!math("$A + $A", {{"A", set(long_)}}));
+        MemoryBudget::setLimits({.each = 16u << 20});
+        const auto large = evaluateMath(*parseMath("$A + $A"), {{"A", set(long_)}}, MemoryBudget(MemoryBudget::Owner::Request));
+        MemoryBudget::setLimits({});
+        QCOMPARE(large.error().messageId, u"memory.requestLimit"_s);
     }
 
     void reduceValues_data()
@@ -280,6 +299,17 @@ private Q_SLOTS:
         QVERIFY(result.notices.at(0).text.starts_with("Reduce operation is not needed. Input query or expression A"));
     }
 
+    void reduce_appliesItsModeToNumbers()
+    {
+        const Labels a{{"host", "a"}};
+        const auto numbers = set({Number{a, 3}, Number{a, notANumber}, Number{a, infinity}, Number{a, std::nullopt}});
+        const auto dropped = reduce(numbers, "A", {"last", ReduceMode::DropNonNumbers});
+        QVERIFY(dropped.values == std::vector<MathValue>{Number(a, 3)});
+        QVERIFY(dropped.notices.empty());
+        QVERIFY(reduce(numbers, "A", {"last", ReduceMode::ReplaceNonNumbers, 7}).values ==
+                (std::vector<MathValue>{Number(a, 3), Number(a, 7), Number(a, 7), Number(a, 7)}));
+    }
+
     void resample_upAndDown()
     {
         const TimeRange range{TimePoint(0ms), TimePoint(6000ms)};
@@ -325,12 +355,18 @@ private Q_SLOTS:
         QFETCH(double, low);
         QFETCH(double, high);
         QFETCH(QByteArray, expected);
-        QVERIFY(thresholdLimits(kind.toStdString()) > 0);
-        const auto result = mdash::threshold(set({series({{"a", "b"}}, {1, 2, 3, 4})}), kind.toStdString(), {low, high});
+        const auto model =
+            JsonDocument::parse(uR"({"type":"%1","params":[%2,"%3"]})"_s.arg(QLatin1StringView(kind)).arg(low).arg(high).toStdString());
+        ExpressionProblems problems;
+        const Comparison comparison = readComparison(ExpressionField(model->root(), problems));
+        QCOMPARE(problems.fatal + problems.tolerated, QString());
+        const auto result = mdash::threshold(set({series({{"a", "b"}}, {1, 2, 3, 4, notANumber, std::nullopt})}), comparison);
         const auto &got = std::get<Series>(result.values[0]);
         QCOMPARE(got.labels, (Labels{{"a", "b"}}));
         for (int i = 0; i < 4; ++i)
             QCOMPARE(*got.values[static_cast<std::size_t>(i)], expected[i] == '1' ? 1.0 : 0.0);
+        QCOMPARE(got.values[4], Maybe(kind == "ne" ? 1 : 0)); // Go compares NaN as IEEE 754 does
+        QVERIFY(!got.values[5]);
     }
 
     void reduceClassic_data()
@@ -357,6 +393,7 @@ private Q_SLOTS:
         QFETCH(double, expected);
         QCOMPARE(*mdash::reduceClassic({4, std::nullopt, 8, 2, 2}, reducer.constData()), expected);
         QCOMPARE(mdash::reduceClassic({std::nullopt}, reducer.constData()).has_value(), reducer == "count");
+        QVERIFY(!mdash::reduceClassic({}, reducer.constData()));
     }
 };
 

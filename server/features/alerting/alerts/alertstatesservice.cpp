@@ -2,6 +2,7 @@
 
 #include "features/alerting/rules/alertgrid.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "model/failurereason.h"
 
 #include <algorithm>
 #include <map>
@@ -60,6 +61,9 @@ Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal
         if (state == byUid.end())
             continue;
         standing.state = std::move(*state->second);
+        if (const QString reason = std::exchange(standing.state.errorReason, {}); !reason.isEmpty())
+            standing.state.lastError =
+                withFailureReason(QString::fromStdString(standing.state.lastError), reason, caller.isServerAdmin).toStdString();
         const AlertGrid grid = AlertGrid::of(standing.rule);
         const qint64 newest = standing.rule.isPaused ? 0 : grid.newest((*evaluatedTo)[static_cast<std::size_t>(grid.shard)]);
         standing.lastEvaluation = std::max(standing.state.lastTick, newest); // what changes nothing writes no row

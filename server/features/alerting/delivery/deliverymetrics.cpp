@@ -33,6 +33,7 @@ DeliveryMetrics::DeliveryMetrics(prometheus::Registry &registry, prometheus::Fam
       fenced(notifyCounter(registry, "md_notify_fenced_total", "Results that came after another node had taken the message over.")),
       takeOvers(takeOverFamily.Add({{"armed", "false"}})), armedTakeOvers(takeOverFamily.Add({{"armed", "true"}})),
       journalErrors(notifyCounter(registry, "md_notify_journal_errors_total", "Deliveries that could not be noted on disk.")),
+      flushFailures(notifyCounter(registry, "md_notify_flush_failures_total", "Flushes of alert groups that failed and were postponed.")),
       open(notifyGauge(registry, "md_notify_open", "Messages that this node sends now.")),
       oldestPending(notifyGauge(registry, "md_notify_oldest_pending_seconds", "How late the alert group is that waits longest.")),
       decideToSent(prometheus::BuildHistogram()

@@ -15,7 +15,7 @@ public:
 
     prometheus::Counter &decided, &superseded, &sent, &failed, &repeatPossible, &unknown, &dead, &fenced;
     prometheus::Counter &takeOvers, &armedTakeOvers; // of messages whose node was late, before and after it let the body go
-    prometheus::Counter &journalErrors;
+    prometheus::Counter &journalErrors, &flushFailures;
     prometheus::Gauge &open, &oldestPending;
     prometheus::Histogram &decideToSent;
 

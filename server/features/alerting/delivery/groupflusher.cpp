@@ -171,6 +171,26 @@ Result<std::optional<FlushedGroup>> GroupFlusher::flush(const std::string &group
     return flushed;
 }
 
+Result<Millis> GroupFlusher::postpone(const std::string &groupId, const Error &error)
+{
+    constexpr qint64 firstPause = 5'000, longestPause = 300'000, mostDoublings = 6;
+    const SqlValue id = SqlValue::text(groupId);
+    const auto before = m_database.selectOne(u"SELECT last_why FROM alert_group WHERE group_id = ?"_s, {id}, [](const Row &row) {
+        const auto why = JsonDocument::parse(row.utf8(0));
+        return why ? why->root()["failures"].integer() : 0;
+    });
+    if (!before)
+        return tl::unexpected(before.error());
+    const qint64 failures = before->value_or(0), pause = std::min(longestPause, firstPause << std::min(failures, mostDoublings));
+    std::string why;
+    JsonWriter(why).beginObject().member("failures", failures + 1).member("error", error.detail).endObject();
+    return m_database
+        .execute(
+            u"UPDATE alert_group SET next_flush_at = DBNOW + ?, slot_at = 0, last_why = ? WHERE group_id = ? AND next_flush_at <= DBNOW"_s,
+            {pause, SqlValue::text(why), id})
+        .map([pause](qint64) { return Millis(pause); });
+}
+
 Result<FlushedGroup> GroupFlusher::decideAndWrite(const Group &group)
 {
     const auto config = m_node.configOf(group.orgId, group.configVersion);
@@ -316,7 +336,7 @@ Result<std::string> GroupFlusher::insert(const Group &group, const FlushQuestion
          isOpen ? SqlValue(std::nullopt) : SqlValue(group.now),
          problem,
          point->name.left(longestTitle),
-         payload.title.left(longestTitle),
+         payload.title.left(longestTitle).replace(QChar(u'\0'), QChar(QChar::ReplacementCharacter)),
          static_cast<qint64>(content.firing.size()),
          static_cast<qint64>(content.resolved.size()),
          waitingSinceOf(question, flush),

@@ -53,6 +53,9 @@ public:
     [[nodiscard]] Result<DueGroups> findDue(Millis patience = Millis(0));
     /// Nullopt if another node has done it, or does it now.
     Result<std::optional<FlushedGroup>> flush(const std::string &groupId);
+    /// After a flush that failed with @p error: the group shows it and is due again after the returned pause, which doubles from 5 s to
+    /// 5 min with each failure in a row.
+    Result<Millis> postpone(const std::string &groupId, const Error &error);
 
 private:
     struct Group // its locked row

@@ -41,6 +41,9 @@ void readWhy(std::string_view json, NotificationGroup &group)
     const JsonValue root = document->root();
     if (root["at"].exists())
         group.lookedAt = root["at"].integer();
+    if (root["error"].exists())
+        group.integrations.push_back(
+            {.reason = u"failed"_s, .sentence = u"No notification could be created: %1"_s.arg(root["error"].text())});
     for (const JsonValue &each : root["integrations"].elements()) {
         FlushedIntegration flushed{
             .integration = each["uid"].text(), .reason = each["reason"].text(), .sentence = {}, .detail = {}, .nkey = {}};

@@ -63,13 +63,13 @@ Result<bool> Notifier::flushDue(const GroupFlusher::DueGroups &due)
     m_means.metrics.oldestPending.Set(due.groups.empty() ? 0 : static_cast<double>(due.groups.front().lateBy) / 1'000);
     for (const auto &[groupId, lateBy] : due.groups) {
         const auto flushed = m_flusher.flush(groupId);
-        if (!flushed && flushed.error().code == ErrorCode::Unavailable)
-            return tl::unexpected(flushed.error());
         if (!flushed) {
-            qCCritical(lcNotify).noquote() << "nothing is told of alert group" << QString::fromStdString(groupId) << "reason"
-                                           << flushed.error().detail;
+            if (const auto postponed = postpone(groupId, flushed.error()); !postponed)
+                return tl::unexpected(postponed.error());
             continue;
         }
+        if (m_refused.first == groupId)
+            m_refused = {};
         if (!*flushed)
             continue;
         m_means.metrics.decided.Increment((*flushed)->decided);
@@ -81,6 +81,24 @@ Result<bool> Notifier::flushDue(const GroupFlusher::DueGroups &due)
         }
     }
     return due.groups.size() == GroupFlusher::mostDue;
+}
+
+/// Moves a group whose flush failed behind the others. A statement that always times out also looks like an unavailable database, so that
+/// counts as the group's failure from the third time on.
+Result<void> Notifier::postpone(const std::string &groupId, const Error &error)
+{
+    constexpr int mostRefusals = 3;
+    if (error.code == ErrorCode::Unavailable) {
+        m_refused = {groupId, m_refused.first == groupId ? m_refused.second + 1 : 1};
+        if (m_refused.second < mostRefusals)
+            return tl::unexpected(error);
+    }
+    return m_flusher.postpone(groupId, error).map([&](Millis pause) {
+        m_means.metrics.flushFailures.Increment();
+        qCCritical(lcNotify).noquote() << "an alert group cannot be flushed"
+                                       << "group" << QString::fromStdString(groupId) << "retry_seconds" << pause.count() / 1'000 << "reason"
+                                       << error.detail;
+    });
 }
 
 bool Notifier::takesOver(qint64 databaseTime)
@@ -113,8 +131,12 @@ Result<void> Notifier::take(const std::vector<WaitingMessage> &messages)
             continue;
         if (waiting.state != MessageState::Queued)
             (waiting.state == MessageState::Sending ? m_means.metrics.armedTakeOvers : m_means.metrics.takeOvers).Increment();
-        if (const auto sent = send(**claimed); !sent)
+        const auto sent = send(**claimed);
+        if (!sent && sent.error().code == ErrorCode::Unavailable)
             return sent;
+        if (!sent) // its claim runs out, and then it is tried again
+            qCCritical(lcNotify).noquote() << "a notification cannot be sent"
+                                           << "nkey" << QString::fromStdString((*claimed)->nkey) << "reason" << sent.error().detail;
     }
     return {};
 }

@@ -30,6 +30,7 @@ public:
 private:
     Result<void> recover();
     Result<bool> flushDue(const GroupFlusher::DueGroups &due);
+    Result<void> postpone(const std::string &groupId, const Error &error);
     Result<bool> takeDue(qint64 databaseTime);
     Result<void> take(const std::vector<WaitingMessage> &messages);
     Result<void> send(const ClaimedMessage &message);
@@ -45,6 +46,7 @@ private:
     std::optional<qint64> m_databaseLead; // of its clock before the boot clock, ms
     Millis m_suspendedTo{0};
     bool m_hasRecovered = false;
+    std::pair<std::string, int> m_refused; // a group, and how often in a row its flush found the database unavailable
 };
 
 } // namespace mdash

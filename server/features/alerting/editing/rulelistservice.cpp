@@ -1,5 +1,7 @@
 #include "features/alerting/editing/rulelistservice.h"
 
+#include "model/failurereason.h"
+
 #include <algorithm>
 
 using namespace Qt::Literals::StringLiterals;
@@ -77,7 +79,8 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
         return tl::unexpected(seen.error());
     RuleListPage found;
     for (const CataloguedRule *each : *seen) {
-        const RuleTally tally = tallies->value(each->rule.uid);
+        RuleTally tally = tallies->value(each->rule.uid);
+        tally.lastError = withFailureReason(tally.lastError, tally.errorReason, caller.isServerAdmin);
         const QString state = listedStateOf(*each, tally);
         ++found.totals[state];
         if (!search.states.isEmpty() && !search.states.contains(state))

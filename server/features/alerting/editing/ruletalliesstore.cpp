@@ -1,5 +1,7 @@
 #include "features/alerting/editing/ruletalliesstore.h"
 
+#include "features/alerting/states/alertstatesstore.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -15,6 +17,7 @@ Result<QHash<QString, RuleTally>> RuleTalliesStore::of(OrgId orgId)
         RuleTally &tally = tallies[row.text(0)];
         tally.health = row.text(1);
         tally.lastError = row.text(2);
+        tally.errorReason = row.text(3);
     };
     return m_database
         .forEach(u"SELECT rule_uid, state, COUNT(*) FROM alert_instance WHERE org_id = ?"
@@ -22,8 +25,9 @@ Result<QHash<QString, RuleTally>> RuleTalliesStore::of(OrgId orgId)
                  {orgId}, count)
         .and_then([&] {
             return m_database.forEach(
-                u"SELECT rule_uid, health, last_error FROM alert_rule_state WHERE org_id = ? AND health IN ('error', 'nodata')"_s, {orgId},
-                noteHealth);
+                u"SELECT rule_uid, health, last_error, %1 FROM alert_rule_state WHERE org_id = ? AND health IN ('error', 'nodata')"_s.arg(
+                    errorReasonColumn),
+                {orgId}, noteHealth);
         })
         .map([&] { return std::move(tallies); });
 }

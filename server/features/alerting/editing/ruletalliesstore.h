@@ -11,7 +11,7 @@ struct RuleTally
 {
     qint64 firing = 0, pending = 0;
     QString health; // error or nodata; empty: well
-    QString lastError;
+    QString lastError, errorReason; // see AlertRuleState
 };
 
 /// Counts what evaluation has written, without reading an instance.

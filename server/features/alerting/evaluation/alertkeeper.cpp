@@ -2,9 +2,14 @@
 
 #include "features/alerting/rules/alertrulesstore.h"
 
+#include <QLoggingCategory>
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
+
+Q_DECLARE_LOGGING_CATEGORY(lcEvaluation)
+
 namespace {
 
 constexpr Millis deletedEvery{60'000}; // a node that had not heard of it may have written of a deleted rule
@@ -78,7 +83,8 @@ Result<void> AlertKeeper::followShards(EvaluationGraph &graph, const AlertCluste
     const auto evaluatedTo = [&look](const TrackedRule &rule) {
         return look.shards[static_cast<std::size_t>(rule.rule()->grid.shard)].evaluatedTo;
     };
-    for (const auto &rule : *m_knowledge.book.rules()) {
+    const auto rules = m_knowledge.book.rules();
+    for (const auto &rule : *rules) {
         const bool isMine = m_knowledge.shards.epochOf(rule->rule()->grid.shard) > 0;
         if (isMine && !rule->isHeld()) {
             gained.push_back(rule);
@@ -100,7 +106,8 @@ Result<void> AlertKeeper::followShards(EvaluationGraph &graph, const AlertCluste
             states.emplace(std::pair(state.orgId, state.ruleUid), std::move(state));
     }
     for (const auto &rule : gained) {
-        const AlertRule &known = rule->rule()->rule;
+        const PreparedRulePtr prepared = rule->rule();
+        const AlertRule &known = prepared->rule;
         std::optional<AlertRuleState> state;
         if (gained.size() <= fewRules) {
             auto found = store.find(known.orgId, known.uid);
@@ -162,7 +169,8 @@ Result<void> AlertKeeper::compare(EvaluationGraph &graph, qint64 now)
 qint64 AlertKeeper::recordedTo(const AlertClusterLook &look) const
 {
     qint64 to = look.now;
-    for (const auto &rule : *m_knowledge.book.rules()) {
+    const auto rules = m_knowledge.book.rules();
+    for (const auto &rule : *rules) {
         const int shard = rule->rule()->grid.shard;
         if (m_knowledge.shards.epochOf(shard) > 0)
             to = std::min(to, rule->isHeld() ? rule->recordedTo() : look.shards[static_cast<std::size_t>(shard)].evaluatedTo);
@@ -178,8 +186,15 @@ Result<void> AlertKeeper::endDeleted(EvaluationGraph &graph, qint64 now)
     for (AlertRuleState &state : *deleted) {
         if (m_knowledge.shards.epochOf(shardOfDeleted(state)) == 0)
             continue;
-        if (const auto done = endDeleted(graph, std::move(state), now); !done)
+        const QString uid = state.ruleUid;
+        const auto done = endDeleted(graph, std::move(state), now);
+        if (done)
+            continue;
+        if (done.error().code == ErrorCode::Unavailable)
             return done;
+        m_knowledge.metrics.countRecordFailure();
+        qCCritical(lcEvaluation).noquote() << "the alerts of a deleted rule cannot be resolved"
+                                           << "rule" << uid << "reason" << done.error().detail;
     }
     return {};
 }

@@ -2,6 +2,8 @@
 
 #include "base/utf8.h"
 #include "features/alerting/states/alertinstance.h"
+#include "features/alerting/states/storabletext.h"
+#include "features/queries/resultmemory.h"
 
 #include <set>
 
@@ -29,6 +31,12 @@ const std::string &sourceOf(const PreparedRule &rule, const std::string &refId)
     return expression;
 }
 
+Trouble troubleOf(const PreparedRule &rule, const std::string &refId, const std::string &what, const Error &error)
+{
+    constexpr qsizetype longest = 4'000;
+    return {true, refId, sourceOf(rule, refId), storableText(what + ": " + error.detail.left(longest).toStdString()), false, error.reason};
+}
+
 /// The query that gave too much to compute with.
 std::optional<Trouble> excess(const PreparedRule &rule, const QueryResults &data)
 {
@@ -45,14 +53,14 @@ Trouble causeOf(const PreparedRule &rule, const QueryResults &data, const Values
     if (error.messageId == "sse.dependencyError"_L1) {
         for (const auto &[refId, result] : data) {
             if (result.error)
-                return {true, refId, sourceOf(rule, refId), "query " + refId + ": " + result.error->detail.toStdString()};
+                return troubleOf(rule, refId, "query " + refId, *result.error);
         }
         for (const auto &[refId, value] : values) {
             if (!value && value.error().messageId != "sse.dependencyError"_L1)
-                return {true, refId, sourceOf(rule, refId), "expression " + refId + ": " + value.error().detail.toStdString()};
+                return troubleOf(rule, refId, "expression " + refId, value.error());
         }
     }
-    return {true, rule.condition(), sourceOf(rule, rule.condition()), rule.condition() + ": " + error.detail.toStdString()};
+    return troubleOf(rule, rule.condition(), rule.condition(), error);
 }
 
 Trouble withoutData(const PreparedRule &rule, const QueryResults &data)
@@ -80,6 +88,11 @@ std::optional<double> lastOf(const MathValue &value)
         return scalar->value;
     return std::nullopt;
 }
+
+struct LabelsBefore
+{
+    bool operator()(const Labels *a, const Labels *b) const { return *a < *b; }
+};
 
 /// Finds what each query and expression gave for a label set. Series are no single values, so they are not in it.
 class ValuesByLabels
@@ -111,17 +124,13 @@ public:
             if (value == found.end()) // what maths joins by fewer labels
                 value = findPart(found, labels);
             if (value != found.end())
-                all.push_back({refId, *value->first, value->second});
+                all.push_back({refId, storableLabels(*value->first), value->second});
         }
         return all;
     }
 
 private:
-    struct Less
-    {
-        bool operator()(const Labels *a, const Labels *b) const { return *a < *b; }
-    };
-    using Found = std::map<const Labels *, std::optional<double>, Less>;
+    using Found = std::map<const Labels *, std::optional<double>, LabelsBefore>;
     [[nodiscard]] static Found::const_iterator findPart(const Found &found, Labels labels)
     {
         if (!found.empty())
@@ -139,25 +148,98 @@ Verdict verdictOf(const std::optional<double> &value)
     return *value != 0 ? Verdict::Alerting : Verdict::Normal;
 }
 
-/// What made classic conditions hold, as `B0`, `B1`, …
-void addClassicMatches(AlertValues &values, const std::string &refId, const std::string &matches)
+/// The series that matched classic conditions, as `B0`, `B1`, …
+AlertValues classicMatchesOf(const std::string &refId, const std::string &matches)
 {
     constexpr std::size_t most = 100;
-    const auto document = JsonDocument::parse(matches);
+    const auto document = JsonDocument::parse(matches, {.bytes = matches.size()});
     const auto all = document ? document->root().elements() : std::vector<JsonValue>();
+    AlertValues values;
     for (std::size_t i = 0; i < std::min(all.size(), most); ++i) {
         bool isNumber = false;
         const double value = all[i]["value"].text().toDouble(&isNumber);
-        values.push_back({refId + std::to_string(i), readLabels(all[i]["labels"].json()), isNumber ? std::optional(value) : std::nullopt});
+        values.push_back({refId + std::to_string(i), storableLabels(readLabels(all[i]["labels"].json())),
+                          isNumber ? std::optional(value) : std::nullopt, storableText(std::string(all[i]["metric"].string()))});
+    }
+    return values;
+}
+
+/// A classic condition has only its matches as values. Under the compatibility switch they follow the others, and only while it fires.
+void addClassicMatches(AlertOutcome::Series &series, const PreparedRule &rule, const std::string &matches)
+{
+    if (rule.rule.behaviour != Behaviour::Legacy) {
+        series.values = classicMatchesOf(rule.condition(), matches);
+    } else if (series.verdict == Verdict::Alerting) {
+        for (AlertValue &match : classicMatchesOf(rule.condition(), matches))
+            series.values.emplace_back(std::move(match)).metric.reset();
     }
 }
 
-/// @p recovered has an entry for each of @p set, or none.
-void judgeSeries(AlertOutcome &outcome, const PreparedRule &rule, const Values &values, const ValueSet &set, const ValueSet &recovered)
+/// Of series that become one alert, the most urgent one counts.
+int urgencyOf(const AlertOutcome::Series &series)
 {
-    const std::string &condition = rule.condition();
+    if (series.verdict == Verdict::Normal)
+        return series.isRecovered.value_or(true) ? 0 : 2;
+    return series.verdict == Verdict::NoData ? 1 : 3;
+}
+
+/// Also for the copies in the rule's state and in the rows that store it.
+std::size_t sizeOfInstance(const AlertOutcome::Series &series)
+{
+    std::size_t bytes = sizeof series + sizeOf(series.labels) + 4 * textBytesOf(series.labels);
+    for (const AlertValue &value : series.values)
+        bytes += sizeof value + sizeOf(value.labels) + 4 * textBytesOf(value.labels);
+    return bytes;
+}
+
+/// Collects the instances of one evaluation.
+class JudgedSeries
+{
+public:
+    JudgedSeries(const PreparedRule &rule, const MemoryBudget &budget) : m_rule(rule), m_memory(budget) {}
+
+    /// @p own are the labels that the query gave the series; they must outlive this object.
+    Result<void> add(AlertOutcome::Series series, const Labels &own)
+    {
+        if (auto room = m_memory.add(sizeOfInstance(series)); !room)
+            return room;
+        if (const std::size_t bytes = textBytesOf(series.labels); bytes > 2 * mostAlertLabelBytes && !m_rule.settings.recording)
+            return fail(ErrorCode::TooLarge,
+                        u"a series has %1 bytes of labels: at most %2 are accepted"_s.arg(bytes).arg(2 * mostAlertLabelBytes));
+        const auto [place, isNew] = m_known.try_emplace(series.labelsHash, Known{m_all.size(), {}});
+        const bool mayMerge = !m_rule.isOfPrometheus && !m_rule.settings.recording;
+        if (!place->second.sources.insert(&own).second || (!isNew && !mayMerge))
+            return fail(ErrorCode::Unprocessable, u"there are two series with the labels "_s + fromUtf8(writeLabels(series.labels)));
+        if (isNew)
+            m_all.push_back(std::move(series));
+        else if (AlertOutcome::Series &first = m_all[place->second.position]; urgencyOf(series) > urgencyOf(first))
+            first = std::move(series);
+        return {};
+    }
+
+    [[nodiscard]] std::vector<AlertOutcome::Series> take() { return std::move(m_all); }
+
+private:
+    struct Known
+    {
+        std::size_t position = 0;
+        std::set<const Labels *, LabelsBefore> sources;
+    };
+
+    const PreparedRule &m_rule;
+    const MemoryCharge m_memory;
+    std::vector<AlertOutcome::Series> m_all;
+    std::map<std::string, Known> m_known; // by the hash of the instance's labels
+};
+
+/// @p recovered has an entry for each of @p set, or none.
+Result<std::vector<AlertOutcome::Series>> judgeSeries(const PreparedRule &rule, const Values &values, const ValueSet &set,
+                                                      const ValueSet &recovered, const MemoryBudget &budget)
+{
+    if (set.values.size() > AlertOutcome::mostInstances)
+        return fail(ErrorCode::TooLarge, fromUtf8(tooMany(set.values.size())));
     const ValuesByLabels byLabels(values);
-    std::set<std::string> known;
+    JudgedSeries judged(rule, budget);
     for (std::size_t i = 0; i < set.values.size(); ++i) {
         const Labels &labels = labelsOf(set.values[i]);
         const std::optional<double> value = lastOf(set.values[i]);
@@ -166,53 +248,44 @@ void judgeSeries(AlertOutcome &outcome, const PreparedRule &rule, const Values &
         AlertOutcome::Series series{.values = byLabels.of(labels), .verdict = verdictOf(value), .value = value};
         if (i < recovered.values.size())
             series.isRecovered = lastOf(recovered.values[i]) == 1.0;
-        if (!set.customJson.empty() && series.verdict == Verdict::Alerting)
-            addClassicMatches(series.values, condition, set.customJson);
+        if (!set.customJson.empty())
+            addClassicMatches(series, rule, set.customJson);
         series.labels = rule.labelsFor(labels, series.values);
         series.labelsHash = labelsHashOf(series.labels);
-        if (!known.insert(series.labelsHash).second) {
-            outcome.series.clear();
-            outcome.trouble = Trouble{true, condition, sourceOf(rule, condition),
-                                      "condition " + condition + " gave two series with the labels " + writeLabels(series.labels)};
-            return;
-        }
-        outcome.series.push_back(std::move(series));
+        series.replaced = rule.replacedIn(labels);
+        if (const auto added = judged.add(std::move(series), labels); !added)
+            return tl::unexpected(added.error());
     }
+    return judged.take();
 }
 
 } // namespace
 
 AlertOutcome judge(const PreparedRule &rule, qint64 tick, const QueryResults &data)
 {
-    AlertOutcome outcome{tick, {}, excess(rule, data)};
-    if (outcome.trouble)
-        return outcome;
+    if (auto trouble = excess(rule, data))
+        return {tick, {}, std::move(trouble)};
     const std::string &condition = rule.condition();
-    Values values = rule.expressions.evaluate(data, Millis(tick));
+    const MemoryBudget budget = budgetAfter(data, rule.memoryOwner);
+    Values values = rule.expressions.evaluate(data, budget, Millis(tick));
     const auto recovered = values.extract(std::string(PreparedRule::recoveryRefId));
     if (const auto asked = data.find(condition); asked != data.end() && !values.contains(condition))
-        values.emplace(condition, asked->second.error ? tl::unexpected(*asked->second.error) : valuesOf(asked->second.frames, condition));
+        values.emplace(condition,
+                       asked->second.error ? tl::unexpected(*asked->second.error) : valuesOf(asked->second.frames, condition, budget));
     const auto judged = values.find(condition);
     if (judged == values.end() || !judged->second) {
         const Error unknown{ErrorCode::InvalidInput, u"the condition is none of the rule's queries and expressions"_s, {}, {}};
-        outcome.trouble = causeOf(rule, data, values, judged == values.end() ? unknown : judged->second.error());
-        return outcome;
+        return {tick, {}, causeOf(rule, data, values, judged == values.end() ? unknown : judged->second.error())};
     }
-    const ValueSet &set = *judged->second;
-    if (set.values.size() > AlertOutcome::mostInstances) {
-        outcome.trouble =
-            Trouble{true, condition, sourceOf(rule, condition), "condition " + condition + " gave " + tooMany(set.values.size())};
-        return outcome;
-    }
-    if (recovered && !recovered.mapped()) {
-        outcome.trouble =
-            Trouble{true, condition, sourceOf(rule, condition), "unloadEvaluator: " + recovered.mapped().error().detail.toStdString()};
-        return outcome;
-    }
-    judgeSeries(outcome, rule, values, set, recovered ? *recovered.mapped() : ValueSet());
-    if (outcome.series.empty() && !outcome.trouble)
-        outcome.trouble = withoutData(rule, data);
-    return outcome;
+    if (recovered && !recovered.mapped())
+        return {tick, {}, troubleOf(rule, condition, "unloadEvaluator", recovered.mapped().error())};
+    static const ValueSet none;
+    auto series = judgeSeries(rule, values, *judged->second, recovered ? *recovered.mapped() : none, budget);
+    if (!series)
+        return {tick, {}, troubleOf(rule, condition, "condition " + condition, series.error())};
+    if (series->empty())
+        return {tick, {}, withoutData(rule, data)};
+    return {tick, *std::move(series), {}};
 }
 
 } // namespace mdash

@@ -19,6 +19,7 @@ struct AlertOutcome
         Verdict verdict = Verdict::Normal;
         std::optional<bool> isRecovered; // of a condition with a recovery value: this decides once the instance is pending or fires
         std::optional<double> value; // of the condition
+        Labels replaced{}; // see PreparedRule::replacedIn()
     };
     /// Why there are no series.
     struct Trouble
@@ -27,6 +28,7 @@ struct AlertOutcome
         std::string refId, datasourceUid; // of the queries that are to blame
         std::string text; // a sentence for people; empty without data
         bool isBlind = false; // the source answers nothing at all
+        QString reason{}; // Error::reason: for server administrators only
     };
 
     qint64 tick = 0; // the evaluation's instant, ms of the database's clock
@@ -34,7 +36,8 @@ struct AlertOutcome
     std::optional<Trouble> trouble;
 };
 
-/// Evaluates the expressions of @p rule on @p data, the results of its queries at @p tick, and judges its condition. Pure.
+/// Evaluates the expressions of @p rule on @p data, the results of its queries at @p tick, and judges its condition. The work
+/// counts toward the memory budget of @p data. Thread-safe.
 [[nodiscard]] AlertOutcome judge(const PreparedRule &rule, qint64 tick, const QueryResults &data);
 
 } // namespace mdash

@@ -1,6 +1,8 @@
 #include "features/alerting/evaluation/alertprogress.h"
 
 #include "features/alerting/routing/policyroutes.h"
+#include "features/alerting/states/storabletext.h"
+#include "features/queries/resultmemory.h"
 
 namespace mdash {
 namespace {
@@ -52,19 +54,34 @@ Wish wishOf(const AlertRule &rule, bool isError)
     return Wish::OwnState;
 }
 
+/// True if that changes the annotations.
+bool setStateReason(AlertInstance &one, const std::string &reason)
+{
+    if (reason.empty())
+        return one.annotations.erase(stateReasonAnnotation) > 0;
+    return std::exchange(one.annotations[stateReasonAnnotation], reason) != reason;
+}
+
 /// One evaluation.
 class Step
 {
 public:
-    Step(const PreparedRule &rule, AlertInstances before, qint64 tick) : m_rule(rule), m_tick(tick)
+    Step(const PreparedRule &rule, AlertInstances before, qint64 tick)
+        : m_rule(rule), m_tick(tick), m_memory(MemoryBudget(rule.memoryOwner))
     {
         m_progress.instances = std::move(before);
     }
 
     AlertProgress run(const AlertOutcome &outcome)
     {
-        for (const AlertOutcome::Series &series : outcome.series)
-            follow(series);
+        auto annotations = annotationsOf(outcome.series);
+        if (!annotations) {
+            m_memory = MemoryCharge(MemoryBudget(m_rule.memoryOwner));
+            return run(
+                {m_tick, {}, Trouble{true, m_rule.condition(), "__expr__", "annotations: " + annotations.error().detail.toStdString()}});
+        }
+        for (std::size_t i = 0; i < outcome.series.size(); ++i)
+            follow(outcome.series[i], {outcome.series[i].values, std::move((*annotations)[i])});
         if (outcome.trouble)
             follow(*outcome.trouble);
         else if (m_progress.error.empty())
@@ -76,6 +93,38 @@ public:
     }
 
 private:
+    /// What an instance shows after this evaluation.
+    struct Texts
+    {
+        const AlertValues &values;
+        Labels annotations;
+    };
+
+    /// Charged six times, for the copies that states, rows and notifications hold.
+    Result<Labels> expanded(const Labels &labels, const AlertValues &values, const Labels &replaced)
+    {
+        if (const auto room = m_memory.add(0); !room && room.error().code == ErrorCode::TooLarge)
+            return tl::unexpected(room.error());
+        Labels annotations = m_rule.annotationsFor(labels, values, replaced);
+        return m_memory.add(sizeOf(annotations) + 5 * textBytesOf(annotations)).map([&] { return std::move(annotations); });
+    }
+
+    /// For each of @p all, before any state changes. Series that are and stay Normal need none.
+    Result<std::vector<Labels>> annotationsOf(const std::vector<AlertOutcome::Series> &all)
+    {
+        std::vector<Labels> annotations(all.size());
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            const auto known = m_progress.instances.find(all[i].labelsHash);
+            if (all[i].verdict == Verdict::Normal && (known == m_progress.instances.end() || known->second.state == AlertState::Normal))
+                continue;
+            auto texts = expanded(all[i].labels, all[i].values, all[i].replaced);
+            if (!texts)
+                return tl::unexpected(texts.error());
+            annotations[i] = *std::move(texts);
+        }
+        return annotations;
+    }
+
     AlertInstance &instance(const std::string &hash, const Labels &labels)
     {
         const auto [place, isNew] = m_progress.instances.try_emplace(hash);
@@ -91,17 +140,32 @@ private:
         return place->second;
     }
 
-    void follow(const AlertOutcome::Series &series)
+    void follow(const AlertOutcome::Series &series, Texts texts)
     {
+        const Wish wish = wishOf(m_rule.rule, false);
+        if (series.verdict == Verdict::NoData && wish == Wish::OwnState && m_rule.rule.behaviour != Behaviour::Legacy)
+            return reportWithoutData(series, std::move(texts));
         AlertInstance &one = instance(series.labelsHash, series.labels);
         if (series.verdict == Verdict::NoData) {
-            const Wish wish = wishOf(m_rule.rule, false);
-            enter(one, wish == Wish::OwnState ? AlertState::NoData : wished(one, wish), "NoData", series.values);
+            enter(one, wish == Wish::OwnState ? AlertState::NoData : wished(one, wish), "NoData", &texts);
         } else {
             const bool isAbove = one.state == AlertState::Pending || one.state == AlertState::Alerting;
             const bool fires = series.verdict == Verdict::Alerting || (isAbove && !series.isRecovered.value_or(true));
-            enter(one, next(one, fires, m_rule.rule, m_tick), {}, series.values);
+            enter(one, next(one, fires, m_rule.rule, m_tick), {}, &texts);
         }
+    }
+
+    /// The rule's own alert for the series ends, and an alert DatasourceNoData takes its place.
+    void reportWithoutData(const AlertOutcome::Series &series, Texts texts)
+    {
+        if (const auto own = m_progress.instances.find(series.labelsHash); own != m_progress.instances.end()) {
+            if (own->second.state != AlertState::Normal)
+                own->second.lastTick = m_tick;
+            enter(own->second, AlertState::Normal, "NoData");
+        }
+        Labels labels = series.labels;
+        labels["rulename"] = std::exchange(labels["alertname"], noDataAlertName);
+        enter(instance(labelsHashOf(labels), labels), AlertState::NoData, "NoData", &texts);
     }
 
     [[nodiscard]] AlertState wished(const AlertInstance &one, Wish wish) const
@@ -114,6 +178,7 @@ private:
     {
         m_progress.health = trouble.isError ? "error" : "nodata";
         m_progress.error = trouble.text;
+        m_progress.errorReason = trouble.reason;
         if (m_rule.settings.recording)
             return;
         if (trouble.isBlind) { // a source that returns has its usual patience to bring each series again
@@ -127,7 +192,7 @@ private:
                 if (isOfSource(one))
                     continue;
                 one.lastTick = m_tick;
-                enter(one, wished(one, wish), reason, {});
+                enter(one, wished(one, wish), reason);
                 m_isTold = true;
             }
             if (m_isTold)
@@ -138,7 +203,7 @@ private:
         if (trouble.isBlind && wish == Wish::OwnState)
             labels[blindLabel] = "true";
         AlertInstance &one = instance(labelsHashOf(labels), labels);
-        enter(one, wish != Wish::OwnState ? wished(one, wish) : trouble.isError ? AlertState::Error : AlertState::NoData, reason, {});
+        enter(one, wish != Wish::OwnState ? wished(one, wish) : trouble.isError ? AlertState::Error : AlertState::NoData, reason);
         if (trouble.isError)
             one.annotations["Error"] = trouble.text;
     }
@@ -164,24 +229,46 @@ private:
                 continue;
             }
             if (isMissing) // a query that filters says by leaving a series out that it is well: "keep firing for" holds for that too
-                enter(one, next(one, false, m_rule.rule, m_tick), isOfSource(one) ? "" : "MissingSeries", {});
+                enter(one, next(one, false, m_rule.rule, m_tick), isOfSource(one) ? "" : "MissingSeries");
             ++place;
         }
     }
 
-    void enter(AlertInstance &one, AlertState state, const std::string &reason, const AlertValues &values)
+    /// Without new values an instance keeps the texts that it has. True if they change.
+    bool updateTexts(AlertInstance &one, Texts *texts)
+    {
+        const bool hasValues = texts && !texts->values.empty();
+        if (!hasValues && one.annotations.size() > one.annotations.count(stateReasonAnnotation))
+            return false;
+        Labels annotations = texts ? std::move(texts->annotations) : expanded(one.labels, {}, {}).value_or(Labels());
+        if (const auto reason = one.annotations.find(stateReasonAnnotation); reason != one.annotations.end())
+            annotations.insert(*reason);
+        const std::string value = std::exchange(one.value, hasValues ? writeAlertValues(texts->values) : std::string());
+        annotations.swap(one.annotations);
+        return value != one.value || annotations != one.annotations;
+    }
+
+    /// The text of the annotation grafana_state_reason.
+    [[nodiscard]] std::string shownReason(AlertState state, const std::string &reason) const
+    {
+        const bool isError = reason == "Error";
+        if (state == AlertState::NoData || state == AlertState::Error)
+            return {};
+        if (m_rule.isOfPrometheus && !isError)
+            return {}; // a series that the query leaves out has simply recovered
+        return (isError || reason == "NoData") && wishOf(m_rule.rule, isError) == Wish::KeepLast ? reason + ", KeepLast" : reason;
+    }
+
+    void enter(AlertInstance &one, AlertState state, const std::string &reason, Texts *texts = nullptr)
     {
         const bool wasFiring = one.isFiring(), wasNormal = one.state == AlertState::Normal;
         const AlertState from = std::exchange(one.state, state);
         one.reason = reason;
         if (state == AlertState::Normal && wasNormal)
             return;
-        if (!values.empty() || one.annotations.empty()) {
-            const std::string value = std::exchange(one.value, writeAlertValues(values));
-            const Labels annotations = std::exchange(one.annotations, m_rule.annotationsFor(one.labels, values));
-            if (value != one.value || annotations != one.annotations)
-                m_progress.changed.insert(one.labelsHash);
-        }
+        const bool hasOtherTexts = updateTexts(one, texts);
+        if (setStateReason(one, shownReason(state, reason)) || hasOtherTexts)
+            m_progress.changed.insert(one.labelsHash);
         if (from == state)
             return;
         m_progress.changed.insert(one.labelsHash);
@@ -198,6 +285,7 @@ private:
 
     const PreparedRule &m_rule;
     const qint64 m_tick;
+    MemoryCharge m_memory; // of annotations
     AlertProgress m_progress;
     bool m_isTold = false;
 };
@@ -221,6 +309,7 @@ AlertProgress endAll(AlertInstances before, qint64 tick, const std::string &reas
             one.resolvedAt = tick;
         one.state = AlertState::Normal;
         one.reason = reason;
+        setStateReason(one, reason);
         one.since = one.lastTick = tick;
         progress.instances.insert({hash, std::move(one)});
     }
@@ -245,6 +334,8 @@ AlertProgress advanceChanged(const PreparedRule &rule, AlertInstances before, co
             now.since = now.state == AlertState::Pending ? now.since : old->second.since;
         else
             transition.reason = now.reason = now.isFiring() ? now.reason : "Updated";
+        if (now.reason == "Updated")
+            setStateReason(now, now.reason);
         before.erase(old);
         return transition.from == transition.to;
     });

@@ -7,10 +7,13 @@
 
 namespace mdash {
 
-// The state machine of alert rules: pure functions of what was the case and what an evaluation found.
+// The state machine of alert rules: functions of what was the case and what an evaluation found.
 
 /// The label alertname of alerts that tell of a query, not of what it watches.
 inline constexpr std::string_view noDataAlertName = "DatasourceNoData", errorAlertName = "DatasourceError";
+
+/// The annotation that says why an alert has a state that its condition did not give it: "MissingSeries", "NoData, KeepLast", …
+inline constexpr const char *stateReasonAnnotation = "grafana_state_reason";
 
 /// Instances of a rule by the hash of their labels, Normal ones too.
 using AlertInstances = std::map<std::string, AlertInstance>;
@@ -31,9 +34,11 @@ struct AlertProgress
     bool hasOtherNormal = false; // the set of Normal instances differs from before
     std::string health = "ok"; // ok, nodata or error
     std::string error; // why not ok, or what of the rule cannot be read
+    QString errorReason; // Error::reason: for server administrators only
 };
 
 /// What follows for @p rule when @p outcome is found after @p before. Missed evaluations neither start nor end a timer.
+/// Annotations over the memory budget make the evaluation an error.
 [[nodiscard]] AlertProgress advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
 /// The same for the first evaluation after the rule was changed: timers begin anew, and what does not fire any more or not yet ends with
 /// the reason "Updated". What goes on firing is not told again.

@@ -3,6 +3,7 @@
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/evaluation/alertgrouping.h"
 #include "features/alerting/evaluation/severalrows.h"
+#include "features/alerting/states/storabletext.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -32,10 +33,12 @@ Result<bool> AlertRecorder::claim(const ShardHold &hold, const AlertRecord &reco
     return m_database
         .execute(
             u"UPDATE alert_rule_state SET version = version + 1, epoch = ?, last_tick = ?, rule_version = ?, config_version = ?, health = ?,"
-            " last_error = ?, normal = ? WHERE org_id = ? AND rule_uid = ? AND version = ? AND epoch <= ? AND last_tick < ?"
+            " last_error = ?, error_reason = ?, reason_version = ?, normal = ?"
+            " WHERE org_id = ? AND rule_uid = ? AND version = ? AND epoch <= ? AND last_tick < ?"
             " AND rule_version <= ? AND config_version <= ?"
             " AND EXISTS (SELECT 1 FROM alert_shard WHERE shard = ? AND owner = ? AND epoch = ?)"_s,
-            {hold.epoch, record.tick, record.ruleVersion, configVersion, SqlValue::text(record.health), SqlValue::text(record.error),
+            {hold.epoch, record.tick, record.ruleVersion, configVersion, SqlValue::text(record.health),
+             SqlValue::text(storableText(record.error)), SqlValue::text(storableText(record.errorReason.toStdString())), record.version + 1,
              packNormal(record.normal), record.orgId, record.ruleUid, record.version, hold.epoch, record.tick, record.ruleVersion,
              configVersion, hold.shard, m_owner, hold.epoch})
         .map(anyRow);
@@ -47,7 +50,7 @@ Result<void> AlertRecorder::writeInstances(const AlertRecord &record)
     for (const AlertInstance *one : record.instances) {
         rows.push_back({record.orgId, record.ruleUid, SqlValue::text(one->labelsHash), SqlValue::text(writeLabels(one->labels)),
                         SqlValue::text(writeLabels(one->annotations)), nameOf(one->state), SqlValue::text(one->reason),
-                        SqlValue::text(one->value), one->startsAt, one->since, SqlValue(one->resolvedAt), one->lastTick});
+                        SqlValue::text(storableText(one->value)), one->startsAt, one->since, SqlValue(one->resolvedAt), one->lastTick});
     }
     return writeRows(m_database, rows, [](const Dialect &dialect, qsizetype count) {
         return dialect.upsert(u"alert_instance"_s, {u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s},
@@ -67,7 +70,7 @@ Result<void> AlertRecorder::writeTransitions(const AlertRecord &record)
     for (const AlertTransition &one : record.transitions) {
         const Labels *known = labels[one.labelsHash];
         rows.push_back({record.orgId, record.ruleUid, SqlValue::text(one.labelsHash), record.tick, nameOf(one.from), nameOf(one.to),
-                        SqlValue::text(one.reason), SqlValue::text(one.value),
+                        SqlValue::text(one.reason), SqlValue::text(storableText(one.value)),
                         known ? SqlValue::text(writeLabels(*known)) : SqlValue(std::nullopt), routes});
     }
     return writeRows(m_database, rows, [](const Dialect &dialect, qsizetype count) {
@@ -98,21 +101,39 @@ Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationC
         });
 }
 
-Result<bool> AlertRecorder::record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config)
+Result<bool> AlertRecorder::claimed(const ShardHold &hold, const AlertRecord &record, qint64 configVersion,
+                                    const std::function<Result<void>()> &writeMore)
 {
     const auto done = m_database.transact([&](Transaction &) -> Result<void> {
-        const auto claimed = claim(hold, record, config.version);
-        if (!claimed)
-            return tl::unexpected(claimed.error());
-        if (!*claimed)
+        const auto isOurs = claim(hold, record, configVersion);
+        if (!isOurs)
+            return tl::unexpected(isOurs.error());
+        if (!*isOurs)
             return fail(ErrorCode::Conflict, u"another node has gone on with the rule"_s, fenced);
-        return write(record, config);
+        return writeMore();
     });
     if (!done && done.error().messageId == fenced)
         return false;
-    if (done && m_listener)
-        m_listener(record);
     return done.map([] { return true; });
+}
+
+Result<bool> AlertRecorder::record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config)
+{
+    const auto written = claimed(hold, record, config.version, [&] { return write(record, config); });
+    if (written.value_or(false) && m_listener)
+        m_listener(record);
+    return written;
+}
+
+Result<bool> AlertRecorder::recordHealth(const ShardHold &hold, const AlertRecord &record, qint64 configVersion)
+{
+    return claimed(hold, record, configVersion, [] { return Result<void>(); });
+}
+
+bool AlertRecorder::isWritable(OrgId orgId, const QString &ruleUid)
+{
+    return m_database.execute(u"UPDATE alert_rule_state SET version = version WHERE org_id = ? AND rule_uid = ?"_s, {orgId, ruleUid})
+        .has_value();
 }
 
 Result<bool> AlertRecorder::adopt(OrgId orgId, const QString &ruleUid, int ruleVersion)

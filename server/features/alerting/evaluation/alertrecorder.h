@@ -28,6 +28,7 @@ struct AlertRecord
     bool isRegrouped = false; // the policies or the rule are newer than those that its instances are grouped by
     OwnRoutes routes;
     bool isMissingWell = false; // a series that is left out has resolved, as in Prometheus' rules
+    QString errorReason{}; // see AlertRuleState
 };
 
 /// Writes states of rules, and wakes the groups that have to be told. One per thread that needs it.
@@ -45,6 +46,10 @@ public:
     /// One transaction. False if another node holds the shard, or somebody knew a newer version of the rule, its state or the policies:
     /// then nothing is written, and what this node knows of the rule is old.
     [[nodiscard]] Result<bool> record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config);
+    /// Writes only the rule's own row, with its health and error; @p configVersion is the one that the row has. False as for record().
+    [[nodiscard]] Result<bool> recordHealth(const ShardHold &hold, const AlertRecord &record, qint64 configVersion);
+    /// Whether the database accepts a write to the rule's row now. Changes nothing.
+    [[nodiscard]] bool isWritable(OrgId orgId, const QString &ruleUid);
     /// Instances, groups and history alone, in a transaction of the caller, who sees to it that nobody else writes these instances.
     Result<void> write(const AlertRecord &record, const NotificationConfig &config);
     /// A rule that was deleted and made again counts its versions anew: lets a state of its former life be followed. False if the rule has
@@ -53,6 +58,9 @@ public:
 
 private:
     Result<bool> claim(const ShardHold &hold, const AlertRecord &record, qint64 configVersion);
+    /// claim() and @p writeMore in one transaction, which is rolled back if the node is fenced.
+    Result<bool> claimed(const ShardHold &hold, const AlertRecord &record, qint64 configVersion,
+                         const std::function<Result<void>()> &writeMore);
     Result<void> writeInstances(const AlertRecord &record);
     Result<void> writeTransitions(const AlertRecord &record);
 

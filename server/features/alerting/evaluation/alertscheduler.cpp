@@ -57,9 +57,9 @@ void AlertScheduler::begin(qint64 tick, qint64 dueAt, std::vector<EvaluationRun:
         const auto to = rules.begin() + static_cast<std::ptrdiff_t>(std::min(rules.size(), first + mostRulesOfRun));
         const auto run = std::make_shared<EvaluationRun>(
             tick, std::vector(std::make_move_iterator(from), std::make_move_iterator(to)), m_limits, m_clock,
-            [this, begunAt = m_clock.now()](const EvaluationRun::Rule &rule, qint64 at, QueryResults results) {
+            [this, begunAt = m_clock.now()](const EvaluationRun::Rule &rule, qint64 at, EvaluationRun::Answers answers) {
                 rule.tracked->setTook(m_clock.now() - begunAt);
-                judgeSoon(rule, at, std::move(results));
+                judgeSoon(rule, at, std::move(answers));
             });
         m_runs.push_back(run);
         m_post([this, run, dueAt](EvaluationGraph &graph) {
@@ -69,9 +69,10 @@ void AlertScheduler::begin(qint64 tick, qint64 dueAt, std::vector<EvaluationRun:
     }
 }
 
-void AlertScheduler::judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, QueryResults results)
+void AlertScheduler::judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, EvaluationRun::Answers answers)
 {
-    m_post([this, rule, tick, results = std::move(results)](EvaluationGraph &graph) {
+    m_post([this, rule, tick, answers = std::move(answers)](EvaluationGraph &graph) {
+        const QueryResults results = answers.copied();
         AlertOutcome outcome = judge(*rule.rule, tick, results);
         const auto blamed = outcome.trouble ? results.find(outcome.trouble->refId) : results.end();
         const std::optional<Error> error = blamed == results.end() ? std::nullopt : blamed->second.error;
@@ -79,7 +80,7 @@ void AlertScheduler::judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, Que
             rule.tracked->drop();
         else if (error && isNoAnswer(*error))
             inquire(rule, std::move(outcome));
-        else if (rule.rule->settings.recording && !outcome.trouble)
+        else if (rule.rule->settings.recording && !(outcome.trouble && outcome.trouble->isError))
             writeSamples(rule, std::move(outcome), graph);
         else
             finish(rule, std::move(outcome), graph);
@@ -105,15 +106,25 @@ void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, AlertOutcome 
     if (target.empty())
         target = share.recordingTarget.empty() && !rule.rule->queries.empty() ? rule.rule->queries.front().query.datasourceUid
                                                                               : share.recordingTarget;
-    const auto end = [this, rule, target, tick = outcome.tick](const Result<EgressResponse> &answer) {
-        AlertOutcome written{tick, {}, {}};
-        if (const auto result = remoteWriteResult(answer); !result)
-            written.trouble = {true, rule.rule->condition(), target, "writing to " + target + ": " + result.error().detail.toStdString()};
+    const auto current = std::make_shared<const WrittenSeries>(writtenSeriesOf(target, outcome));
+    std::vector<std::string> ended;
+    if (const auto former = rule.tracked->written(); former && former->targetUid == target)
+        std::ranges::set_difference(former->labels, current->labels, std::back_inserter(ended));
+    if (outcome.trouble && ended.empty())
+        return finish(rule, std::move(outcome), graph);
+    const auto end = [this, rule, current, tick = outcome.tick, noData = outcome.trouble](const Result<EgressResponse> &answer) {
+        AlertOutcome written{tick, {}, noData};
+        if (const auto result = remoteWriteResult(answer); result) {
+            rule.tracked->setWritten(current);
+        } else {
+            const std::string text = "writing to " + current->targetUid + ": " + result.error().detail.toStdString();
+            written.trouble = {true, rule.rule->condition(), current->targetUid, text, false, result.error().reason};
+        }
         finishSoon(rule, std::move(written));
         return true;
     };
     auto request = graph.queries.source(rule.rule->rule.orgId, {{}, target}).and_then([&](const auto &source) {
-        return remoteWriteRequest(*source, outcome);
+        return remoteWriteRequest(*source, outcome, ended);
     });
     if (!request)
         end(tl::unexpected(request.error()));
@@ -145,10 +156,13 @@ void AlertScheduler::settle(TrackedRule &rule, EvaluationGraph &graph)
     const PreparedRulePtr known = rule.rule();
     const auto config = m_knowledge.share.configs.find(known->rule.orgId, graph.configs);
     const auto now = m_knowledge.time.now();
-    if (!config || !now)
+    if (!now || (!config && config.error().code == ErrorCode::Unavailable))
         return; // the results wait
     const ShardHold hold{known->grid.shard, m_knowledge.shards.epochOf(known->grid.shard)};
-    if (rule.settle(hold, graph.recorder, **config, *now) == TrackedRule::Settled::Fenced) {
+    const auto settled = config ? rule.settle(hold, graph.recorder, **config, *now) : rule.reject(hold, graph.recorder, config.error());
+    if (settled == TrackedRule::Settled::Failed)
+        m_knowledge.metrics.countRecordFailure();
+    if (settled == TrackedRule::Settled::Fenced) {
         m_knowledge.metrics.countFenced();
         m_knowledge.share.configs.forget(); // it may have been the policies that are old
     }

@@ -24,7 +24,7 @@ public:
 
 private:
     void begin(qint64 tick, qint64 dueAt, std::vector<EvaluationRun::Rule> rules);
-    void judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, QueryResults results);
+    void judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, EvaluationRun::Answers answers);
     /// Has @p outcome, whose query got no answer, count once it is known who is to blame.
     void inquire(const EvaluationRun::Rule &rule, AlertOutcome outcome);
     void writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph);

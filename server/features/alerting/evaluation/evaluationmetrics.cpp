@@ -28,6 +28,8 @@ EvaluationMetrics::EvaluationMetrics(prometheus::Registry &registry)
                                       "Evaluations that did not begin, since the one before was not over.")),
       m_fenced(evaluationCounter(registry, "md_alert_record_fenced_total",
                                  "States of rules that were not written, since another node had gone on.")),
+      m_recordFailures(evaluationCounter(registry, "md_alert_record_failures_total",
+                                         "States of rules that could not be stored although the database was available.")),
       m_divergence(prometheus::BuildCounter()
                        .Name("md_alert_divergence_total")
                        .Help("Changes of alerts that this node's own evaluation at the same instant does not confirm.")

@@ -17,6 +17,7 @@ public:
     void countEvaluation(bool hasFailed);
     void countMissed();
     void countFenced() { m_fenced.Increment(); }
+    void countRecordFailure() { m_recordFailures.Increment(); }
     /// This node found something else than the one that wrote the state.
     void countDivergence(const std::string &rule) { m_divergence.Add({{"rule", rule}}).Increment(); }
     /// How late an evaluation began.
@@ -27,6 +28,7 @@ public:
 
 private:
     prometheus::Counter &m_evaluations, &m_fieldEvaluations, &m_failures, &m_fieldFailures, &m_missed, &m_fieldMissed, &m_fenced;
+    prometheus::Counter &m_recordFailures;
     prometheus::Family<prometheus::Counter> &m_divergence;
     prometheus::Gauge &m_behind, &m_fieldBehind, &m_held, &m_epoch, &m_fieldRules, &m_fieldHash;
 };

@@ -10,6 +10,14 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
+QueryResults EvaluationRun::Answers::copied() const
+{
+    QueryResults results;
+    for (const auto &[refId, result] : *this)
+        results.emplace(refId, *result);
+    return results;
+}
+
 EvaluationRun::EvaluationRun(qint64 tick, std::vector<Rule> rules, Limits limits, const BootClock &clock, OnAnswered onAnswered)
     : m_tick(tick), m_rules(std::move(rules)), m_limits(limits), m_clock(clock), m_deadline(clock.now() + limits.timeout),
       m_onAnswered(std::move(onAnswered)), m_waiting(m_rules.size())
@@ -23,12 +31,15 @@ EvaluationRun::EvaluationRun(qint64 tick, std::vector<Rule> rules, Limits limits
                 asked.query.isUnwanted = m_isUnwanted;
             }
             m_asked[place->second].rules.push_back(number);
-            m_waiting[number].asked.push_back(place->second);
             ++m_waiting[number].missing;
         }
-        if (m_waiting[number].asked.empty())
+        if (m_waiting[number].missing == 0)
             m_withoutQueries.push_back(number);
     }
+    // A query that several rules share must not fail because one of them has other, greedy queries.
+    std::map<std::vector<std::size_t>, MemoryBudget> budgets; // by the rules that wait
+    for (Asked &asked : m_asked)
+        asked.budget = budgets.try_emplace(asked.rules, MemoryBudget::Owner::Node).first->second;
     m_open = m_asked.size() + 1;
 }
 
@@ -51,6 +62,7 @@ void EvaluationRun::ask(QueryService &queries)
             if (asked.askAt && *asked.askAt <= m_clock.now()) {
                 asked.askAt.reset();
                 due.push_back({number, ++asked.attempts, asked.orgId, asked.query});
+                due.back().query.memory = MemoryCharge(asked.budget);
             }
         }
         withoutQueries.swap(m_withoutQueries);
@@ -68,10 +80,10 @@ void EvaluationRun::ask(QueryService &queries)
     m_open -= isFirst ? 1 : 0;
 }
 
-/// What another server or the network is to blame for may go better the next time.
+/// What another server, the network or other work of the node is to blame for may go better the next time.
 bool EvaluationRun::isWorthRepeating(const Asked &asked, const Error &error) const
 {
-    return isNoAnswer(error) && asked.attempts < m_limits.attempts;
+    return (isNoAnswer(error) || error.messageId == MemoryCharge::nodeIsFull) && asked.attempts < m_limits.attempts;
 }
 
 void EvaluationRun::answer(std::size_t number, int attempt, QueryResult result)
@@ -89,8 +101,10 @@ void EvaluationRun::answer(std::size_t number, int attempt, QueryResult result)
             return;
         }
         asked.isAnswered = true;
-        asked.result = std::move(result);
+        asked.budget = {};
+        const auto shared = std::make_shared<const QueryResult>(std::move(result));
         for (const std::size_t rule : asked.rules) {
+            m_waiting[rule].answers.emplace(asked.query.refId, shared);
             if (--m_waiting[rule].missing == 0)
                 done.push_back(rule);
         }
@@ -101,14 +115,11 @@ void EvaluationRun::answer(std::size_t number, int attempt, QueryResult result)
 
 void EvaluationRun::finish(std::vector<std::size_t> rules)
 {
-    std::vector<std::pair<std::size_t, QueryResults>> answers;
+    std::vector<std::pair<std::size_t, Answers>> answers;
     {
         const std::lock_guard lock(m_mutex);
-        for (const std::size_t rule : rules) {
-            QueryResults &results = answers.emplace_back(rule, QueryResults()).second;
-            for (const std::size_t asked : m_waiting[rule].asked)
-                results.emplace(m_asked[asked].query.refId, m_asked[asked].result);
-        }
+        for (const std::size_t rule : rules)
+            answers.emplace_back(rule, std::exchange(m_waiting[rule].answers, {}));
     }
     const std::lock_guard lock(m_telling);
     for (auto &[rule, results] : answers) {

@@ -21,8 +21,13 @@ public:
         Millis timeout{30'000}; // for all attempts
         int attempts = 3;
     };
+    /// By refId. Rules with equal queries share the result, until each makes its copy to work on.
+    struct Answers : std::map<std::string, std::shared_ptr<const QueryResult>>
+    {
+        [[nodiscard]] QueryResults copied() const;
+    };
     /// Told of each rule as soon as all that it asked is answered, on whichever thread brought the last answer.
-    using OnAnswered = std::function<void(const Rule &, qint64 tick, QueryResults)>;
+    using OnAnswered = std::function<void(const Rule &, qint64 tick, Answers)>;
 
     EvaluationRun(qint64 tick, std::vector<Rule> rules, Limits limits, const BootClock &clock, OnAnswered onAnswered);
 
@@ -43,7 +48,7 @@ private:
         int attempts = 0;
         std::optional<Millis> askAt = Millis(0); // none while it is under way or answered
         bool isAnswered = false;
-        QueryResult result{};
+        MemoryBudget budget{}; // until it is answered
     };
     void answer(std::size_t number, int attempt, QueryResult result);
     void finish(std::vector<std::size_t> rules);
@@ -63,7 +68,7 @@ private:
     std::vector<Asked> m_asked;
     struct Waiting
     {
-        std::vector<std::size_t> asked;
+        Answers answers; // until the rule is told
         std::size_t missing = 0; // answers
     };
     std::vector<Waiting> m_waiting; // by rule

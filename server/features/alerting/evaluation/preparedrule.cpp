@@ -1,6 +1,8 @@
 #include "features/alerting/evaluation/preparedrule.h"
 
 #include "features/alerting/evaluation/alertoutcome.h"
+#include "features/alerting/states/storabletext.h"
+#include "features/queries/querymodel.h"
 
 namespace mdash {
 DataQuery dataQueryOf(const AlertQuery &from)
@@ -12,11 +14,12 @@ DataQuery dataQueryOf(const AlertQuery &from)
     query.refId = from.refId;
     query.datasourceUid = from.datasourceUid;
     query.datasourceType = model["datasource"]["type"].string();
-    query.model = from.model;
+    // Panels draw exemplars. In a rule each would be a series of its own.
+    query.model = model["exemplar"].exists() ? withMembersOfObject(from.model, {{"exemplar", "false"}}) : from.model;
     query.queryType = from.queryType.empty() ? std::string(model["queryType"].string()) : from.queryType;
     query.range = {TimePoint(-from.from), TimePoint(-from.to)};
-    query.interval = Millis(std::max<qint64>(1, model["intervalMs"].integer(1'000)));
-    const qint64 points = model["maxDataPoints"].integer(mostPoints);
+    query.interval = Millis(std::max<qint64>(1, wholeSetting(model["intervalMs"], 1'000)));
+    const qint64 points = wholeSetting(model["maxDataPoints"], mostPoints);
     query.maxDataPoints = points > 0 ? points : mostPoints;
     query.appliesFormat = false;
     query.mostSeries = AlertOutcome::mostInstances;
@@ -68,11 +71,19 @@ std::vector<DataQuery> expressionsOf(const AlertRule &rule)
     return expressions;
 }
 
+bool isLabelOfEveryAlert(const std::string &name)
+{
+    return name == "alertname" || name == "grafana_folder";
+}
+
 } // namespace
 
-PreparedRule::PreparedRule(AlertRule given)
+PreparedRule::PreparedRule(AlertRule given, Purpose purpose)
     : rule(std::move(given)), grid(AlertGrid::of(rule)), settings(settingsOf(rule).value_or(RuleSettings())),
-      expressions(expressionsOf(rule)), m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
+      expressions(expressionsOf(rule), {.isStored = purpose != Purpose::Preview, .keepsNull = rule.behaviour == Behaviour::Legacy}),
+      memoryOwner(purpose == Purpose::Evaluation ? MemoryBudget::Owner::Node : MemoryBudget::Owner::Request),
+      isOfPrometheus(std::ranges::count(rule.data, "prometheus_math", &AlertQuery::refId) > 0), note(expressions.warning().toStdString()),
+      m_labels(read(rule.labels, "label")), m_annotations(read(rule.annotations, "annotation"))
 {
     for (const AlertQuery &one : rule.data) {
         DataQuery query = dataQueryOf(one);
@@ -101,10 +112,28 @@ Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) 
         labels = {{"alertname", settings.alertName.empty() ? rule.title.toStdString() : settings.alertName},
                   {"grafana_folder", rule.folderTitle.toStdString()}};
     }
+    const bool isLegacy = rule.behaviour == Behaviour::Legacy;
+    Labels templateLabels;
+    if (!m_labels.empty()) {
+        templateLabels = isLegacy || settings.recording ? Labels() : labels;
+        templateLabels.insert(series.begin(), series.end());
+    }
     for (const Text &label : m_labels)
-        labels.emplace(label.name, label.text.expand(series, values));
+        labels.emplace(label.name, label.text.expand(templateLabels, values));
     labels.insert(series.begin(), series.end());
-    return labels;
+    if (!isLegacy)
+        std::erase_if(labels, [](const auto &label) { return label.first.empty() || label.second.empty(); });
+    return settings.recording ? labels : storableLabels(std::move(labels));
+}
+
+Labels PreparedRule::replacedIn(const Labels &series) const
+{
+    Labels replaced;
+    for (const Text &label : m_labels) {
+        if (const auto own = series.find(label.name); own != series.end() && !isLabelOfEveryAlert(label.name))
+            replaced.insert(*own);
+    }
+    return storableLabels(std::move(replaced));
 }
 
 Labels PreparedRule::troubleLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const
@@ -119,11 +148,20 @@ Labels PreparedRule::troubleLabels(const std::string &sourceUid, const std::stri
     return labels;
 }
 
-Labels PreparedRule::annotationsFor(const Labels &instance, const AlertValues &values) const
+Labels PreparedRule::annotationsFor(const Labels &instance, const AlertValues &values, const Labels &replaced) const
 {
+    if (m_annotations.empty())
+        return {};
+    Labels templateLabels = replaced;
+    for (const auto &label : instance) { // under the compatibility switch, templates also see the rule's own labels
+        if (rule.behaviour == Behaviour::Legacy || isLabelOfEveryAlert(label.first) || !rule.labels.contains(label.first))
+            templateLabels.insert(label);
+    }
     Labels annotations;
-    for (const Text &annotation : m_annotations)
-        annotations.emplace(annotation.name, annotation.text.expand(instance, values));
+    for (const Text &annotation : m_annotations) {
+        if (std::string text = annotation.text.expand(templateLabels, values); !text.empty())
+            annotations.emplace(annotation.name, storableText(std::move(text)));
+    }
     return annotations;
 }
 

@@ -20,22 +20,34 @@ public:
     /// The expression that says whether a series has reached the recovery value of the condition; only in rules that have one.
     static constexpr std::string_view recoveryRefId = "(recovered)";
 
-    explicit PreparedRule(AlertRule given);
+    enum class Purpose {
+        Evaluation,
+        Backtest, // takes its memory from that of requests
+        Preview, // too, and gets no tolerance for what only stored rules may have
+    };
+
+    explicit PreparedRule(AlertRule given, Purpose purpose = Purpose::Evaluation);
 
     const AlertRule rule;
     const AlertGrid grid;
     const RuleSettings settings;
     std::vector<Query> queries;
     const PreparedExpressions expressions;
-    std::string note; // what of its labels and annotations cannot be read; else empty
+    const MemoryBudget::Owner memoryOwner;
+    const bool isOfPrometheus; // it was imported from there, and behaves as it did there
+    std::string note; // what of its expressions, labels and annotations cannot be read; else empty
 
     /// The refId whose result counts.
     [[nodiscard]] const std::string &condition() const { return settings.recording ? settings.recording->from : rule.condition; }
-    /// Of an instance: alertname and grafana_folder, then the rule's, then those of its series.
+    /// Of an instance: alertname and grafana_folder, then the rule's, then those of its series. Empty ones are left out, but for
+    /// rules under the compatibility switch.
     [[nodiscard]] Labels labelsFor(const Labels &series, const AlertValues &values) const;
     /// Of the alert that says that query @p refId of a source failed, or had no data. Without @p alertName it has the rule's.
     [[nodiscard]] Labels troubleLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const;
-    [[nodiscard]] Labels annotationsFor(const Labels &instance, const AlertValues &values) const;
+    /// Those of @p series that a label of the rule replaces.
+    [[nodiscard]] Labels replacedIn(const Labels &series) const;
+    /// Without empty ones. `$labels` are those of the series, which are @p instance and @p replaced, with alertname and grafana_folder.
+    [[nodiscard]] Labels annotationsFor(const Labels &instance, const AlertValues &values, const Labels &replaced = {}) const;
 
 private:
     struct Text

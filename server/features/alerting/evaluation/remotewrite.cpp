@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/utf8.h"
 
+#include <bit>
 #include <protozero/pbf_writer.hpp>
 #include <snappy.h>
 
@@ -12,33 +13,58 @@ namespace mdash {
 
 namespace {
 
-/// `WriteRequest{1: TimeSeries{1: Label{1: name, 2: value}, 2: Sample{1: value, 2: time}}}`, labels sorted and none empty.
-std::string remoteWriteBody(const AlertOutcome &outcome)
+/// `1: Label{1: name, 2: value}` for each label, sorted and none empty.
+std::string remoteWriteLabels(const Labels &labels)
 {
-    std::string bytes, compressed;
-    protozero::pbf_writer request(bytes);
-    for (const AlertOutcome::Series &each : outcome.series) {
-        if (!each.value)
+    std::string bytes;
+    protozero::pbf_writer series(bytes);
+    for (const auto &[name, value] : labels) {
+        if (value.empty() || (name.starts_with("__") && name != "__name__"))
             continue;
-        protozero::pbf_writer series(request, 1);
-        for (const auto &[name, value] : each.labels) {
-            if (value.empty() || (name.starts_with("__") && name != "__name__"))
-                continue;
-            protozero::pbf_writer label(series, 1);
-            label.add_string(1, name);
-            label.add_string(2, value);
-        }
-        protozero::pbf_writer sample(series, 2);
-        sample.add_double(1, *each.value);
-        sample.add_int64(2, outcome.tick);
+        protozero::pbf_writer label(series, 1);
+        label.add_string(1, name);
+        label.add_string(2, value);
     }
+    return bytes;
+}
+
+/// `WriteRequest{1: TimeSeries{labels, 2: Sample{1: value, 2: time}}}`.
+std::string remoteWriteBody(const AlertOutcome &outcome, const std::vector<std::string> &ended)
+{
+    constexpr std::uint64_t staleMarker = 0x7ff0000000000002; // the NaN that ends a series in Prometheus
+    std::string bytes, compressed;
+    const auto add = [&](std::string series, std::uint64_t valueBits) {
+        std::string sample;
+        protozero::pbf_writer fields(sample);
+        fields.add_fixed64(1, valueBits);
+        fields.add_int64(2, outcome.tick);
+        protozero::pbf_writer(series).add_message(2, sample);
+        protozero::pbf_writer(bytes).add_message(1, series);
+    };
+    for (const AlertOutcome::Series &each : outcome.series) {
+        if (each.value)
+            add(remoteWriteLabels(each.labels), std::bit_cast<std::uint64_t>(*each.value));
+    }
+    for (const std::string &labels : ended)
+        add(labels, staleMarker);
     snappy::Compress(bytes.data(), bytes.size(), &compressed);
     return compressed;
 }
 
 } // namespace
 
-Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const AlertOutcome &outcome)
+WrittenSeries writtenSeriesOf(const std::string &targetUid, const AlertOutcome &outcome)
+{
+    WrittenSeries written{targetUid, {}};
+    for (const AlertOutcome::Series &each : outcome.series) {
+        if (each.value)
+            written.labels.insert(remoteWriteLabels(each.labels));
+    }
+    return written;
+}
+
+Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const AlertOutcome &outcome,
+                                         const std::vector<std::string> &ended)
 {
     const auto document = JsonDocument::parse(target.jsonData);
     const JsonValue options = document ? document->root() : JsonValue();
@@ -57,7 +83,7 @@ Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const
     request->headers.insert(
         request->headers.end(),
         {{"Content-Type", "application/x-protobuf"}, {"Content-Encoding", "snappy"}, {"X-Prometheus-Remote-Write-Version", "0.1.0"}});
-    request->body = remoteWriteBody(outcome);
+    request->body = remoteWriteBody(outcome, ended);
     return request;
 }
 

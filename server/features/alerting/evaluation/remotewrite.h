@@ -3,12 +3,24 @@
 #include "features/alerting/evaluation/alertoutcome.h"
 #include "features/queries/datasourcehttp.h"
 
+#include <set>
+
 // What recording rules found goes to a data source by Prometheus' remote write protocol, version 1.
 
 namespace mdash {
 
-/// One sample for each series of @p outcome. Fails with InvalidInput for a source that takes none.
-[[nodiscard]] Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const AlertOutcome &outcome);
+/// The series of one write.
+struct WrittenSeries
+{
+    std::string targetUid;
+    std::set<std::string> labels; // of each series, encoded
+};
+[[nodiscard]] WrittenSeries writtenSeriesOf(const std::string &targetUid, const AlertOutcome &outcome);
+
+/// One sample for each series of @p outcome, and a stale marker for each of @p ended, which are WrittenSeries::labels. Fails with
+/// InvalidInput for a source that takes none.
+[[nodiscard]] Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const AlertOutcome &outcome,
+                                                       const std::vector<std::string> &ended);
 /// Fails with what the source said.
 [[nodiscard]] Result<void> remoteWriteResult(const Result<EgressResponse> &answer);
 

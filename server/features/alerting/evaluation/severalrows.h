@@ -5,16 +5,21 @@
 
 namespace mdash {
 
-/// Writes @p rows a hundred at a time. @p statement gives the SQL for so many of them.
+/// Writes @p rows a hundred at a time, or fewer if they are long. @p statement gives the SQL for so many of them.
 template<class Statement>
 Result<void> writeRows(Database &database, const std::vector<SqlValues> &rows, Statement statement)
 {
     constexpr std::size_t most = 100;
-    for (std::size_t first = 0; first < rows.size(); first += most) {
-        const std::size_t count = std::min(most, rows.size() - first);
+    constexpr qsizetype enoughBytes = 4 << 20; // well below MariaDB's max_allowed_packet
+    for (std::size_t first = 0, count = 0; first < rows.size(); first += count) {
         SqlValues values;
-        for (std::size_t i = first; i < first + count; ++i)
-            values.insert(values.end(), rows[i].begin(), rows[i].end());
+        qsizetype bytes = 0;
+        for (count = 0; count < most && first + count < rows.size() && bytes < enoughBytes; ++count) {
+            for (const SqlValue &value : rows[first + count]) {
+                const auto *text = std::get_if<SqlValue::Utf8>(&values.emplace_back(value).content());
+                bytes += text ? text->bytes.size() : 0;
+            }
+        }
         if (const auto done = database.execute(statement(database.dialect(), static_cast<qsizetype>(count)), values); !done)
             return tl::unexpected(done.error());
     }

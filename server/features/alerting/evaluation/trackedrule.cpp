@@ -2,7 +2,12 @@
 
 #include "features/alerting/rules/alertruledefinition.h"
 
+#include <QLoggingCategory>
+
 namespace mdash {
+
+Q_LOGGING_CATEGORY(lcEvaluation, "mdash.evaluation")
+
 namespace {
 
 NormalInstances normalOf(const AlertInstances &instances)
@@ -145,16 +150,41 @@ std::optional<AlertOutcome> TrackedRule::takeResult()
     return first;
 }
 
+std::optional<AlertOutcome> TrackedRule::takeDueResult(const AlertRule &rule)
+{
+    while (auto outcome = takeResult()) {
+        if (outcome->tick <= m_appliedTo)
+            continue;
+        if (outcome->tick >= m_held->retryAt || rule.version != m_held->failedVersion)
+            return outcome;
+        m_appliedTo = outcome->tick; // the other rules of the shard must not wait for this one
+    }
+    return std::nullopt;
+}
+
+std::shared_ptr<const WrittenSeries> TrackedRule::written() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_written;
+}
+
+void TrackedRule::setWritten(std::shared_ptr<const WrittenSeries> written)
+{
+    const std::lock_guard lock(m_mutex);
+    m_written = std::move(written);
+}
+
 bool TrackedRule::isWorthRecording(const Writing &writing, const AlertProgress &progress, qint64 tick) const
 {
     const AlertRuleState &state = m_held->state;
     if (state.version == 0 || !progress.transitions.empty() || progress.health != state.health ||
-        state.ruleVersion != writing.rule->rule.version)
+        state.ruleVersion != writing.rule->rule.version || m_held->failures > 0)
         return true;
     const auto isActive = [](const auto &entry) { return entry.second.state != AlertState::Normal; };
     if (writing.config.version > state.configVersion && std::ranges::any_of(progress.instances, isActive))
         return true;
-    const bool hasNews = m_held->hasNews || progress.hasOtherNormal || !progress.changed.empty() || progress.error != state.lastError;
+    const bool hasNews = m_held->hasNews || progress.hasOtherNormal || !progress.changed.empty() || progress.error != state.lastError ||
+                         progress.errorReason != state.errorReason;
     return hasNews && tick - state.lastTick >= valuesWrittenEvery.count();
 }
 
@@ -180,7 +210,8 @@ Result<bool> TrackedRule::apply(const Writing &writing, AlertProgress progress, 
                            held.state.version > 0 &&
                                (writing.config.version > held.state.configVersion || rule.version != held.state.ruleVersion),
                            writing.rule->settings.routes,
-                           writing.rule->settings.missingEvaluations == 1};
+                           writing.rule->settings.missingEvaluations == 1,
+                           progress.errorReason};
         for (const std::string &hash : held.unwritten) {
             if (const auto one = progress.instances.find(hash); one != progress.instances.end())
                 record.instances.push_back(&one->second);
@@ -190,6 +221,7 @@ Result<bool> TrackedRule::apply(const Writing &writing, AlertProgress progress, 
             return written;
         held.unwritten.clear();
         held.hasNews = false;
+        held.refusals = held.failures = 0;
         held.state = {record.orgId,
                       record.ruleUid,
                       record.version + 1,
@@ -200,7 +232,8 @@ Result<bool> TrackedRule::apply(const Writing &writing, AlertProgress progress, 
                       std::move(record.health),
                       std::move(record.error),
                       {},
-                      {}};
+                      {},
+                      std::move(record.errorReason)};
     }
     held.instances = std::move(progress.instances);
     m_appliedTo = tick;
@@ -218,6 +251,57 @@ TrackedRule::Settled TrackedRule::ended(const Result<bool> &applied)
     return Settled::Fenced;
 }
 
+/// A statement that always times out also looks like an unavailable database, so that counts as the rule's failure if other writes succeed.
+TrackedRule::Settled TrackedRule::ended(const Writing &writing, const Result<bool> &applied, qint64 tick)
+{
+    constexpr int mostRefusals = 3;
+    if (applied)
+        return ended(applied);
+    if (applied.error().code == ErrorCode::Unavailable) {
+        const AlertRule &rule = writing.rule->rule;
+        m_held->refusals = writing.recorder.isWritable(rule.orgId, rule.uid) ? m_held->refusals + 1 : 0;
+        if (m_held->refusals < mostRefusals)
+            return Settled::Later;
+    }
+    return backOff(*writing.rule, writing.hold, writing.recorder, applied.error(), tick);
+}
+
+TrackedRule::Settled TrackedRule::backOff(const PreparedRule &prepared, const ShardHold &hold, AlertRecorder &recorder, const Error &error,
+                                          qint64 tick)
+{
+    constexpr int mostDoublings = 5;
+    const AlertRule &rule = prepared.rule;
+    AlertRuleState &state = m_held->state;
+    const std::string text = "The state of the rule cannot be stored: " + error.detail.toStdString();
+    const AlertRecord record{rule.orgId, rule.uid, state.ruleVersion, tick, state.version, "error", text, normalOf(m_held->instances)};
+    const auto written = recorder.recordHealth(hold, record, state.configVersion);
+    if (written ? !*written : written.error().code == ErrorCode::Unavailable)
+        return ended(written);
+    if (written) {
+        ++state.version;
+        state.lastTick = tick;
+        state.health = record.health;
+        state.lastError = text;
+        state.errorReason.clear();
+    }
+    const qint64 pause = std::min<qint64>(longestBackoff.count(), prepared.grid.interval << std::min(m_held->failures++, mostDoublings));
+    m_held->retryAt = tick + pause;
+    m_held->failedVersion = rule.version;
+    m_appliedTo = tick;
+    qCCritical(lcEvaluation).noquote() << "the state of an alert rule cannot be stored"
+                                       << "org" << rule.orgId.value << "rule" << rule.uid << "retry_seconds" << pause / 1'000 << "reason"
+                                       << error.detail;
+    return Settled::Failed;
+}
+
+TrackedRule::Settled TrackedRule::reject(const ShardHold &hold, AlertRecorder &recorder, const Error &error)
+{
+    const std::lock_guard lock(m_settling);
+    const PreparedRulePtr known = rule();
+    const auto outcome = m_held && hold.epoch != 0 ? takeDueResult(known->rule) : std::nullopt;
+    return outcome ? backOff(*known, hold, recorder, error, outcome->tick) : Settled::Done;
+}
+
 TrackedRule::Settled TrackedRule::settle(const ShardHold &hold, AlertRecorder &recorder, const NotificationConfig &config, qint64 now)
 {
     const std::lock_guard lock(m_settling);
@@ -226,19 +310,17 @@ TrackedRule::Settled TrackedRule::settle(const ShardHold &hold, AlertRecorder &r
         return Settled::Done;
     if (writing.rule->rule.isPaused) {
         AlertProgress progress = endAll(m_held->instances, now, "Paused");
-        return progress.transitions.empty() ? Settled::Done : ended(apply(writing, std::move(progress), now));
+        return progress.transitions.empty() ? Settled::Done : ended(writing, apply(writing, std::move(progress), now), now);
     }
     const auto isChanged = [&] { return m_held->state.version > 0 && m_held->state.ruleVersion < m_meansSameSince; };
-    while (auto outcome = takeResult()) {
-        if (outcome->tick <= m_appliedTo)
-            continue;
+    while (auto outcome = takeDueResult(writing.rule->rule)) {
         const auto go = isChanged() ? advanceChanged : advance;
         const auto applied = apply(writing, go(*writing.rule, m_held->instances, *outcome), outcome->tick);
-        if (!applied || !*applied) {
+        if (const Settled settled = ended(writing, applied, outcome->tick); settled != Settled::Done) {
             const std::lock_guard results(m_mutex);
-            if (writing.rule == m_rule)
+            if (writing.rule == m_rule && settled != Settled::Failed)
                 m_results.push_front(std::move(*outcome));
-            return ended(applied);
+            return settled;
         }
     }
     return Settled::Done;

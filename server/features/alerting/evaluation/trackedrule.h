@@ -8,11 +8,14 @@
 
 namespace mdash {
 
+struct WrittenSeries;
+
 /// One rule on this node: its newest results and, while the node holds its shard, how things stand. Thread-safe.
 class TrackedRule
 {
 public:
     static constexpr Millis resultsKeptFor{300'000}; // by a node that does not record, or cannot
+    static constexpr Millis longestBackoff{300'000};
     static constexpr Millis valuesWrittenEvery{60'000};
 
     explicit TrackedRule(PreparedRulePtr rule) : m_rule(std::move(rule)), m_meansSameSince(m_rule->rule.version) {}
@@ -42,15 +45,22 @@ public:
         Done, // nothing is left to record
         Fenced, // what this node knew is old; hold() it anew
         Later, // the database does not answer
+        Failed, // the state cannot be stored: the rule shows that error, and its results are dropped until the next attempt
     };
     /// Applies the results that came, in their order, and records what they change.
     [[nodiscard]] Settled settle(const ShardHold &hold, AlertRecorder &recorder, const NotificationConfig &config, qint64 now);
+    /// In place of settle(), when what it needs cannot be read for the lasting reason @p error.
+    [[nodiscard]] Settled reject(const ShardHold &hold, AlertRecorder &recorder, const Error &error);
     /// No result up to here is missing in what was recorded.
     [[nodiscard]] qint64 recordedTo() const;
     /// Whether the kept result of @p tick fits what the holder has written of an instance; nullopt if this node cannot tell.
     [[nodiscard]] std::optional<bool> agrees(qint64 tick, const std::string &labelsHash, AlertState written) const;
     /// Forgets results that nobody will need: the shard's holder has recorded up to @p evaluatedTo.
     void forget(qint64 now, qint64 evaluatedTo);
+
+    /// What a recording rule last wrote; null before its first write on this node.
+    [[nodiscard]] std::shared_ptr<const WrittenSeries> written() const;
+    void setWritten(std::shared_ptr<const WrittenSeries> written);
 
 private:
     struct Held
@@ -59,6 +69,10 @@ private:
         AlertInstances instances;
         std::set<std::string> unwritten; // hashes of instances
         bool hasNews = false; // that may wait: values, texts, Normal instances
+        int refusals = 0; // in a row, reported as an unavailable database although it accepted another write
+        int failures = 0; // in a row
+        qint64 retryAt = 0; // results of earlier ticks are dropped, unless the rule changes
+        int failedVersion = 0; // of the rule
     };
     /// What one settle() needs.
     struct Writing
@@ -71,13 +85,18 @@ private:
     [[nodiscard]] std::optional<AlertOutcome> takeResult();
     [[nodiscard]] bool isWorthRecording(const Writing &writing, const AlertProgress &progress, qint64 tick) const;
     Result<bool> apply(const Writing &writing, AlertProgress progress, qint64 tick);
+    /// The next result that is neither recorded nor falls into a backoff.
+    [[nodiscard]] std::optional<AlertOutcome> takeDueResult(const AlertRule &rule);
     Settled ended(const Result<bool> &applied);
+    Settled ended(const Writing &writing, const Result<bool> &applied, qint64 tick);
+    Settled backOff(const PreparedRule &prepared, const ShardHold &hold, AlertRecorder &recorder, const Error &error, qint64 tick);
 
-    mutable std::mutex m_mutex; // guards the next four; held for moments only
+    mutable std::mutex m_mutex; // guards the next five; held for moments only
     PreparedRulePtr m_rule;
     qint64 m_begunTick = 0;
     bool m_isRunning = false;
     std::deque<AlertOutcome> m_results; // not recorded by this node, oldest first
+    std::shared_ptr<const WrittenSeries> m_written;
 
     std::mutex m_settling; // guards m_held; held while the database is asked
     std::optional<Held> m_held;

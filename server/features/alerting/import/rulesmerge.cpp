@@ -197,9 +197,11 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
         if (m_counts[{u"paused"_s, QString::number(imported.place.file)}]++ == 0)
             m_all.note(imported.place, u"recording rules are paused: resume them when the old system has ceased to record"_s);
     }
-    if (const auto good = checkAlertRule(rule); !good)
+    const auto present = m_present.find(rule.uid);
+    const AlertRule *stored = present == m_present.end() ? nullptr : &present->second;
+    if (const auto good = checkAlertRule(rule).and_then([&] { return checkRuleExpressions(rule, stored); }); !good)
         return m_all.leaveOut(imported.place, good.error().detail);
-    if (const auto present = m_present.find(rule.uid); present != m_present.end() && !m_origin.wrote(importedRuleThing(present->second)))
+    if (present != m_present.end() && !m_origin.wrote(importedRuleThing(present->second)))
         return m_all.leaveOut(imported.place, u"the rule \"%1\" was made or changed here"_s.arg(present->second.title));
     noteRuleTemplates(m_all, imported);
     m_origin.writes(importedRuleThing(rule));

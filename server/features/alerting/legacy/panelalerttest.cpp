@@ -5,6 +5,8 @@
 #include "features/alerting/evaluation/preparedrule.h"
 #include "features/alerting/legacy/panelalert.h"
 #include "features/queries/expressions/classicconditions.h"
+#include "features/queries/resultmemory.h"
+#include "model/failurereason.h"
 #include "panels/upgrade/upgrade.h"
 
 #include <QElapsedTimer>
@@ -29,9 +31,10 @@ Maybe classicOutcomeOf(const ValueSet &set)
 
 Result<PanelVerdict> judgePanelAlert(const AlertRule &rule, const QueryResults &results)
 {
+    const MemoryBudget budget = budgetAfter(results, MemoryBudget::Owner::Request);
     std::map<std::string, ValueSet> inputs;
     for (const auto &[refId, result] : results) {
-        auto values = result.error ? Result<ValueSet>(tl::unexpected(*result.error)) : valuesOf(result.frames, refId);
+        auto values = result.error ? Result<ValueSet>(tl::unexpected(*result.error)) : valuesOf(result.frames, refId, budget);
         if (!values)
             return tl::unexpected(values.error());
         inputs.emplace(refId, *std::move(values));
@@ -47,7 +50,7 @@ Result<PanelVerdict> judgePanelAlert(const AlertRule &rule, const QueryResults &
         if (steps.empty())
             steps = holds;
         else
-            steps.insert(0, 1, '[').append(each.isOr ? " OR " : " AND ").append(holds).append("]");
+            steps.insert(0, 1, '[').append(each.joinedBy == ClassicConditions::Operator::And ? " AND " : " OR ").append(holds).append("]");
     }
     const ValueSet whole = evaluateClassic(*all, inputs);
     return PanelVerdict{classicOutcomeOf(whole), steps, whole.customJson};
@@ -72,13 +75,18 @@ void writeTestMatches(JsonWriter &json, const std::string &matches)
     for (const JsonValue &each : list ? list->root().elements() : std::vector<JsonValue>()) {
         bool isNumber = false;
         const double value = each["value"].text().toDouble(&isNumber);
-        json.beginObject().member("metric", each["metric"].string()).member("value", isNumber ? value : notANumber);
+        std::string labels;
+        for (const auto &[name, text] : each["labels"].members())
+            labels.append(labels.empty() ? "" : ", ").append(name).append("=").append(text.string());
+        json.beginObject()
+            .member("metric", labels.empty() ? each["metric"].string() : std::string_view(labels))
+            .member("value", isNumber ? value : notANumber);
         json.rawMember("tags", each["labels"].json()).endObject();
     }
     json.endArray();
 }
 
-void writePanelAlertTest(JsonWriter &json, const AlertRule &rule, const QueryResults &results, qint64 tookMs)
+void writePanelAlertTest(JsonWriter &json, const AlertRule &rule, const QueryResults &results, qint64 tookMs, bool isServerAdmin)
 {
     const auto judged = judgePanelAlert(rule, results);
     const PanelVerdict verdict = judged.value_or(PanelVerdict());
@@ -86,7 +94,7 @@ void writePanelAlertTest(JsonWriter &json, const AlertRule &rule, const QueryRes
     json.beginObject().member("firing", fires).member("state", stateAfterTest(rule, judged));
     json.member("conditionEvals", verdict.steps + (fires ? " = true" : " = false")).member("timeMs", std::to_string(tookMs) + "ms");
     if (!judged)
-        json.member("error", judged.error().detail);
+        json.member("error", withFailureReason(judged.error(), isServerAdmin).detail);
     writeTestMatches(json, verdict.holds ? verdict.matches : "[]");
     json.key("logs").beginArray();
     for (const AlertQuery &query : rule.data)
@@ -138,10 +146,11 @@ Reply PanelAlertTest::run(const Request &request, const Principal &caller)
     }
     QElapsedTimer timer;
     timer.start();
-    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries)), [tested = *rule, timer](const QueryResults &results) {
-        return Result<Response>(
-            Response::json(jsonBody([&](JsonWriter &json) { writePanelAlertTest(json, tested, results, timer.elapsed()); })));
-    });
+    return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries)),
+                  [tested = *rule, timer, isServerAdmin = caller.isServerAdmin](const QueryResults &results) {
+                      return Result<Response>(Response::json(
+                          jsonBody([&](JsonWriter &json) { writePanelAlertTest(json, tested, results, timer.elapsed(), isServerAdmin); })));
+                  });
 }
 
 } // namespace mdash

@@ -15,6 +15,28 @@ namespace {
 
 constexpr qint64 pointsOfStretch = 10'000; // a series; Prometheus refuses 11,000
 
+/// The rows with a time from @p from to @p to.
+std::vector<std::size_t> rowsBetween(const std::vector<std::int64_t> &times, qint64 from, qint64 to)
+{
+    const auto first = std::lower_bound(times.begin(), times.end(), from), end = std::upper_bound(first, times.end(), to);
+    std::vector<std::size_t> rows(static_cast<std::size_t>(end - first));
+    std::iota(rows.begin(), rows.end(), static_cast<std::size_t>(first - times.begin()));
+    return rows;
+}
+
+/// Tables may come in any order.
+void sortRowsByTime(Frame &frame)
+{
+    const auto time = std::ranges::find(frame.fields, FieldType::Time, &Field::type);
+    if (time == frame.fields.end() || std::ranges::is_sorted(time->values.times()))
+        return;
+    std::vector<std::size_t> rows(frame.rows());
+    std::iota(rows.begin(), rows.end(), std::size_t{0});
+    std::ranges::stable_sort(rows, {}, [&time](std::size_t row) { return time->values.times()[row]; });
+    for (Field &field : frame.fields)
+        field.values = field.values.selected(rows);
+}
+
 } // namespace
 
 PastAnswers::PastAnswers(DataQuery query, const DataSourceSettings &source, const AlertGrid &grid, qint64 lastTick)
@@ -88,12 +110,9 @@ Result<Frames> PastAnswers::cut(qint64 tick) const
             return fail(
                 ErrorCode::Unprocessable,
                 u"query %1 gives no times, so it is asked for each evaluation: choose a shorter time"_s.arg(fromUtf8(m_query.refId)));
-        const auto &times = time->values.times();
-        const auto first = std::lower_bound(times.begin(), times.end(), from), end = std::upper_bound(first, times.end(), to);
-        if (first == end)
+        const std::vector<std::size_t> rows = rowsBetween(time->values.times(), from, to);
+        if (rows.empty())
             continue;
-        std::vector<std::size_t> rows(static_cast<std::size_t>(end - first));
-        std::iota(rows.begin(), rows.end(), static_cast<std::size_t>(first - times.begin()));
         Frame &part = frames.emplace_back();
         part.meta.resultType = m_isInstant ? "vector" : "";
         for (const Field &field : whole.fields)
@@ -117,6 +136,7 @@ Result<QueryResult> PastAnswers::at(qint64 tick, const Ask &ask)
             return fail(ErrorCode::Unprocessable, u"query %1: %2"_s.arg(fromUtf8(m_query.refId), answer->error->detail));
         }
         m_held = *std::move(answer);
+        std::ranges::for_each(m_held.frames, sortRowsByTime);
     }
     if (m_ticksOfStretch == 1)
         return m_held;

@@ -9,7 +9,10 @@
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/rules/alertrulecheck.h"
+#include "features/alerting/states/storabletext.h"
 #include "features/queries/queryjson.h"
+#include "features/queries/resultmemory.h"
+#include "model/failurereason.h"
 
 using namespace Qt::StringLiterals;
 
@@ -17,24 +20,31 @@ namespace mdash {
 
 namespace {
 
-RulePreview rulePreviewOf(const PreparedRule &rule, const AlertOutcome &outcome)
+/// Charges the preview and its JSON to @p memory.
+Result<RulePreview> rulePreviewOf(const PreparedRule &rule, const AlertOutcome &outcome, const MemoryCharge &memory, bool isServerAdmin)
 {
     using enum AlertOutcome::Verdict;
-    if (outcome.trouble)
-        return {outcome.trouble->isError ? "error" : "nodata", outcome.trouble->text, {}};
+    if (const auto &trouble = outcome.trouble) {
+        const QString text = withFailureReason(QString::fromStdString(trouble->text), trouble->reason, isServerAdmin);
+        return RulePreview{trouble->isError ? "error" : "nodata", text.toStdString(), {}};
+    }
     RulePreview preview{"ok", rule.note, {}};
     for (const AlertOutcome::Series &each : outcome.series) {
-        preview.instances.push_back({each.labels, rule.annotationsFor(each.labels, each.values),
+        preview.instances.push_back({each.labels, rule.annotationsFor(each.labels, each.values, each.replaced),
                                      each.verdict == Alerting ? "Alerting"
                                      : each.verdict == Normal ? "Normal"
                                                               : "NoData",
                                      writeAlertValues(each.values)});
+        const PreviewedInstance &added = preview.instances.back();
+        const std::size_t text = textBytesOf(added.labels) + textBytesOf(added.annotations) + added.value.size();
+        if (const auto room = memory.add(sizeOf(added.labels) + sizeOf(added.annotations) + 3 * text); !room)
+            return tl::unexpected(room.error());
     }
     return preview;
 }
 
 /// `{"instances":[frame]}` with a column for each label of the series, then State and Info.
-std::string previewedStates(RulePreview preview)
+Result<std::string> previewedStates(RulePreview preview, const MemoryCharge &memory)
 {
     if (preview.instances.empty())
         preview.instances.push_back({{}, {}, preview.health == "error" ? "Error" : "NoData", preview.error});
@@ -42,8 +52,12 @@ std::string previewedStates(RulePreview preview)
     std::vector<std::string> states, infos;
     for (const PreviewedInstance &each : preview.instances) {
         for (const auto &[name, value] : each.labels) {
-            if (name != "alertname" && name != "grafana_folder")
-                labels.try_emplace(name, preview.instances.size()).first->second[states.size()] = value;
+            if (name == "alertname" || name == "grafana_folder")
+                continue;
+            const auto [column, isNew] = labels.try_emplace(name, preview.instances.size());
+            column->second[states.size()] = value;
+            if (const auto room = isNew ? memory.add(preview.instances.size() * (sizeof value + 8)) : Result<void>(); !room)
+                return tl::unexpected(room.error());
         }
         states.push_back(each.state);
         infos.push_back(each.value);
@@ -70,6 +84,15 @@ std::string previewedAlerts(const RulePreview &preview, qint64 now)
         }
         json.endArray();
     });
+}
+
+Result<Response> resultsResponse(QueryResults results, bool isServerAdmin)
+{
+    for (auto &[refId, result] : results) {
+        if (result.error)
+            result.error = withFailureReason(*result.error, isServerAdmin);
+    }
+    return chargeOutput(results).map([&](const MemoryCharge &memory) { return chargedResponse(writeQueryResults(results), memory); });
 }
 
 /// The rule in the field's newer test request, `{rule: {labels, annotations, grafana_alert}, folderUid}`, as the provisioning API has one.
@@ -155,17 +178,28 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
             queries.push_back(std::move(query));
     }
     return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries)),
-                  [rule = *drafted, form, now = *tick](const QueryResults &results) -> Result<Response> {
-                      if (form == Form::Results)
-                          return Response::json(writeQueryResults(results));
-                      const PreparedRule prepared(rule);
-                      const RulePreview preview = rulePreviewOf(prepared, judge(prepared, now, results));
-                      if (form == Form::Alerts && preview.health == "error")
-                          return fail(ErrorCode::InvalidInput, QString::fromStdString(preview.error));
-                      return Response::json(form == Form::Preview  ? jsonOf(preview)
-                                            : form == Form::States ? previewedStates(preview)
-                                                                   : previewedAlerts(preview, now));
+                  [rule = *drafted, form, now = *tick, isServerAdmin = caller.isServerAdmin](QueryResults results) {
+                      return form == Form::Results ? resultsResponse(std::move(results), isServerAdmin)
+                                                   : previewResponse(rule, form, now, results, isServerAdmin);
                   });
+}
+
+Result<Response> PreviewRoutes::previewResponse(const AlertRule &rule, Form form, qint64 now, const QueryResults &results,
+                                                bool isServerAdmin)
+{
+    const PreparedRule prepared(rule, PreparedRule::Purpose::Preview);
+    const MemoryCharge memory(budgetAfter(results, MemoryBudget::Owner::Request));
+    auto preview = rulePreviewOf(prepared, judge(prepared, now, results), memory, isServerAdmin);
+    if (!preview)
+        return tl::unexpected(preview.error());
+    if (form == Form::Alerts && preview->health == "error")
+        return fail(ErrorCode::InvalidInput, QString::fromStdString(preview->error));
+    auto body = form == Form::States    ? previewedStates(*std::move(preview), memory)
+                : form == Form::Preview ? Result<std::string>(jsonOf(*preview))
+                                        : Result<std::string>(previewedAlerts(*preview, now));
+    if (!body)
+        return tl::unexpected(body.error());
+    return chargedResponse(*std::move(body), memory);
 }
 
 Result<NotificationConfig> PreviewRoutes::configWith(const JsonValue &policies, const Principal &caller)

@@ -22,6 +22,7 @@ public:
 private:
     enum class Form { Results, States, Alerts, Preview };
 
+    static Result<Response> previewResponse(const AlertRule &rule, Form form, qint64 now, const QueryResults &results, bool isServerAdmin);
     Reply evaluate(const Request &request, const Principal &caller, Form form);
     Result<Response> routes(const Request &request, const Principal &caller);
 

@@ -5,6 +5,7 @@
 #include "features/alerting/integrations/messagepayload.h"
 #include "features/alerting/rehearsal/messagereplay.h"
 #include "features/alerting/rehearsal/pastanswers.h"
+#include "features/queries/resultmemory.h"
 #include "platform/work/continuation.h"
 
 #include <deque>
@@ -99,6 +100,7 @@ private:
     std::map<QString, const RehearsalPlan::EditedRule *> m_edits;
     std::map<std::string, Asked> m_asked; // equal queries on one grid are asked once
     std::deque<Walker> m_walkers;
+    const MemoryCharge m_memory{MemoryBudget(MemoryBudget::Owner::Request)}; // of the changes
     Changes m_before, m_after;
     std::map<QString, RehearsedReceiver> m_receivers;
 };
@@ -118,7 +120,7 @@ void Rehearsal::takeHistory(const PastInstance &past)
 
 void Rehearsal::addWalker(const AlertRule &rule, Changes &changes)
 {
-    const auto prepared = std::make_shared<const PreparedRule>(rule);
+    const auto prepared = std::make_shared<const PreparedRule>(rule, PreparedRule::Purpose::Backtest);
     if (rule.isPaused || prepared->settings.recording)
         return;
     Walker &walker = m_walkers.emplace_back(Walker{prepared, changes});
@@ -193,8 +195,12 @@ Result<void> Rehearsal::step(Walker &walker, qint64 tick)
     }
     AlertProgress progress = advance(rule, std::move(walker.instances), judge(rule, tick, data));
     walker.instances = std::move(progress.instances);
-    for (const AlertTransition &each : progress.transitions)
-        walker.changes.push_back({walker.instances.at(each.labelsHash), rule.settings.routes});
+    for (const AlertTransition &each : progress.transitions) {
+        const AlertInstance &changed = walker.instances.at(each.labelsHash);
+        if (auto room = m_memory.add(sizeOf(changed.labels) + sizeOf(changed.annotations) + changed.value.size()); !room)
+            return room;
+        walker.changes.push_back({changed, rule.settings.routes});
+    }
     if (std::ssize(walker.changes) > RehearsalPlan::mostChanges)
         return fail(ErrorCode::InvalidInput, u"alerts change more than %1 times: choose a shorter time"_s.arg(RehearsalPlan::mostChanges));
     return m_mayGoOn();

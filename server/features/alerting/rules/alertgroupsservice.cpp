@@ -75,6 +75,8 @@ Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &cal
         const auto former = takeFormer(caller, left, rule.uid);
         if (!former)
             return tl::unexpected(former.error());
+        if (const auto good = checkRuleExpressions(rule, *former ? &**former : nullptr); !good)
+            return tl::unexpected(good.error());
         if (!*former) {
             if (!rule.uid.isEmpty() && unknown == UnknownUids::Refuse)
                 return alertRuleNotFound(rule.uid);

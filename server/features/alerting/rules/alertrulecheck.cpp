@@ -4,6 +4,7 @@
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/content/slug.h"
+#include "features/queries/expressions/expressionengine.h"
 
 #include <algorithm>
 #include <set>
@@ -93,6 +94,20 @@ Result<void> checkAlertRule(const AlertRule &rule)
         return invalidRule(rule, *problem);
     if (const std::size_t size = definitionOf(rule).size(); size > mostRuleBytes)
         return invalidRule(rule, u"it has %1 bytes: at most %2 are accepted"_s.arg(size).arg(mostRuleBytes));
+    return {};
+}
+
+Result<void> checkRuleExpressions(const AlertRule &rule, const AlertRule *stored)
+{
+    const auto problemWith = [](const AlertQuery &query) {
+        return isExpression({.datasourceUid = query.datasourceUid}) ? problemWithExpression(query.model) : QString();
+    };
+    for (std::size_t i = 0; i < rule.data.size(); ++i) {
+        const QString problem = problemWith(rule.data[i]);
+        const auto isKnown = [&](const AlertQuery &former) { return former.refId == rule.data[i].refId && problemWith(former) == problem; };
+        if (!problem.isEmpty() && !(stored && std::ranges::any_of(stored->data, isKnown)))
+            return invalidRule(rule, u"data[%1].model.%2"_s.arg(i).arg(problem));
+    }
     return {};
 }
 

@@ -51,7 +51,7 @@ Result<AlertRule> AlertRulesService::find(const Principal &caller, const QString
 /// Checks the rule and its place, and fills in what the caller does not say.
 Result<void> AlertRulesService::prepare(const Principal &caller, AlertRule &rule, ChangedBy way, const AlertRule *former)
 {
-    if (auto good = checkAlertRule(rule); !good)
+    if (auto good = checkAlertRule(rule).and_then([&] { return checkRuleExpressions(rule, former); }); !good)
         return good;
     rule.orgId = caller.orgId;
     rule.provenance = provenanceOf(way);

@@ -24,6 +24,7 @@ AlertRuleState readRuleState(const Row &row)
     state.health = row.utf8(7);
     state.lastError = row.utf8(8);
     state.normal = unpackNormal(row.bytes(9));
+    state.errorReason = row.text(10);
     return state;
 }
 
@@ -90,8 +91,8 @@ NormalInstances unpackNormal(const QByteArray &packed)
 Result<std::vector<AlertRuleState>> AlertStatesStore::read(const QString &where, const SqlValues &values)
 {
     auto states =
-        m_database.select(u"SELECT org_id, rule_uid, version, epoch, last_tick, rule_version, config_version, health, last_error, normal"
-                          " FROM alert_rule_state%1 ORDER BY org_id, rule_uid"_s.arg(where),
+        m_database.select(u"SELECT org_id, rule_uid, version, epoch, last_tick, rule_version, config_version, health, last_error, normal,"
+                          " %1 FROM alert_rule_state%2 ORDER BY org_id, rule_uid"_s.arg(errorReasonColumn, where),
                           values, readRuleState);
     if (!states)
         return states;

@@ -30,6 +30,7 @@ struct AlertRuleState
     std::string lastError;
     NormalInstances normal;
     std::vector<AlertInstance> instances; // what is not Normal, or lately was
+    QString errorReason{}; // Error::reason of lastError: for server administrators only
 };
 
 /// Reads what evaluation has written.
@@ -75,6 +76,9 @@ private:
 
     Database &m_database;
 };
+
+/// Selects AlertRuleState::errorReason from alert_rule_state.
+inline constexpr QLatin1StringView errorReasonColumn{"CASE WHEN reason_version = version THEN error_reason END"};
 
 /// Columns of alert_instance for readInstance(), in its order, without "SELECT".
 [[nodiscard]] QString instanceColumns(const QString &table);

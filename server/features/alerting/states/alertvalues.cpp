@@ -8,6 +8,7 @@ namespace mdash {
 namespace {
 
 constexpr std::string_view valueBegin = "[ var='", valueNameEnd = "' labels={", valueNumberBegin = " value=", valueEnd = " ]";
+constexpr std::string_view valueMetricBegin = "' metric='";
 
 } // namespace
 
@@ -30,7 +31,10 @@ std::string writeAlertValues(const AlertValues &values)
 {
     std::string text;
     for (const AlertValue &one : values) {
-        text.append(text.empty() ? "" : ", ").append(valueBegin).append(one.refId).append(valueNameEnd);
+        text.append(text.empty() ? "" : ", ").append(valueBegin).append(one.refId);
+        if (one.metric)
+            text.append(valueMetricBegin).append(*one.metric);
+        text.append(valueNameEnd);
         bool isFirst = true;
         for (const auto &[name, value] : one.labels) {
             text.append(std::exchange(isFirst, false) ? "" : ", ").append(name).append("=").append(value);
@@ -47,7 +51,7 @@ std::map<std::string, double> readAlertValues(std::string_view text)
     while (text.starts_with(valueBegin)) {
         const std::string_view one = text.substr(0, text.find(between));
         text.remove_prefix(std::min(text.size(), one.size() + between.size() - valueBegin.size()));
-        const std::size_t name = one.find(valueNameEnd), value = one.rfind(valueNumberBegin);
+        const std::size_t name = std::min(one.find(valueNameEnd), one.find(valueMetricBegin)), value = one.rfind(valueNumberBegin);
         if (name == one.npos || value == one.npos)
             break;
         const std::string_view digits =

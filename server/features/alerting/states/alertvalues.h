@@ -16,6 +16,7 @@ struct AlertValue
     std::string refId;
     Labels labels;
     std::optional<double> value;
+    std::optional<std::string> metric{}; // of a series that matched a classic condition
 };
 using AlertValues = std::vector<AlertValue>;
 

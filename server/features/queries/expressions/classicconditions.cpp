@@ -1,7 +1,5 @@
 #include "features/queries/expressions/classicconditions.h"
 
-#include "base/utf8.h"
-
 #include <charconv>
 #include <cmath>
 
@@ -10,38 +8,37 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const std::set<std::string_view> reducers{"avg", "min", "max", "sum", "count", "last", "median", "diff", "diff_abs",
-                                          "percent_diff", "percent_diff_abs", "count_non_null"};
-
-std::size_t limitsOf(std::string_view evaluator)
-{
-    if (evaluator == "gt" || evaluator == "lt")
-        return 1;
-    return evaluator == "within_range" || evaluator == "outside_range" ? 2 : 0;
-}
+using ClassicOperator = ClassicConditions::Operator;
 
 bool fires(const ClassicConditions::Condition &condition, const Maybe &value)
 {
-    if (condition.evaluator == "no_value")
-        return !value;
-    if (!value)
-        return false;
-    const double v = *value;
-    if (condition.evaluator == "gt")
-        return v > condition.limits[0];
-    if (condition.evaluator == "lt")
-        return v < condition.limits[0];
-    const double low = std::min(condition.limits[0], condition.limits[1]);
-    const double high = std::max(condition.limits[0], condition.limits[1]);
-    return condition.evaluator == "within_range" ? v > low && v < high : v < low || v > high;
+    return condition.comparison ? value && condition.comparison->holds(*value) : !value;
 }
 
-std::string labelText(const Labels &labels)
+ClassicConditions::Condition readClassicCondition(const ExpressionField &json, bool isFirst)
 {
-    std::string text;
-    for (const auto &[name, value] : labels)
-        text += (text.empty() ? "" : ", ") + name + '=' + value;
-    return text;
+    using enum ExpressionField::Severity;
+    ClassicConditions::Condition condition{.reducer = "avg"};
+    if (const auto params = json["query"]["params"].elements(); params.empty())
+        json["query"]["params"].refuse(u"the name of a query"_s);
+    else
+        condition.refId = params.front().text(u"the name of a query"_s);
+    if (const ExpressionField reducer = json["reducer"]["type"]; !reducer.json().isNull()) {
+        const std::string name = reducer.oneOf({"avg", "min", "max", "sum", "count", "last", "median", "diff", "diff_abs", "percent_diff",
+                                                "percent_diff_abs", "count_non_null"},
+                                               reducer.json().isString() ? Fatal : Tolerated);
+        condition.reducer = name.empty() ? condition.reducer : name;
+    }
+    if (json["evaluator"]["type"].json().string() != "no_value") {
+        Comparison &comparison = condition.comparison.emplace(readComparison(json["evaluator"]));
+        if (comparison.isRange() && comparison.first > comparison.second)
+            std::swap(comparison.first, comparison.second);
+    }
+    if (!isFirst) {
+        const std::string name = json["operator"]["type"].oneOf({"and", "or", "logic-or"}, Tolerated);
+        condition.joinedBy = name == "or" ? ClassicOperator::Or : name == "logic-or" ? ClassicOperator::LogicOr : ClassicOperator::And;
+    }
+    return condition;
 }
 
 /// Decimals without an exponent; nothing for no value.
@@ -75,19 +72,26 @@ Outcome check(const ClassicConditions::Condition &condition, const ValueSet &set
 {
     Outcome outcome;
     std::size_t without = 0;
-    for (const MathValue &value : set.values) {
+    for (std::size_t i = 0; i < set.values.size(); ++i) {
+        const MathValue &value = set.values[i];
         Maybe reduced;
         if (const auto *series = std::get_if<Series>(&value))
             reduced = reduceClassic(series->values, condition.reducer);
         else if (const auto *number = std::get_if<Number>(&value))
             reduced = number->value;
+        else if (const auto *scalar = std::get_if<Scalar>(&value))
+            reduced = scalar->value;
         without += reduced ? 0 : 1;
         if (!fires(condition, reduced))
             continue;
         outcome.isFiring = true;
-        writeMatch(matches, labelText(labelsOf(value)), reduced, labelsOf(value));
+        writeMatch(matches, i < set.names.size() ? set.names[i] : condition.refId, reduced, labelsOf(value));
     }
-    outcome.isNoData = without == set.values.size() && condition.evaluator != "no_value";
+    if (set.values.empty() && !condition.comparison) { // a reduce step has dropped all series
+        outcome.isFiring = true;
+        writeMatch(matches, {}, std::nullopt, {});
+    }
+    outcome.isNoData = without == set.values.size() && condition.comparison;
     if (outcome.isNoData)
         writeMatch(matches, "NoData", std::nullopt, {});
     return outcome;
@@ -95,32 +99,22 @@ Outcome check(const ClassicConditions::Condition &condition, const ValueSet &set
 
 } // namespace
 
-Result<ClassicConditions> readClassicConditions(const JsonValue &model)
+ClassicConditions readClassicConditions(const ExpressionField &model)
 {
     ClassicConditions result;
-    for (const JsonValue &json : model["conditions"].elements()) {
-        ClassicConditions::Condition condition;
-        const auto params = json["query"]["params"].elements();
-        condition.refId = params.empty() ? std::string_view{} : params.front().string();
-        condition.reducer = json["reducer"]["type"].string("avg");
-        condition.evaluator = json["evaluator"]["type"].string();
-        condition.isOr = json["operator"]["type"].string() == "or";
-        for (const JsonValue &limit : json["evaluator"]["params"].elements())
-            condition.limits.push_back(limit.number());
-        if (condition.refId.empty())
-            return fail(ErrorCode::InvalidInput, u"conditions.query.params: expected the name of a query"_s);
-        if (!reducers.contains(condition.reducer))
-            return fail(ErrorCode::InvalidInput, u"reducer '%1' is not valid"_s.arg(fromUtf8(condition.reducer)));
-        if (limitsOf(condition.evaluator) == 0 && condition.evaluator != "no_value")
-            return fail(ErrorCode::InvalidInput, u"evaluator '%1' is not valid: expected gt, lt, within_range, outside_range or no_value"_s.arg(
-                                                     fromUtf8(condition.evaluator)));
-        if (condition.limits.size() < limitsOf(condition.evaluator))
-            return fail(ErrorCode::InvalidInput, u"evaluator '%1' needs %2 numbers in params"_s.arg(fromUtf8(condition.evaluator))
-                                                     .arg(limitsOf(condition.evaluator)));
-        result.conditions.push_back(std::move(condition));
-    }
+    for (const ExpressionField &json : model["conditions"].elements())
+        result.conditions.push_back(readClassicCondition(json, result.conditions.empty()));
     if (result.conditions.empty())
-        return fail(ErrorCode::InvalidInput, u"conditions: expected at least one"_s);
+        model["conditions"].note(u"expected at least one"_s);
+    return result;
+}
+
+Result<ClassicConditions> readClassicConditions(const JsonValue &model)
+{
+    ExpressionProblems problems;
+    ClassicConditions result = readClassicConditions(ExpressionField(model, problems));
+    if (!problems.fatal.isEmpty())
+        return fail(ErrorCode::InvalidInput, problems.fatal);
     return result;
 }
 
@@ -132,10 +126,12 @@ ValueSet evaluateClassic(const ClassicConditions &conditions, const std::map<std
     Outcome all;
     bool isFirst = true;
     for (const auto &condition : conditions.conditions) {
+        if (all.isFiring && condition.joinedBy == ClassicOperator::LogicOr)
+            break;
         const Outcome one = check(condition, inputs.at(condition.refId), matches);
         if (isFirst)
             all = one;
-        else if (condition.isOr)
+        else if (condition.joinedBy != ClassicOperator::And)
             all = {all.isFiring || one.isFiring, all.isNoData || one.isNoData};
         else
             all = {all.isFiring && one.isFiring, all.isNoData && one.isNoData};
@@ -153,7 +149,7 @@ Maybe reduceClassic(const std::vector<Maybe> &values, std::string_view reducer)
         if (value && !std::isnan(*value))
             numbers.push_back(*value);
     }
-    if (reducer == "count")
+    if (reducer == "count" && !values.empty())
         return static_cast<double>(values.size());
     if (numbers.empty())
         return std::nullopt;

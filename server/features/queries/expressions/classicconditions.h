@@ -1,28 +1,32 @@
 #pragma once
 
-#include "base/json.h"
+#include "features/queries/expressions/comparison.h"
 #include "features/queries/expressions/mathvalue.h"
 
 #include <map>
-#include <set>
 
 namespace mdash {
 
 /// The conditions of a `classic_conditions` expression, as alert rules of the field's older kind have them.
 struct ClassicConditions
 {
+    enum class Operator {
+        And,
+        Or,
+        LogicOr, // ends the evaluation if the conditions before it hold; else like Or
+    };
     struct Condition
     {
         std::string refId;
         std::string reducer;
-        std::string evaluator; // gt, lt, within_range, outside_range, no_value
-        std::vector<double> limits;
-        bool isOr = false; // joined to what stands before it
+        std::optional<Comparison> comparison; // none: the evaluator no_value
+        Operator joinedBy = Operator::And; // to the conditions before it
     };
     std::vector<Condition> conditions;
 };
 
-/// Fails with InvalidInput that names what is missing or unknown.
+[[nodiscard]] ClassicConditions readClassicConditions(const ExpressionField &model);
+/// The same with the tolerance of stored rules. Fails with InvalidInput that names what is missing or unknown.
 [[nodiscard]] Result<ClassicConditions> readClassicConditions(const JsonValue &model);
 
 /// 1 if they hold, 0 if not, no value if there was no data; the series that made it so are in customJson.

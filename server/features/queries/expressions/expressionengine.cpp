@@ -1,171 +1,40 @@
 #include "features/queries/expressions/expressionengine.h"
 
-#include "base/duration.h"
 #include "base/utf8.h"
-#include "features/queries/expressions/classicconditions.h"
-#include "features/queries/expressions/querymath.h"
-#include "features/queries/expressions/reduction.h"
+#include "features/queries/expressions/expressioncommand.h"
+#include "features/queries/resultmemory.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-struct PreparedExpressions::Command
+struct PreparedExpressions::Step
 {
-    std::set<std::string> needs;
-    std::function<Result<ValueSet>(const std::map<std::string, ValueSet> &inputs, Millis shift)> run;
+    std::string refId;
+    Result<ExpressionCommand> command;
+    TimeRange range;
+    FunctionsOfNull nulls;
 };
 
 namespace {
 
-using Command = PreparedExpressions::Command;
-
-using Inputs = std::map<std::string, ValueSet>;
-
-/// "A" and "$A" and "${A}".
-std::string referencedName(std::string_view text)
-{
-    if (text.starts_with("${") && text.ends_with('}'))
-        return std::string(text.substr(2, text.size() - 3));
-    if (text.starts_with('$'))
-        text.remove_prefix(1);
-    return std::string(text);
-}
-
-Result<std::string> inputOf(const JsonValue &model)
-{
-    std::string name = referencedName(model["expression"].string());
-    if (name.empty())
-        return fail(ErrorCode::InvalidInput, u"no variable specified to reference"_s);
-    return name;
-}
-
-Result<Command> readMath(const JsonValue &model)
-{
-    auto parsed = parseMath(model["expression"].string());
-    if (!parsed)
-        return tl::unexpected(parsed.error());
-    auto expression = std::make_shared<MathExpression>(std::move(*parsed));
-    return Command{expression->variables, [expression](const Inputs &inputs, Millis) { return evaluateMath(*expression, inputs); }};
-}
-
-Result<Command> readReduce(const JsonValue &model)
-{
-    const auto input = inputOf(model);
-    if (!input)
-        return tl::unexpected(input.error());
-    ReduceOptions options{.reducer = std::string(model["reducer"].string()), .mode = ReduceMode::Strict, .replacement = 0};
-    if (!isReductionFunction(options.reducer))
-        return fail(ErrorCode::InvalidInput, u"reducer '%1': expected sum, mean, median, min, max, count or last"_s.arg(fromUtf8(options.reducer)));
-    const std::string_view mode = model["settings"]["mode"].string();
-    if (mode == "dropNN")
-        options.mode = ReduceMode::DropNonNumbers;
-    else if (mode == "replaceNN")
-        options.mode = ReduceMode::ReplaceNonNumbers;
-    else if (!mode.empty() && mode != "strict")
-        return fail(ErrorCode::InvalidInput, u"settings.mode '%1': expected dropNN, replaceNN or nothing"_s.arg(fromUtf8(mode)));
-    if (options.mode == ReduceMode::ReplaceNonNumbers && !model["settings"]["replaceWithValue"].isNumber())
-        return fail(ErrorCode::InvalidInput, u"settings.replaceWithValue: expected a number"_s);
-    options.replacement = model["settings"]["replaceWithValue"].number();
-    return Command{{*input}, [name = *input, options](const Inputs &inputs, Millis) -> Result<ValueSet> {
-                       return reduce(inputs.at(name), name, options);
-                   }};
-}
-
-Result<Command> readResample(const JsonValue &model, const TimeRange &range)
-{
-    const auto input = inputOf(model);
-    if (!input)
-        return tl::unexpected(input.error());
-    const auto window = parseDuration(model["window"].string());
-    if (!window || window->count() <= 0)
-        return fail(ErrorCode::InvalidInput, u"failed to parse duration '%1': expected one like 10s"_s.arg(fromUtf8(model["window"].string())));
-    ResampleOptions options{*window, std::string(model["downsampler"].string()), std::string(model["upsampler"].string())};
-    if (!isReductionFunction(options.downsampler) || options.downsampler == "count")
-        return fail(ErrorCode::InvalidInput, u"downsampler '%1': expected sum, mean, median, min, max or last"_s.arg(fromUtf8(options.downsampler)));
-    if (options.upsampler != "pad" && options.upsampler != "backfilling" && options.upsampler != "fillna")
-        return fail(ErrorCode::InvalidInput, u"upsampler '%1': expected pad, backfilling or fillna"_s.arg(fromUtf8(options.upsampler)));
-    return Command{{*input}, [name = *input, range, options](const Inputs &inputs, Millis shift) {
-                       return resample(inputs.at(name), {range.from + shift, range.to + shift}, options);
-                   }};
-}
-
-Result<Command> readThreshold(const JsonValue &model)
-{
-    const auto input = inputOf(model);
-    if (!input)
-        return tl::unexpected(input.error());
-    const auto conditions = model["conditions"].elements();
-    if (conditions.size() != 1)
-        return fail(ErrorCode::InvalidInput, u"threshold expression requires exactly one condition"_s);
-    const JsonValue evaluator = conditions.front()["evaluator"];
-    const std::string kind(evaluator["type"].string());
-    std::vector<double> limits;
-    for (const JsonValue &limit : evaluator["params"].elements())
-        limits.push_back(limit.number());
-    const std::size_t needed = thresholdLimits(kind);
-    if (needed == 0)
-        return fail(ErrorCode::InvalidInput, u"evaluator '%1' is not valid"_s.arg(fromUtf8(kind)));
-    if (limits.size() < needed)
-        return fail(ErrorCode::InvalidInput, u"evaluator '%1' needs %2 numbers in params"_s.arg(fromUtf8(kind)).arg(needed));
-    return Command{{*input}, [name = *input, kind, limits](const Inputs &inputs, Millis) -> Result<ValueSet> {
-                       return threshold(inputs.at(name), kind, limits);
-                   }};
-}
-
-Result<Command> readClassic(const JsonValue &model)
-{
-    auto conditions = readClassicConditions(model);
-    if (!conditions)
-        return tl::unexpected(conditions.error());
-    Command command;
-    for (const auto &condition : conditions->conditions)
-        command.needs.insert(condition.refId);
-    command.run = [conditions = *conditions](const Inputs &inputs, Millis) -> Result<ValueSet> {
-        return evaluateClassic(conditions, inputs);
-    };
-    return command;
-}
-
-Result<Command> readCommand(const DataQuery &query)
-{
-    const auto document = JsonDocument::parse(query.model);
-    if (!document)
-        return tl::unexpected(document.error());
-    const JsonValue model = document->root();
-    const std::string_view type = model["type"].string();
-    if (type.empty())
-        return fail(ErrorCode::InvalidInput, u"invalid command type in expression '%1': no expression command type in query for refId %1"_s.arg(
-                                                 fromUtf8(query.refId)));
-    Result<Command> command = fail(ErrorCode::InvalidInput, u"'%1' is not a recognized expression type"_s.arg(fromUtf8(type)));
-    if (type == "math")
-        command = readMath(model);
-    else if (type == "reduce")
-        command = readReduce(model);
-    else if (type == "resample")
-        command = readResample(model, query.range);
-    else if (type == "threshold")
-        command = readThreshold(model);
-    else if (type == "classic_conditions")
-        command = readClassic(model);
-    if (!command)
-        return fail(command.error().code, u"failed to parse expression '%1': %2"_s.arg(fromUtf8(query.refId), command.error().detail));
-    return command;
-}
+using ExpressionStep = PreparedExpressions::Step;
 
 /// Runs the commands of one request, each after what it needs.
 class Run
 {
 public:
-    Run(const std::map<std::string, Result<Command>> &commands, const QueryResults &data, Millis shift)
-        : m_commands(commands), m_data(data), m_shift(shift)
+    Run(const std::vector<ExpressionStep> &steps, const QueryResults &data, const MemoryBudget &budget, Millis shift)
+        : m_data(data), m_budget(budget), m_shift(shift)
     {
+        for (const ExpressionStep &step : steps)
+            m_commands.emplace(step.refId, &step);
     }
 
     PreparedExpressions::Values all()
     {
-        for (const auto &[refId, command] : m_commands)
-            evaluate(refId);
+        for (const auto &[refId, step] : m_commands)
+            evaluate(step->refId);
         return std::move(m_values);
     }
 
@@ -180,7 +49,7 @@ private:
         const auto result = m_data.find(refId);
         if (result == m_data.end())
             return m_unknown = fail(ErrorCode::InvalidInput, u"unable to find dependent node '%1'"_s.arg(fromUtf8(refId)));
-        return set(refId, result->second.error ? tl::unexpected(*result->second.error) : valuesOf(result->second.frames, refId));
+        return set(refId, result->second.error ? tl::unexpected(*result->second.error) : valuesOf(result->second.frames, refId, m_budget));
     }
 
     void evaluate(const std::string &refId)
@@ -192,12 +61,12 @@ private:
                             u"expression '%1' cannot reference itself. Must be query or another expression"_s.arg(fromUtf8(refId))));
             return;
         }
-        const Result<Command> &command = m_commands.at(refId);
+        const ExpressionStep &step = *m_commands.at(refId);
+        const Result<ExpressionCommand> &command = step.command;
         if (!command) {
             set(refId, tl::unexpected(command.error()));
             return;
         }
-        Inputs inputs;
         for (const std::string &need : command->needs) {
             const Result<ValueSet> &value = valueOf(need);
             if (m_values.contains(refId))
@@ -206,16 +75,27 @@ private:
                 set(refId, tl::unexpected(dependencyError(refId, need, value.error())));
                 return;
             }
-            inputs.emplace(need, *value);
         }
-        set(refId, command->run(inputs, m_shift));
+        set(refId, runWithInputs(step));
+    }
+
+    /// Lends the command its inputs, which are too large to copy.
+    Result<ValueSet> runWithInputs(const ExpressionStep &step)
+    {
+        std::map<std::string, ValueSet> inputs;
+        for (const std::string &need : step.command->needs)
+            inputs.emplace(need, *std::move(m_values.at(need)));
+        auto result = step.command->run({inputs, {step.range.from + m_shift, step.range.to + m_shift}, m_budget, step.nulls});
+        for (auto &[need, input] : inputs)
+            m_values.at(need) = std::move(input);
+        return result;
     }
 
     Error dependencyError(const std::string &refId, const std::string &need, const Error &cause) const
     {
         const auto result = m_data.find(need);
         const bool hasFailed = m_commands.contains(need) || (result != m_data.end() && result->second.error);
-        if (need == refId || !hasFailed)
+        if (need == refId || !hasFailed || isOverBudget(cause))
             return cause;
         return {cause.code,
                 u"[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]"_s.arg(
@@ -229,13 +109,29 @@ private:
         return m_values.insert_or_assign(refId, std::move(value)).first->second;
     }
 
-    const std::map<std::string, Result<Command>> &m_commands;
+    std::map<std::string_view, const ExpressionStep *> m_commands; // by refId
     const QueryResults &m_data;
+    const MemoryBudget &m_budget;
     const Millis m_shift;
     PreparedExpressions::Values m_values;
     Result<ValueSet> m_unknown;
     std::set<std::string> m_running;
 };
+
+QueryResult resultOfExpression(const Result<ValueSet> &value, const std::string &refId, const MemoryBudget &budget)
+{
+    constexpr std::size_t bytesOfFrame = 1'000;
+    QueryResult result{.memory = MemoryCharge(budget)};
+    const auto room =
+        value.and_then([&](const ValueSet &set) { return result.memory.add(sizeOf(set) + set.values.size() * bytesOfFrame); });
+    if (!room) {
+        result.error = room.error();
+        return result;
+    }
+    result.frames = framesOf(*value, refId);
+    chargeResult(result, result.memory);
+    return result;
+}
 
 } // namespace
 
@@ -244,28 +140,41 @@ bool isExpression(const DataQuery &query)
     return query.datasourceUid == "__expr__" || query.datasourceUid == "-100";
 }
 
-PreparedExpressions::PreparedExpressions(const std::vector<DataQuery> &expressions)
+QString problemWithExpression(std::string_view model)
 {
-    for (const DataQuery &query : expressions)
-        m_commands.emplace(query.refId, readCommand(query));
+    const ExpressionProblems problems = readExpressionCommand(model).problems;
+    return problems.fatal.isEmpty() ? problems.tolerated : problems.fatal;
+}
+
+PreparedExpressions::PreparedExpressions(const std::vector<DataQuery> &expressions, ExpressionOptions options)
+{
+    for (const DataQuery &query : expressions) {
+        Result<ExpressionCommand> command = readExpressionCommand(query.model);
+        const auto [fatal, tolerated] = command->problems;
+        if (const QString &problem = fatal.isEmpty() && !options.isStored ? tolerated : fatal; !problem.isEmpty())
+            command = fail(ErrorCode::InvalidInput, u"failed to parse expression '%1': %2"_s.arg(fromUtf8(query.refId), problem));
+        else if (!tolerated.isEmpty() && m_warning.isEmpty())
+            m_warning = u"expression %1: %2"_s.arg(fromUtf8(query.refId), tolerated);
+        m_steps.push_back(
+            {query.refId, std::move(command), query.range, options.keepsNull ? FunctionsOfNull::Legacy : FunctionsOfNull::NotANumber});
+    }
 }
 
 PreparedExpressions::~PreparedExpressions() = default;
 
-PreparedExpressions::Values PreparedExpressions::evaluate(const QueryResults &data, Millis shift) const
+PreparedExpressions::Values PreparedExpressions::evaluate(const QueryResults &data, const MemoryBudget &budget, Millis shift) const
 {
-    return Run(m_commands, data, shift).all();
+    return Run(m_steps, data, budget, shift).all();
 }
 
 QueryResults evaluateExpressions(const std::vector<DataQuery> &expressions, QueryResults data, const std::vector<std::string> &hiddenRefIds)
 {
-    const auto values = PreparedExpressions(expressions).evaluate(data);
+    const MemoryBudget budget = budgetAfter(data, MemoryBudget::Owner::Request);
+    auto values = PreparedExpressions(expressions).evaluate(data, budget);
     for (const DataQuery &query : expressions) {
-        const Result<ValueSet> &value = values.at(query.refId);
-        if (value)
-            data[query.refId].frames = framesOf(*value, query.refId);
-        else
-            data[query.refId].error = value.error();
+        const auto value = values.extract(query.refId);
+        if (value && std::ranges::find(hiddenRefIds, query.refId) == hiddenRefIds.end())
+            data[query.refId] = resultOfExpression(value.mapped(), query.refId, budget);
     }
     for (const std::string &refId : hiddenRefIds)
         data.erase(refId);

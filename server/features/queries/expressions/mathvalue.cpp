@@ -1,6 +1,10 @@
 #include "features/queries/expressions/mathvalue.h"
 
 #include "base/utf8.h"
+#include "features/queries/resultmemory.h"
+
+#include <algorithm>
+#include <numeric>
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -54,23 +58,65 @@ Series wideSeries(const Field &time, const Field &number)
     return series;
 }
 
-/// Rows of time, texts and numbers: one series for each combination of texts and each number.
-void appendLong(const Shape &shape, std::vector<MathValue> &out)
+/// Tables may come in any order, but last, diff and resample depend on it.
+Series sortedByTime(Series series)
 {
-    for (const Field *number : shape.numbers) {
-        std::map<Labels, Series> byLabels;
-        for (std::size_t row = 0; row < shape.time->values.size(); ++row) {
-            if (shape.time->values.isNull(row))
-                continue;
-            Labels labels = rowLabels(shape, *number, row);
-            Series &series = byLabels[labels];
-            series.labels = std::move(labels);
-            series.times.push_back(shape.time->values.times()[row]);
-            series.values.push_back(cell(number->values, row));
-        }
-        for (auto &[labels, series] : byLabels)
-            out.emplace_back(std::move(series));
+    if (std::ranges::is_sorted(series.times))
+        return series;
+    std::vector<std::size_t> rows(series.times.size());
+    std::iota(rows.begin(), rows.end(), std::size_t{0});
+    std::ranges::stable_sort(rows, {}, [&series](std::size_t row) { return series.times[row]; });
+    Series sorted{.labels = std::move(series.labels), .times = {}, .values = {}};
+    for (const std::size_t row : rows) {
+        sorted.times.push_back(series.times[row]);
+        sorted.values.push_back(series.values[row]);
     }
+    return sorted;
+}
+
+/// Rows of time, texts and numbers: one series for each combination of texts.
+Result<void> appendLong(const Shape &shape, const Field &number, ValueSet &set)
+{
+    std::map<Labels, Series> byLabels;
+    for (std::size_t row = 0; row < shape.time->values.size(); ++row) {
+        if (shape.time->values.isNull(row))
+            continue;
+        const auto [place, isNew] = byLabels.try_emplace(rowLabels(shape, number, row));
+        if (auto room = isNew ? set.memory.add(2 * sizeof(MathValue) + sizeOf(place->first)) : Result<void>(); !room)
+            return room;
+        place->second.times.push_back(shape.time->values.times()[row]);
+        place->second.values.push_back(cell(number.values, row));
+    }
+    while (!byLabels.empty()) {
+        auto one = byLabels.extract(byLabels.begin());
+        one.mapped().labels = std::move(one.key());
+        set.values.emplace_back(sortedByTime(std::move(one.mapped())));
+    }
+    return {};
+}
+
+Result<void> appendNumbers(const Shape &shape, const Field &number, ValueSet &set)
+{
+    for (std::size_t row = 0; row < number.values.size(); ++row) {
+        set.values.emplace_back(Number{rowLabels(shape, number, row), cell(number.values, row)});
+        if (auto room = set.memory.add(sizeOf(set.values.back())); !room)
+            return room;
+    }
+    return {};
+}
+
+Result<void> appendValuesOfField(const Frame &frame, const Shape &shape, const Field &number, ValueSet &set)
+{
+    const bool isSample = frame.meta.resultType == "vector" || frame.meta.resultType == "scalar";
+    if (!shape.time || (isSample && frame.rows() == 1))
+        return appendNumbers(shape, number, set);
+    const std::size_t head = sizeof(MathValue) + (number.labels ? sizeOf(*number.labels) : 0);
+    if (auto room = set.memory.add(head + frame.rows() * bytesOfSeriesPoint); !room)
+        return room;
+    if (!shape.texts.empty())
+        return appendLong(shape, number, set);
+    set.values.emplace_back(sortedByTime(wideSeries(*shape.time, number)));
+    return {};
 }
 
 Field outputField(const std::string &name, Column values)
@@ -118,27 +164,36 @@ const Labels &labelsOf(const MathValue &value)
     return none;
 }
 
-Result<ValueSet> valuesOf(const Frames &frames, const std::string &refId)
+std::size_t sizeOf(const MathValue &value)
 {
-    ValueSet set;
+    const auto *series = std::get_if<Series>(&value);
+    return sizeof(MathValue) + sizeOf(labelsOf(value)) + (series ? series->values.size() * bytesOfSeriesPoint : 0);
+}
+
+std::size_t sizeOf(const ValueSet &set)
+{
+    std::size_t bytes = set.customJson.size();
+    for (const MathValue &value : set.values)
+        bytes += sizeOf(value);
+    return bytes;
+}
+
+Result<ValueSet> valuesOf(const Frames &frames, const std::string &refId, const MemoryBudget &budget)
+{
+    constexpr std::size_t longestName = 200;
+    ValueSet set{.memory = MemoryCharge(budget)};
     for (const Frame &frame : frames) {
-        if (frame.rows() == 0)
+        if (frame.rows() == 0 || frame.meta.resultType == "exemplar")
             continue;
         const Shape shape(frame);
         if (shape.numbers.empty())
             return fail(ErrorCode::Unprocessable,
                         u"The data of query %1 has no number column, so it cannot be used in an expression"_s.arg(fromUtf8(refId)));
-        const bool isSample = frame.meta.resultType == "vector" || frame.meta.resultType == "scalar";
-        if (!shape.time || (isSample && frame.rows() == 1)) {
-            for (const Field *number : shape.numbers) {
-                for (std::size_t row = 0; row < frame.rows(); ++row)
-                    set.values.emplace_back(Number{rowLabels(shape, *number, row), cell(number->values, row)});
-            }
-        } else if (!shape.texts.empty()) {
-            appendLong(shape, set.values);
-        } else {
-            for (const Field *number : shape.numbers)
-                set.values.emplace_back(wideSeries(*shape.time, *number));
+        for (const Field *number : shape.numbers) {
+            if (const auto done = appendValuesOfField(frame, shape, *number, set); !done)
+                return tl::unexpected(done.error());
+            const std::string_view name = frame.name.empty() || !shape.time ? number->name : frame.name;
+            set.names.resize(set.values.size(), repairedUtf8(name.substr(0, longestName)));
         }
     }
     if (set.values.empty())

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/error.h"
+#include "base/memorybudget.h"
 #include "frames/frame.h"
 
 #include <limits>
@@ -51,13 +51,19 @@ struct ValueSet
     std::vector<MathValue> values;
     std::vector<Notice> notices;
     std::string customJson; // meta.custom of the output: the matches of classic conditions
+    std::vector<std::string> names{}; // of each value of a query, which classic conditions report as `metric`; empty for expressions
+    MemoryCharge memory{};
 };
 
 [[nodiscard]] const Labels &labelsOf(const MathValue &value);
+/// Bytes in memory.
+[[nodiscard]] std::size_t sizeOf(const MathValue &value);
+[[nodiscard]] std::size_t sizeOf(const ValueSet &set);
+inline constexpr std::size_t bytesOfSeriesPoint = sizeof(std::int64_t) + sizeof(Maybe);
 
-/// Series out of frames with a time, numbers out of rows and single samples. No rows at all is NoData.
-/// Fails with Unprocessable if a frame is neither.
-[[nodiscard]] Result<ValueSet> valuesOf(const Frames &frames, const std::string &refId);
+/// Series, sorted by time, out of frames with a time, numbers out of rows and single samples. No rows at all is NoData.
+/// Exemplars are left out. Fails with Unprocessable if a frame is neither, and over @p budget.
+[[nodiscard]] Result<ValueSet> valuesOf(const Frames &frames, const std::string &refId, const MemoryBudget &budget = {});
 
 /// Frames as the query API answers them, fields named @p refId.
 [[nodiscard]] Frames framesOf(const ValueSet &set, const std::string &refId);

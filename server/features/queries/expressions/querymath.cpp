@@ -1,16 +1,14 @@
 #include "features/queries/expressions/querymath.h"
 
+#include "features/queries/expressions/labeljoin.h"
+
 #include <cmath>
 #include <limits>
-
-using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
 constexpr double infinity = std::numeric_limits<double>::infinity();
-constexpr std::size_t mostPairs = 1'000'000;
-constexpr std::size_t mostPoints = 5'000'000;
 
 Maybe calculate(std::string_view operation, const Maybe &left, const Maybe &right)
 {
@@ -40,16 +38,18 @@ Maybe calculate(std::string_view operation, const Maybe &left, const Maybe &righ
     }
 }
 
-Maybe applyFunction(std::string_view name, const Maybe &value)
+Maybe applyFunction(std::string_view name, const Maybe &value, FunctionsOfNull nulls)
 {
     if (name == "is_null")
         return value ? 0 : 1;
+    if (name == "is_number")
+        return value && std::isfinite(*value) ? 1 : 0;
+    if (!value && nulls == FunctionsOfNull::NotANumber && name != "-" && name != "!")
+        return notANumber;
     if (name == "is_nan")
         return value && std::isnan(*value) ? 1 : 0;
     if (name == "is_inf")
         return value && std::isinf(*value) ? 1 : 0;
-    if (name == "is_number")
-        return value && std::isfinite(*value) ? 1 : 0;
     if (!value)
         return std::nullopt;
     if (name == "-")
@@ -139,55 +139,48 @@ MathValue combine(std::string_view operation, const MathValue &a, const MathValu
     return Number{labels, value};
 }
 
-bool contains(const Labels &large, const Labels &small)
+bool isOnlyNoData(const ValueSet &set)
 {
-    return std::includes(large.begin(), large.end(), small.begin(), small.end());
+    return set.values.size() == 1 && std::holds_alternative<NoData>(set.values.front());
 }
 
-/// The labels of a combination, or nullptr if the two do not belong together.
-const Labels *unionOf(const Labels &a, const Labels &b)
+/// How many values of both operands are in no pair.
+std::size_t droppedBy(const JoinedPairs &pairs, std::size_t left, std::size_t right)
 {
-    if (b.empty() || a == b)
-        return &a;
-    if (a.empty())
-        return &b;
-    if (a.size() == b.size())
-        return nullptr;
-    if (contains(a, b))
-        return &a;
-    return contains(b, a) ? &b : nullptr;
-}
-
-std::size_t pointsOf(const MathValue &value)
-{
-    const auto *series = std::get_if<Series>(&value);
-    return series ? series->values.size() : 1;
+    std::vector<bool> isPaired(left + right);
+    for (const auto &[a, b] : pairs)
+        isPaired[a] = isPaired[left + b] = true;
+    return static_cast<std::size_t>(std::count(isPaired.begin(), isPaired.end(), false));
 }
 
 class Evaluator
 {
 public:
-    explicit Evaluator(const std::map<std::string, ValueSet> &variables) : m_variables(variables) {}
+    Evaluator(const std::map<std::string, ValueSet> &variables, const MemoryBudget &budget, FunctionsOfNull nulls)
+        : m_variables(variables), m_budget(budget), m_nulls(nulls)
+    {}
 
-    Result<std::vector<MathValue>> run(const MathNode &node) const
+    Result<ValueSet> run(const MathNode &node)
     {
         switch (node.kind) {
-        case MathNode::Kind::Constant: return std::vector<MathValue>{Scalar{node.number}};
-        case MathNode::Kind::Variable: return m_variables.at(node.name).values;
+        case MathNode::Kind::Constant: return ValueSet{{Scalar{node.number}}};
+        case MathNode::Kind::Variable: return copyOf(m_variables.at(node.name));
         case MathNode::Kind::Binary: return binary(node);
         case MathNode::Kind::Function:
             if (node.arguments.empty())
-                return std::vector<MathValue>{Scalar{constantOf(node.name)}};
+                return ValueSet{{Scalar{constantOf(node.name)}}};
             break;
         case MathNode::Kind::Unary: break;
         }
-        auto values = run(*node.arguments.front());
-        if (values) {
-            for (MathValue &value : *values)
-                value = mapped(std::move(value), [&](const Maybe &point) { return applyFunction(node.name, point); });
+        auto set = run(*node.arguments.front());
+        if (set) {
+            for (MathValue &value : set->values)
+                value = mapped(std::move(value), [&](const Maybe &point) { return applyFunction(node.name, point, m_nulls); });
         }
-        return values;
+        return set;
     }
+
+    [[nodiscard]] std::size_t dropped() const { return m_dropped; }
 
 private:
     static Maybe constantOf(std::string_view name)
@@ -199,85 +192,77 @@ private:
         return name == "inf" ? infinity : -infinity;
     }
 
-    Result<std::vector<MathValue>> binary(const MathNode &node) const
+    [[nodiscard]] Result<ValueSet> copyOf(const ValueSet &set) const
     {
-        auto left = run(*node.arguments[0]);
-        auto right = run(*node.arguments[1]);
-        if (!left || !right)
-            return left ? right : left;
-        if (left->size() * right->size() > mostPairs)
-            return fail(ErrorCode::TooLarge, u"%1 and %2 series cannot be combined: at most %3 pairs are tried"_s.arg(left->size())
-                                                 .arg(right->size())
-                                                 .arg(mostPairs));
-        std::vector<MathValue> results;
-        std::size_t points = 0;
-        for (const MathValue &a : *left) {
-            for (const MathValue &b : *right) {
-                const Labels *labels = unionOf(labelsOf(a), labelsOf(b));
-                if (!labels)
-                    continue;
-                results.push_back(combine(node.name, a, b, *labels));
-                points += pointsOf(results.back());
-                if (points > mostPoints)
-                    return fail(ErrorCode::TooLarge, u"the result has more than %1 points"_s.arg(mostPoints));
-            }
+        const MemoryCharge memory(m_budget);
+        return memory.add(sizeOf(set)).map([&] { return ValueSet{.values = set.values, .memory = memory}; });
+    }
+
+    /// A variable is not copied; any other operand is evaluated into @p storage.
+    Result<const ValueSet *> operand(const MathNode &node, ValueSet &storage)
+    {
+        if (node.kind == MathNode::Kind::Variable)
+            return &m_variables.at(node.name);
+        return run(node).map([&storage](ValueSet set) -> const ValueSet * { return &(storage = std::move(set)); });
+    }
+
+    Result<ValueSet> binary(const MathNode &node)
+    {
+        ValueSet leftStorage, rightStorage;
+        const auto left = operand(*node.arguments[0], leftStorage);
+        const auto right = left ? operand(*node.arguments[1], rightStorage) : left;
+        if (!right)
+            return tl::unexpected(right.error());
+        if (isOnlyNoData(**left) || isOnlyNoData(**right))
+            return ValueSet{{NoData{}}};
+        return combineAll(node.name, (*left)->values, (*right)->values);
+    }
+
+    Result<ValueSet> combineAll(std::string_view operation, const std::vector<MathValue> &left, const std::vector<MathValue> &right)
+    {
+        static const Labels none;
+        auto pairs = joinByLabels(left, right);
+        if (!pairs)
+            return tl::unexpected(pairs.error());
+        const bool areSingles = pairs->empty() && left.size() == 1 && right.size() == 1; // combined without their labels
+        if (areSingles)
+            pairs->emplace_back(0, 0);
+        m_dropped += droppedBy(*pairs, left.size(), right.size());
+        ValueSet result{.memory = MemoryCharge(m_budget)};
+        for (const auto &[a, b] : *pairs) {
+            const Labels &ofLeft = labelsOf(left[a]), &ofRight = labelsOf(right[b]);
+            const Labels &labels = areSingles ? none : ofLeft.size() >= ofRight.size() ? ofLeft : ofRight;
+            if (const auto room = result.memory.add(sizeOf(result.values.emplace_back(combine(operation, left[a], right[b], labels))));
+                !room)
+                return tl::unexpected(room.error());
         }
-        if (results.empty() && left->size() == 1 && right->size() == 1)
-            results.push_back(combine(node.name, left->front(), right->front(), {}));
-        return results;
+        return result;
     }
 
     const std::map<std::string, ValueSet> &m_variables;
+    const MemoryBudget &m_budget;
+    const FunctionsOfNull m_nulls;
+    std::size_t m_dropped = 0; // values for which the other operand had no partner
 };
-
-Maybe compare(std::string_view kind, const Maybe &value, const std::vector<double> &limits)
-{
-    if (!value)
-        return std::nullopt;
-    if (std::isnan(*value))
-        return notANumber;
-    const double v = *value, low = limits[0], high = limits.size() > 1 ? limits[1] : limits[0];
-    const bool isMet = kind == "gt"                        ? v > low
-                       : kind == "lt"                      ? v < low
-                       : kind == "eq"                      ? v == low
-                       : kind == "ne"                      ? v != low
-                       : kind == "gte"                     ? v >= low
-                       : kind == "lte"                     ? v <= low
-                       : kind == "within_range"            ? v > low && v < high
-                       : kind == "within_range_included"   ? v >= low && v <= high
-                       : kind == "outside_range"           ? v < low || v > high
-                                                           : v <= low || v >= high;
-    return isMet ? 1 : 0;
-}
 
 } // namespace
 
-Result<ValueSet> evaluateMath(const MathExpression &expression, const std::map<std::string, ValueSet> &variables)
+Result<ValueSet> evaluateMath(const MathExpression &expression, const std::map<std::string, ValueSet> &variables,
+                              const MemoryBudget &budget, FunctionsOfNull nulls)
 {
-    auto values = Evaluator(variables).run(*expression.root);
-    if (!values)
-        return tl::unexpected(values.error());
-    return ValueSet{std::move(*values), {}, {}};
+    Evaluator evaluator(variables, budget, nulls);
+    auto set = evaluator.run(*expression.root);
+    if (set && evaluator.dropped() > 0)
+        set->notices.push_back(
+            {"warning", std::to_string(evaluator.dropped()) + " series were dropped: no labels on the other side match"});
+    return set;
 }
 
-std::size_t thresholdLimits(std::string_view kind)
-{
-    for (const std::string_view one : {"gt", "lt", "eq", "ne", "gte", "lte"}) {
-        if (kind == one)
-            return 1;
-    }
-    for (const std::string_view two : {"within_range", "outside_range", "within_range_included", "outside_range_included"}) {
-        if (kind == two)
-            return 2;
-    }
-    return 0;
-}
-
-ValueSet threshold(const ValueSet &set, const std::string &kind, const std::vector<double> &limits)
+ValueSet threshold(const ValueSet &set, const Comparison &comparison)
 {
     ValueSet result;
     for (const MathValue &value : set.values)
-        result.values.push_back(mapped(value, [&](const Maybe &point) { return compare(kind, point, limits); }));
+        result.values.push_back(mapped(value, [&](const Maybe &point) { return point ? Maybe(comparison.holds(*point) ? 1 : 0) : point; }));
     return result;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "features/queries/expressions/comparison.h"
 #include "features/queries/expressions/mathparser.h"
 #include "features/queries/expressions/mathvalue.h"
 
@@ -9,14 +10,18 @@ namespace mdash {
 
 // Operations of server-side expressions on value sets: pure functions.
 
-/// Evaluates @p expression; every variable of it is in @p variables. Fails with TooLarge if two sides have too many
-/// combinations of labels.
-[[nodiscard]] Result<ValueSet> evaluateMath(const MathExpression &expression, const std::map<std::string, ValueSet> &variables);
+/// What abs(), log(), round(), ceil(), floor(), is_nan() and is_inf() return for a missing value.
+enum class FunctionsOfNull {
+    NotANumber, // as in Grafana
+    Legacy, // null, and 0 for the two tests: for alert rules under the compatibility switch
+};
 
-/// 1 or 0 for every value. @p kind is gt, lt, eq, ne, gte, lte, within_range, outside_range or a *_included of the last
-/// two; @p limits has as many numbers as it needs.
-[[nodiscard]] ValueSet threshold(const ValueSet &set, const std::string &kind, const std::vector<double> &limits);
-/// How many limits @p kind needs; 0 if it is unknown.
-[[nodiscard]] std::size_t thresholdLimits(std::string_view kind);
+/// Evaluates @p expression; every variable of it is in @p variables. Fails with TooLarge if two sides have too many
+/// combinations of labels, and over @p budget.
+[[nodiscard]] Result<ValueSet> evaluateMath(const MathExpression &expression, const std::map<std::string, ValueSet> &variables,
+                                            const MemoryBudget &budget = {}, FunctionsOfNull nulls = FunctionsOfNull::NotANumber);
+
+/// 1 or 0 for every value that is not missing.
+[[nodiscard]] ValueSet threshold(const ValueSet &set, const Comparison &comparison);
 
 } // namespace mdash

@@ -1,5 +1,7 @@
 #include "features/queries/expressions/reduction.h"
 
+#include "features/queries/resultmemory.h"
+
 #include <cmath>
 
 using namespace Qt::Literals::StringLiterals;
@@ -66,7 +68,7 @@ Maybe reduceStrictly(const std::vector<Maybe> &values, std::string_view reducer)
     return values.empty() ? Maybe(notANumber) : values.back();
 }
 
-Result<Series> resampled(const Series &series, const TimeRange &range, const ResampleOptions &options)
+Result<std::int64_t> resampleSteps(const TimeRange &range, const ResampleOptions &options)
 {
     constexpr std::int64_t mostPoints = 100'000;
     const std::int64_t steps = options.window.count() > 0 ? range.length() / options.window : 0;
@@ -74,7 +76,14 @@ Result<Series> resampled(const Series &series, const TimeRange &range, const Res
         return fail(ErrorCode::Unprocessable, u"the series cannot be sampled further; the time range is shorter than the interval"_s);
     if (steps > mostPoints)
         return fail(ErrorCode::TooLarge, u"a window of %1 ms gives more than %2 points"_s.arg(options.window.count()).arg(mostPoints));
+    return steps;
+}
+
+Series resampled(const Series &series, const TimeRange &range, std::int64_t steps, const ResampleOptions &options)
+{
     Series result{.labels = series.labels, .times = {}, .values = {}};
+    result.times.reserve(static_cast<std::size_t>(steps) + 1);
+    result.values.reserve(static_cast<std::size_t>(steps) + 1);
     std::size_t next = 0;
     Maybe lastSeen;
     for (std::int64_t step = 0; step <= steps; ++step) {
@@ -98,15 +107,6 @@ Result<Series> resampled(const Series &series, const TimeRange &range, const Res
 }
 
 } // namespace
-
-bool isReductionFunction(std::string_view name)
-{
-    for (const std::string_view known : {"sum", "mean", "min", "max", "count", "last", "median"}) {
-        if (name == known)
-            return true;
-    }
-    return false;
-}
 
 Maybe reduceValues(const std::vector<Maybe> &values, const ReduceOptions &options)
 {
@@ -132,6 +132,11 @@ ValueSet reduce(const ValueSet &set, const std::string &refId, const ReduceOptio
     for (const MathValue &value : set.values) {
         if (const auto *series = std::get_if<Series>(&value)) {
             result.values.emplace_back(Number{series->labels, reduceValues(series->values, options)});
+        } else if (const auto *number = std::get_if<Number>(&value); number && options.mode != ReduceMode::Strict) {
+            if (isNumber(number->value))
+                result.values.push_back(value);
+            else if (options.mode == ReduceMode::ReplaceNonNumbers)
+                result.values.emplace_back(Number{number->labels, options.replacement});
         } else {
             hadNumbers = hadNumbers || !std::holds_alternative<NoData>(value);
             result.values.push_back(value);
@@ -142,21 +147,25 @@ ValueSet reduce(const ValueSet &set, const std::string &refId, const ReduceOptio
     return result;
 }
 
-Result<ValueSet> resample(const ValueSet &set, const TimeRange &range, const ResampleOptions &options)
+Result<ValueSet> resample(const ValueSet &set, const TimeRange &range, const ResampleOptions &options, const MemoryBudget &budget)
 {
-    ValueSet result;
+    const auto steps = resampleSteps(range, options);
+    std::size_t bytes = 0;
     for (const MathValue &value : set.values) {
-        if (std::holds_alternative<NoData>(value)) {
-            result.values.push_back(value);
+        if (std::holds_alternative<NoData>(value))
             continue;
-        }
-        const auto *series = std::get_if<Series>(&value);
-        if (!series)
+        if (!std::holds_alternative<Series>(value))
             return fail(ErrorCode::Unprocessable, u"can only resample type series, got a number"_s);
-        auto grid = resampled(*series, range, options);
-        if (!grid)
-            return tl::unexpected(grid.error());
-        result.values.emplace_back(std::move(*grid));
+        if (!steps)
+            return tl::unexpected(steps.error());
+        bytes += sizeof(MathValue) + sizeOf(labelsOf(value)) + static_cast<std::size_t>(*steps + 1) * bytesOfSeriesPoint;
+    }
+    ValueSet result{.memory = MemoryCharge(budget)};
+    if (const auto room = result.memory.add(bytes); !room)
+        return tl::unexpected(room.error());
+    for (const MathValue &value : set.values) {
+        const auto *series = std::get_if<Series>(&value);
+        result.values.push_back(series ? MathValue(resampled(*series, range, *steps, options)) : value);
     }
     return result;
 }

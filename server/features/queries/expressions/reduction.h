@@ -14,7 +14,6 @@ struct ReduceOptions
     ReduceMode mode = ReduceMode::Strict;
     double replacement = 0;
 };
-[[nodiscard]] bool isReductionFunction(std::string_view name);
 /// Of the values of one series. @p options has a known reducer.
 [[nodiscard]] Maybe reduceValues(const std::vector<Maybe> &values, const ReduceOptions &options);
 [[nodiscard]] ValueSet reduce(const ValueSet &set, const std::string &refId, const ReduceOptions &options);
@@ -26,7 +25,8 @@ struct ResampleOptions
     std::string upsampler;   // pad, backfilling, fillna
 };
 /// Onto a grid that begins at range.from. Fails with Unprocessable if the window is longer than the range, or the grid
-/// too fine, or a value is no series.
-[[nodiscard]] Result<ValueSet> resample(const ValueSet &set, const TimeRange &range, const ResampleOptions &options);
+/// too fine, or a value is not a series; and over @p budget, before anything is computed.
+[[nodiscard]] Result<ValueSet> resample(const ValueSet &set, const TimeRange &range, const ResampleOptions &options,
+                                        const MemoryBudget &budget = {});
 
 } // namespace mdash

@@ -136,6 +136,7 @@ QFuture<QueryResults> PrometheusBackend::query(const DataSourceSettings &source,
                 break;
             }
             request->isUnwanted = query.isUnwanted;
+            request->memory = query.memory;
             request->keepsBeginning = query.appliesFormat;
             const bool isOptional = request->url.find("query_exemplars") != std::string::npos;
             batch->parts.push_back(thenOn(m_executor, m_egress.send(std::move(*request)),

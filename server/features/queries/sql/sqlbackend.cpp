@@ -5,6 +5,7 @@
 #include "features/queries/answerlimits.h"
 #include "features/queries/prometheus/promtarget.h"
 #include "features/queries/querymodel.h"
+#include "features/queries/resultmemory.h"
 #include "features/queries/sql/sqlframes.h"
 #include "features/queries/sql/sqlstatements.h"
 
@@ -38,7 +39,7 @@ AskedSql askSql(SqlPool &pool, const Result<SqlSource> &source, std::string_view
     auto statements = sqlStatementsOf(sql->text, source->flavour, source->allowsWrites);
     if (!statements)
         return failed(statements.error());
-    return {std::move(*sql), pool.ask({*source, std::move(*statements), keepsText, query.isUnwanted})};
+    return {std::move(*sql), pool.ask({*source, std::move(*statements), keepsText, query.isUnwanted, query.memory})};
 }
 
 QueryResult resultOfSql(Result<Frame> answer, const ExpandedSql &sql, const DataQuery &query, bool isTable)
@@ -55,6 +56,7 @@ QueryResult resultOfSql(Result<Frame> answer, const ExpandedSql &sql, const Data
         result.error = frames.error();
     result.frames = frames ? std::move(*frames) : Frames(query.appliesFormat ? 0 : 1); // clients read in it what was sent
     signFrames(result.frames, query.refId, sql.text);
+    chargeResult(result, query.memory);
     return result;
 }
 

@@ -106,7 +106,7 @@ Result<Frame> SqlPool::answer(const Waiting &waiting, Held &held)
     if (const auto begun = begin(waiting, held); !begun)
         return tl::unexpected(begun.error());
     const SocketWatch::Guard guard(m_watch, held.connection->socket(), waiting.deadline, job.isUnwanted);
-    SqlRows rows(job.source.limits.rows, job.keepsText);
+    SqlRows rows(job.source.limits.rows, job.keepsText, job.memory);
     const auto done = runSqlJob(job, *held.connection, rows);
     const SocketWatch::Verdict verdict = guard.verdict();
     if (verdict != None)
@@ -115,6 +115,8 @@ Result<Frame> SqlPool::answer(const Waiting &waiting, Held &held)
         held.connection.reset();
     if (!done)
         return verdict == None ? tl::unexpected(done.error()) : sqlGivenUp(job.source, verdict);
+    if (!rows.charged())
+        return tl::unexpected(rows.charged().error());
     Frame table = rows.takeTable();
     if (job.source.allowsWrites && !table.meta.notices.empty())
         table.meta.notices.front().text += " The transaction was rolled back.";

@@ -17,6 +17,7 @@ struct SqlJob
     std::vector<std::string> statements;
     bool keepsText = false; // see SqlRows
     std::shared_ptr<const std::atomic<bool>> isUnwanted{};
+    MemoryCharge memory{}; // for the rows
 };
 
 /// The connections of a node to the databases of data sources, and the threads that wait for them. Each data source has a queue of

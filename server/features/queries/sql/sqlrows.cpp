@@ -43,7 +43,9 @@ void SqlRows::addColumn(std::string_view name, FieldType type)
 
 bool SqlRows::beginRow()
 {
-    if (m_table.rows() < m_mostRows && m_bytes < mostBytes)
+    if (constexpr std::size_t step = 64u << 10; m_bytes > m_memory.bytes() + step)
+        m_charged = m_memory.resize(m_bytes);
+    if (m_charged && m_table.rows() < m_mostRows && m_bytes < mostBytes)
         return true;
     const char *limit = m_bytes < mostBytes ? "the SQL row limit" : "the limit of 64 MiB";
     m_table.meta.notices.push_back(

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/memorybudget.h"
 #include "frames/frame.h"
 
 namespace mdash {
@@ -14,7 +15,9 @@ public:
     static constexpr std::size_t mostBytes = 64u << 20;
 
     /// @p keepsText: all columns are texts, as the server writes them.
-    SqlRows(std::size_t mostRows, bool keepsText) : m_mostRows(mostRows), m_keepsText(keepsText) {}
+    SqlRows(std::size_t mostRows, bool keepsText, MemoryCharge memory = {})
+        : m_mostRows(mostRows), m_keepsText(keepsText), m_memory(std::move(memory))
+    {}
 
     /// A result takes the place of the one before it.
     void beginResult();
@@ -25,12 +28,16 @@ public:
     void addCell(std::size_t column, const char *text, std::size_t length);
 
     [[nodiscard]] bool isCut() const { return !m_table.meta.notices.empty(); }
+    /// Fails if the result is cut because the memory budget refused more rows.
+    [[nodiscard]] const Result<void> &charged() const { return m_charged; }
     /// With a notice if it is cut.
     [[nodiscard]] Frame takeTable() { return std::move(m_table); }
 
 private:
     std::size_t m_mostRows;
     bool m_keepsText;
+    MemoryCharge m_memory;
+    Result<void> m_charged;
     Frame m_table;
     std::size_t m_bytes = 0;
 };

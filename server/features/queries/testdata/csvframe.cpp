@@ -94,7 +94,7 @@ Column columnOf(const std::string &heading, const std::vector<Row> &rows, std::s
 
 } // namespace
 
-Result<Frame> frameFromCsv(std::string_view text)
+Result<Frame> frameFromCsv(std::string_view text, const MemoryCharge &memory)
 {
     Frame frame;
     if (text.find_first_not_of(" \t\r\n") == std::string_view::npos)
@@ -116,6 +116,9 @@ Result<Frame> frameFromCsv(std::string_view text)
         if (rows.size() > mostCsvRows)
             return fail(ErrorCode::TooLarge, u"The CSV text has more than %1 rows"_s.arg(mostCsvRows));
     }
+    // Short rows are filled up with nulls.
+    if (const auto room = memory.add(header.size() * (sizeof(Field) + rows.size() * sizeof(std::string))); !room)
+        return tl::unexpected(room.error());
     for (std::size_t column = 0; column < header.size(); ++column)
         frame.fields.push_back({.name = std::string(trimmed(header[column])), .labels = {}, .values = columnOf(header[column], rows, column), .config = {}});
     return frame;

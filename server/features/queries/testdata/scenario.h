@@ -21,6 +21,8 @@ struct ScenarioInput
     [[nodiscard]] Labels labels(std::int64_t index) const;
     /// The series' name: `alias`, else `<refId>-series`, with the index from the second on.
     [[nodiscard]] std::string seriesName(std::int64_t index) const;
+    /// Appends @p frame to @p result. Returns false over the query's memory budget, and the result is then that error.
+    [[nodiscard]] bool add(QueryResult &result, Frame frame) const;
 };
 
 /// Labels from `a=b,c="d"`, with or without braces.

@@ -1,4 +1,5 @@
 #include "base/utf8.h"
+#include "features/queries/resultmemory.h"
 #include "features/queries/testdata/csvframe.h"
 #include "features/queries/testdata/scenario.h"
 
@@ -138,6 +139,16 @@ std::string ScenarioInput::seriesName(std::int64_t index) const
     return alias.empty() ? query.refId + "-series" + suffix : std::string(alias) + suffix;
 }
 
+bool ScenarioInput::add(QueryResult &result, Frame frame) const
+{
+    const auto room = query.memory.add(sizeOf(frame));
+    if (room)
+        result.frames.push_back(std::move(frame));
+    else
+        result = {{}, room.error()};
+    return room.has_value();
+}
+
 Frame seriesFrame(const ScenarioInput &input, std::int64_t index, std::vector<std::int64_t> times, Column values)
 {
     Frame frame{.name = input.seriesName(index), .refId = input.query.refId, .meta = {}, .fields = {}};
@@ -156,8 +167,10 @@ QueryResult randomWalk(const ScenarioInput &input)
     constexpr double mostSeries = 100;
     QueryResult result;
     const auto count = static_cast<std::int64_t>(std::clamp(input.number("seriesCount").value_or(1), 0.0, mostSeries));
-    for (std::int64_t index = 0; index < count; ++index)
-        result.frames.push_back(walk(input, index));
+    for (std::int64_t index = 0; index < count; ++index) {
+        if (!input.add(result, walk(input, index)))
+            break;
+    }
     return result;
 }
 
@@ -221,7 +234,8 @@ QueryResult predictableCsvWave(const ScenarioInput &input)
             frame->name = frame->fields[1].config.displayNameFromDS = wave["name"].string();
         if (!wave["labels"].string().empty())
             frame->fields[1].labels = parseLabelText(wave["labels"].string());
-        result.frames.push_back(std::move(*frame));
+        if (!input.add(result, *std::move(frame)))
+            break;
     }
     return result;
 }

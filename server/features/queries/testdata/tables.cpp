@@ -116,7 +116,7 @@ QueryResult logLines(const ScenarioInput &input)
 QueryResult csvContent(const ScenarioInput &input)
 {
     QueryResult result;
-    auto frame = frameFromCsv(input.model["csvContent"].string());
+    auto frame = frameFromCsv(input.model["csvContent"].string(), input.query.memory);
     if (!frame) {
         result.error = frame.error();
         return result;
@@ -173,7 +173,8 @@ QueryResult rawFrame(const ScenarioInput &input)
             return result;
         }
         frame->refId = input.query.refId;
-        result.frames.push_back(std::move(*frame));
+        if (!input.add(result, *std::move(frame)))
+            break;
     }
     return result;
 }

@@ -3,6 +3,7 @@
 #include "base/duration.h"
 #include "base/utf8.h"
 #include "features/queries/csvrow.h"
+#include "features/queries/resultmemory.h"
 #include "features/queries/testdata/scenario.h"
 
 #include <algorithm>
@@ -68,6 +69,7 @@ QueryResult answer(const DataQuery &query, std::uint64_t seed)
     if (const Scenario *scenario = find(scenarioId(query, model))) {
         Random random(seed);
         result = scenario->run({query, model, random});
+        chargeResult(result, query.memory);
     }
     result.took = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - begun);
     return result;

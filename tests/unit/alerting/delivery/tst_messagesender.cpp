@@ -1,4 +1,5 @@
 #include "alertrows.h"
+#include "features/alerting/delivery/messageledger.h"
 #include "features/alerting/delivery/messagesender.h"
 #include "features/alerting/delivery/notifier.h"
 #include "support/fakeupstream.h"
@@ -59,6 +60,28 @@ class tst_MessageSender : public QObject
 
 private Q_SLOTS:
     void initTestCase_data() { TestDatabase::addRows(); }
+
+    void groupWhoseFlushFails_showsTheErrorAndBacksOff()
+    {
+        TEST_DATABASE(database);
+        SendingNode node(database);
+        FlushNode broken = node.rows.node(u"a/1"_s);
+        broken.configOf = [](OrgId, qint64) -> Result<NotificationConfigPtr> { return fail(ErrorCode::Internal, u"unreadable"_s); };
+        Notifier notifier(database, node.sender, {.node = broken, .boot = node.boot, .metrics = node.metrics});
+        node.rows.fire("x");
+        const auto pause = [&] { return node.rows.number(u"SELECT next_flush_at - DBNOW FROM alert_group"_s); };
+        for (int failures = 1; failures <= 8; ++failures) {
+            node.rows.letTimePass();
+            QCOMPARE(notifier.run(), Result<bool>(false));
+            QCOMPARE(node.metrics.flushFailures.Value(), failures);
+            QVERIFY(pause() <= std::min(300'000, 2'500 << failures));
+        }
+        QVERIFY(pause() > 200'000);
+        QCOMPARE(MessageLedger(database).groups(OrgId{1})->at(0).group.integrations.at(0).sentence,
+                 u"No notification could be created: unreadable"_s);
+        node.rows.letTimePass();
+        node.lookUntil(u"sent"_s);
+    }
 
     void message_reachesTheReceiverWithItsKey()
     {

@@ -1,4 +1,5 @@
 #include "alertrules.h"
+#include "features/alerting/rules/alertrulecheck.h"
 
 #include <QTest>
 
@@ -31,6 +32,14 @@ class tst_alertoutcome : public QObject
     {
         const AlertValues values{{"B", {{"host", "a"}}, 1234.5}, {"C", {{"host", "a"}}, 1}, {"D", {}, std::nullopt}};
         return AlertTemplate(text).expand({{"host", "a"}, {"job", "node"}}, values);
+    }
+
+    static AlertRule ruleWith(const std::string &condition, Behaviour behaviour = Behaviour::Current)
+    {
+        AlertRule rule = loadRule();
+        rule.data[2].model = condition;
+        rule.behaviour = behaviour;
+        return rule;
     }
 
 private Q_SLOTS:
@@ -103,6 +112,96 @@ private Q_SLOTS:
         const AlertOutcome outcome = judge(PreparedRule(rule), 10'000, answer({series("a", {3})}));
         QCOMPARE(outcome.series.at(0).labels,
                  (Labels{{"alertname", "High load"}, {"grafana_folder", "Ops"}, {"host", "fixed"}, {"level", "3"}}));
+    }
+
+    void seriesThatALabelOfTheRuleMakesAlike_areOneAlert()
+    {
+        AlertRule rule = loadRule();
+        rule.labels = {{"host", "any"}};
+        const QueryResults results = answer({series("a", {1}), series("b", {3}), series("c", {1})});
+        const AlertOutcome outcome = judge(PreparedRule(rule), 10'000, results);
+        QCOMPARE(outcome.series.size(), 1u);
+        QCOMPARE(outcome.series[0].verdict, AlertOutcome::Verdict::Alerting);
+        rule.condition = rule.data[2].refId = "prometheus_math"; // Prometheus fails such a rule
+        QVERIFY(judge(PreparedRule(rule), 10'000, results).trouble->isError);
+    }
+
+    void emptyLabelsAndAnnotations_areLeftOut()
+    {
+        AlertRule rule = loadRule();
+        rule.labels = rule.annotations = {{"team", "{{ if false }}x{{ end }}"}};
+        QVERIFY(!PreparedRule(rule).labelsFor({{"zone", ""}}, {}).contains("team"));
+        QVERIFY(!PreparedRule(rule).labelsFor({{"zone", ""}}, {}).contains("zone"));
+        QVERIFY(PreparedRule(rule).annotationsFor({}, {}).empty());
+        rule.behaviour = Behaviour::Legacy; // its fingerprint stays
+        QVERIFY(PreparedRule(rule).labelsFor({}, {}).contains("team"));
+    }
+
+    void annotations_seeTheLabelsOfTheSeries()
+    {
+        AlertRule rule = loadRule();
+        rule.labels = {{"host", "fixed"}, {"team", "web"}};
+        rule.annotations = {{"summary", "{{ $labels.alertname }} {{ $labels.host }} {{ $labels.team }}"}};
+        const auto summary = [&] {
+            const PreparedRule prepared(rule);
+            const auto one = judge(prepared, 10'000, answer({series("a", {3})})).series.at(0);
+            return prepared.annotationsFor(one.labels, one.values, one.replaced).at("summary");
+        };
+        QCOMPARE(summary(), "High load a [no value]");
+        rule.behaviour = Behaviour::Legacy;
+        QCOMPARE(summary(), "High load a web");
+    }
+
+    void labelsThatCannotBeStored_areRepairedAndStayApart()
+    {
+        const std::string longText(1'500'000, 'x');
+        const AlertOutcome outcome =
+            judge(PreparedRule(loadRule()), 10'000,
+                  answer({series(std::string("/\0\xff", 3), {3}), series(longText + 'a', {3}), series(longText + 'b', {3})}));
+        QCOMPARE(outcome.series.size(), 3u);
+        QCOMPARE(outcome.series[0].labels.at("host"), "/\uFFFD\uFFFD");
+        QVERIFY(outcome.series[1].labels.at("host").find("… (cut from 1500001 bytes, ") == 1'024);
+        QVERIFY(writeAlertValues(outcome.series[1].values).size() < 3'000);
+    }
+
+    void classicCondition_hasOnlyItsMatchesAsValues()
+    {
+        const std::string classic = R"({"type":"classic_conditions","conditions":[{"query":{"params":["A"]},"reducer":{"type":"last"},)"
+                                    R"("evaluator":{"type":"gt","params":[5]}}]})";
+        const auto values = [&](Behaviour behaviour) {
+            const PreparedRule rule(ruleWith(classic, behaviour));
+            return writeAlertValues(judge(rule, 10'000, answer({series("a", {7}), series("b", {1})})).series.at(0).values);
+        };
+        QCOMPARE(values(Behaviour::Current), "[ var='C0' metric='Value' labels={host=a} value=7 ]");
+        QCOMPARE(readAlertValues(values(Behaviour::Current)).at("C0"), 7.0);
+        QCOMPARE(values(Behaviour::Legacy), "[ var='C' labels={} value=1 ], [ var='C0' labels={host=a} value=7 ]");
+    }
+
+    void storedRule_keepsADefaultThatANewOneMayNotHave()
+    {
+        const AlertRule rule =
+            ruleWith(R"({"type":"threshold","expression":"B","conditions":[{"evaluator":{"type":"gt","params":[null]}}]})");
+        const PreparedRule stored(rule);
+        QCOMPARE(judge(stored, 10'000, answer({series("a", {1})})).series.at(0).verdict, AlertOutcome::Verdict::Alerting);
+        QCOMPARE(stored.note, "expression C: conditions[0].evaluator.params[0]: expected a number, got null");
+        QVERIFY(judge(PreparedRule(rule, PreparedRule::Purpose::Preview), 10'000, answer({series("a", {1})})).trouble->isError);
+        QVERIFY(checkRuleExpressions(rule, nullptr)
+                    .error()
+                    .detail.endsWith(u"data[2].model.conditions[0].evaluator.params[0]: expected a number, got null"));
+        QVERIFY(checkRuleExpressions(rule, &rule));
+    }
+
+    void functionOfNull_staysNoDataUnderTheCompatibilitySwitch()
+    {
+        Frame gap = series("a", {1});
+        gap.fields[1].values.setNull(0);
+        const PreparedRule rule(ruleWith(R"({"type":"math","expression":"abs($B) > 2"})", Behaviour::Legacy));
+        QCOMPARE(judge(rule, 10'000, answer({gap})).series.at(0).verdict, AlertOutcome::Verdict::NoData);
+    }
+
+    void queries_askForNoExemplars()
+    {
+        QCOMPARE(dataQueryOf({.model = R"({"expr":"up","exemplar":true})"}).model, R"({"expr":"up","exemplar":false})");
     }
 
     void templates_insertLabelsAndValues()

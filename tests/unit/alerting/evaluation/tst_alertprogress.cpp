@@ -144,6 +144,56 @@ private Q_SLOTS:
         QCOMPARE(stateOf("a"), "Alerting");
     }
 
+    void seriesWithoutAValue_isAnAlertDatasourceNoData()
+    {
+        at(10, {"a"});
+        AlertOutcome outcome = found(PreparedRule(m_rule), 20'000, {"a"});
+        outcome.series[0].verdict = AlertOutcome::Verdict::NoData;
+        const AlertInstances before = m_instances;
+        without(outcome);
+        QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::Normal);
+        const AlertInstance *own = instanceOf("alertname", "DatasourceNoData");
+        QCOMPARE(own->state, AlertState::NoData);
+        QCOMPARE(own->labels,
+                 (Labels{{"alertname", "DatasourceNoData"}, {"grafana_folder", "Ops"}, {"host", "a"}, {"rulename", "High load"}}));
+        at(30, {}, {"a"});
+        QCOMPARE(instanceOf("alertname", "DatasourceNoData")->state, AlertState::Normal);
+
+        m_rule.behaviour = Behaviour::Legacy; // the alert keeps its fingerprint
+        m_instances = before;
+        without(outcome);
+        QCOMPARE(m_instances.size(), 1u);
+        QCOMPARE(instanceOf("alertname", "High load")->state, AlertState::NoData);
+    }
+
+    void stateReason_isAnAnnotationWhileItApplies()
+    {
+        const auto reasonOf = [this](const std::string &host) {
+            Labels annotations = instanceOf("host", host)->annotations;
+            return annotations["grafana_state_reason"];
+        };
+        m_rule.execErrState = ExecErrState::KeepLast;
+        at(10, {"a", "b", "c"});
+        without(foundError(20'000));
+        QCOMPARE(reasonOf("a"), "Error, KeepLast");
+        at(40, {"c"}, {"b"});
+        QCOMPARE(reasonOf("a"), "MissingSeries");
+        QCOMPARE(reasonOf("b") + reasonOf("c"), "");
+        follow(endAll(m_instances, 45'000, "Paused"));
+        QCOMPARE(reasonOf("c"), "Paused");
+    }
+
+    void annotationsOverTheMemoryBudget_areAnErrorOfTheRule()
+    {
+        m_rule.annotations = {{"summary", std::string(60'000, 'x')}};
+        MemoryBudget::setLimits({.each = 1u << 20});
+        const AlertProgress few = at(10, {"a"}), many = at(20, {"a", "b", "c", "d"});
+        MemoryBudget::setLimits({});
+        QCOMPARE(few.health, "ok");
+        QVERIFY(many.error.starts_with("annotations: More than 1 MiB of memory"));
+        QCOMPARE(stateOf("a") + ' ' + stateOf("b"), "Alerting gone");
+    }
+
     void error_leavesWhatIsKnownAsItIs()
     {
         at(10, {"a"});

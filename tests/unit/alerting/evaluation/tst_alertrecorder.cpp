@@ -57,6 +57,43 @@ private Q_SLOTS:
         m_config.root.groupWait = 30s;
     }
 
+    void stateThatCannotBeStored_isAnErrorOfTheRuleAndBacksOff()
+    {
+        TEST_DATABASE(database);
+        give(database, u"a/1"_s, 1);
+        const auto tracked = held(database);
+        const auto at = [&](qint64 second) {
+            return settle(*tracked, database, u"a/1"_s, 1, {found(*tracked->rule(), second * 1'000, {"a"})});
+        };
+        const auto state = [&] { return **AlertStatesStore(database).find(m_rule.orgId, m_rule.uid); };
+        const std::string route = std::exchange(m_config.root.uid, std::string("\0", 1)); // which no database takes
+        QCOMPARE(at(10), TrackedRule::Settled::Failed);
+        QCOMPARE(state().health, "error");
+        QVERIFY(state().lastError.starts_with("The state of the rule cannot be stored: "));
+        QCOMPARE(at(20), TrackedRule::Settled::Failed);
+        m_config.root.uid = route;
+        QCOMPARE(at(30), TrackedRule::Settled::Done); // not tried
+        QCOMPARE(state().health, "error");
+        QVERIFY(tracked->recordedTo() >= tracked->rule()->grid.newest(30'000)); // its shard goes on
+        QCOMPARE(at(40), TrackedRule::Settled::Done);
+        QCOMPARE(state().health, "ok");
+        QCOMPARE(state().instances.at(0).state, AlertState::Alerting);
+    }
+
+    void error_isStoredWithoutNulAndApartFromItsReason()
+    {
+        TEST_DATABASE(database);
+        give(database, u"a/1"_s, 1);
+        const auto tracked = held(database);
+        const auto state = [&] { return **AlertStatesStore(database).find(m_rule.orgId, m_rule.uid); };
+        const AlertOutcome::Trouble trouble{true, "A", "prom", std::string("bad\0", 4), false, u"connection refused"_s};
+        QCOMPARE(settle(*tracked, database, u"a/1"_s, 1, {{10'000, {}, trouble}}), TrackedRule::Settled::Done);
+        QCOMPARE(state().lastError, "bad\uFFFD");
+        QCOMPARE(state().errorReason, u"connection refused"_s);
+        QVERIFY(database->execute(u"UPDATE alert_rule_state SET version = version + 1, last_error = 'other'"_s)); // as release 2 writes it
+        QCOMPARE(state().errorReason, QString());
+    }
+
     void firing_isWrittenWithItsGroupAndHistory()
     {
         TEST_DATABASE(database);

@@ -70,9 +70,9 @@ class tst_evaluationrun : public QObject
             all.push_back({std::make_shared<TrackedRule>(prepared), prepared});
         }
         return std::make_shared<EvaluationRun>(1'700'000'000'000, all, EvaluationRun::Limits{}, m_clock,
-                                               [this](const EvaluationRun::Rule &rule, qint64, QueryResults results) {
+                                               [this](const EvaluationRun::Rule &rule, qint64, const EvaluationRun::Answers &answers) {
                                                    QVERIFY(!m_answered.contains(rule.rule->rule.uid)); // told once
-                                                   m_answered.emplace(rule.rule->rule.uid, std::move(results));
+                                                   m_answered.emplace(rule.rule->rule.uid, answers.copied());
                                                });
     }
 

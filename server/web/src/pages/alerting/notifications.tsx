@@ -21,7 +21,7 @@ const EVERY_MS = 5000
 type Choice = 'all' | 'sent' | 'open' | 'problems'
 
 /** Decisions that leave a receiver without something new. Others say that he knows it, or that it is on its way. */
-const WITHHELD = new Set(['muted', 'inactive', 'suppressed', 'notWanted'])
+const WITHHELD = new Set(['muted', 'inactive', 'suppressed', 'notWanted', 'failed'])
 
 const fitsChoice = (message: Message, choice: Choice): boolean =>
   choice === 'all' || (choice === 'open' ? isOpen(message) : choice === 'problems' ? isProblem(message) : message.state === 'sent')

@@ -28,14 +28,11 @@ export const CLASSIC_REDUCERS: Words = {
 }
 export const UPSAMPLERS: Words = { fillna: msg('alerting.leaveEmpty'), pad: msg('alerting.pad'), backfilling: msg('alerting.backfill') }
 export const GAP_MODES: Words = { '': msg('alerting.strict'), dropNN: msg('alerting.dropGaps'), replaceNN: msg('alerting.replaceGaps') }
-const COMPARED: Words = {
+export const COMPARISONS: Words = {
   gt: msg('alerting.above'),
   lt: msg('alerting.below'),
   within_range: msg('alerting.inRange'),
   outside_range: msg('alerting.outOfRange'),
-}
-export const COMPARISONS: Words = {
-  ...COMPARED,
   gte: msg('alerting.atLeast'),
   lte: msg('alerting.atMost'),
   eq: msg('alerting.equals'),
@@ -43,12 +40,12 @@ export const COMPARISONS: Words = {
   within_range_included: msg('alerting.inRangeOrOn'),
   outside_range_included: msg('alerting.outOfRangeOrOn'),
 }
-export const CLASSIC_COMPARISONS: Words = { ...COMPARED, no_value: msg('alerting.noValue') }
-export const JOINS: Words = { and: msg('alerting.and'), or: msg('alerting.or') }
+export const CLASSIC_COMPARISONS: Words = { ...COMPARISONS, no_value: msg('alerting.noValue') }
+export const JOINS: Words = { and: msg('alerting.and'), or: msg('alerting.or'), 'logic-or': msg('alerting.logicOr') }
 
 export const wordFor = (words: Words, name = ''): string => (Object.hasOwn(words, name) && words[name] ? t(words[name]) : name)
 const compared = (what: string, evaluator: Evaluator): string =>
-  `${what} ${wordFor({ ...COMPARISONS, ...CLASSIC_COMPARISONS }, evaluator.type)} ${limitsOf(evaluator).join(' … ')}`
+  `${what} ${wordFor(CLASSIC_COMPARISONS, evaluator.type)} ${limitsOf(evaluator).join(' … ')}`
 
 /** An expression in one line. */
 export function expressionText(step: Step): string {

@@ -1,0 +1,175 @@
+#include "features/queries/expressions/expressioncommand.h"
+
+#include "base/asciitext.h"
+#include "base/duration.h"
+#include "base/utf8.h"
+#include "features/queries/expressions/classicconditions.h"
+#include "features/queries/expressions/reduction.h"
+#include "features/queries/resultmemory.h"
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+using CommandContext = ExpressionCommand::Context;
+
+/// "A", "$A" and "${A}" all name A.
+std::string inputOf(const ExpressionField &model)
+{
+    const std::string text = model["expression"].text(u"the name of a query or expression"_s);
+    if (text.starts_with("${") && text.ends_with('}'))
+        return text.substr(2, text.size() - 3);
+    return text.substr(text.starts_with('$') ? 1 : 0);
+}
+
+/// Of the values without their points.
+std::size_t sizeOfLabelled(const ValueSet &set)
+{
+    std::size_t bytes = 0;
+    for (const MathValue &value : set.values)
+        bytes += sizeof(MathValue) + sizeOf(labelsOf(value));
+    return bytes;
+}
+
+/// Calls @p compute if the budget has room for its result of at most @p bytes.
+template<class Compute>
+Result<ValueSet> computedWithin(const MemoryBudget &budget, std::size_t bytes, Compute compute)
+{
+    const MemoryCharge memory(budget);
+    if (const auto room = memory.add(bytes); !room)
+        return tl::unexpected(room.error());
+    ValueSet set = compute();
+    set.memory = memory;
+    return set;
+}
+
+ExpressionCommand readMath(const ExpressionField &model)
+{
+    auto parsed = parseMath(model["expression"].text(u"a formula such as $A > 1"_s));
+    if (!parsed) {
+        model["expression"].note(parsed.error().detail);
+        return {};
+    }
+    const auto expression = std::make_shared<const MathExpression>(*std::move(parsed));
+    return {expression->variables, [expression](const CommandContext &context) {
+                return evaluateMath(*expression, context.inputs, context.budget, context.nulls);
+            }};
+}
+
+ReduceOptions readReduceOptions(const ExpressionField &model)
+{
+    using enum ExpressionField::Severity;
+    const ExpressionField::Choices reducers{"sum", "mean", "median", "min", "max", "count", "last"};
+    ReduceOptions options{.reducer = lowered(model["reducer"].json().string())};
+    if (std::ranges::find(reducers, options.reducer) == reducers.end())
+        options.reducer = model["reducer"].oneOf(reducers);
+    const ExpressionField mode = model["settings"]["mode"];
+    if (mode.json().isNull() || mode.json().string("?").empty())
+        return options;
+    const std::string name = mode.oneOf({"strict", "dropNN", "replaceNN"}, mode.json().isString() ? Fatal : Tolerated);
+    if (name == "dropNN")
+        options.mode = ReduceMode::DropNonNumbers;
+    if (name == "replaceNN") {
+        options.mode = ReduceMode::ReplaceNonNumbers;
+        options.replacement = model["settings"]["replaceWithValue"].number(Fatal);
+    }
+    return options;
+}
+
+ExpressionCommand readReduce(const ExpressionField &model)
+{
+    const std::string name = inputOf(model);
+    return {{name}, [name, options = readReduceOptions(model)](const CommandContext &context) {
+                const ValueSet &input = context.inputs.at(name);
+                return computedWithin(context.budget, sizeOfLabelled(input), [&] { return reduce(input, name, options); });
+            }};
+}
+
+ExpressionCommand readResample(const ExpressionField &model)
+{
+    const std::string name = inputOf(model);
+    const Millis window = parseDuration(model["window"].json().string()).value_or(Millis(0));
+    if (window.count() <= 0)
+        model["window"].refuse(u"a duration such as 10s"_s);
+    const ResampleOptions options{window, model["downsampler"].oneOf({"sum", "mean", "median", "min", "max", "last"}),
+                                  model["upsampler"].oneOf({"pad", "backfilling", "fillna"})};
+    return {{name}, [name, options](const CommandContext &context) {
+                return resample(context.inputs.at(name), context.range, options, context.budget);
+            }};
+}
+
+ExpressionCommand readThreshold(const ExpressionField &model)
+{
+    const std::string name = inputOf(model);
+    const auto conditions = model["conditions"].elements();
+    if (conditions.size() != 1) {
+        model["conditions"].note(u"expected exactly one condition, got %1"_s.arg(conditions.size()));
+        return {};
+    }
+    const Comparison comparison = readComparison(conditions.front()["evaluator"]);
+    // Only the condition of an alert rule uses a recovery value, which is then evaluated as a threshold of its own.
+    if (const JsonValue recovery = conditions.front()["unloadEvaluator"].json(); !recovery.isNull()) {
+        ExpressionProblems problems;
+        std::ignore = readComparison(ExpressionField(recovery, problems, u"conditions[0].unloadEvaluator"_s));
+        if (const QString &problem = problems.tolerated.isEmpty() ? problems.fatal : problems.tolerated; !problem.isEmpty())
+            model.note(problem, ExpressionField::Severity::Tolerated);
+    }
+    return {{name}, [name, comparison](const CommandContext &context) {
+                const ValueSet &input = context.inputs.at(name);
+                return computedWithin(context.budget, sizeOf(input), [&] { return threshold(input, comparison); });
+            }};
+}
+
+ExpressionCommand readClassic(const ExpressionField &model)
+{
+    ExpressionCommand command;
+    const auto all = std::make_shared<const ClassicConditions>(readClassicConditions(model));
+    for (const auto &condition : all->conditions)
+        command.needs.insert(condition.refId);
+    command.run = [all](const CommandContext &context) {
+        std::map<std::string_view, std::size_t> sizes;
+        for (const auto &[refId, input] : context.inputs)
+            sizes[refId] = sizeOfLabelled(input);
+        std::size_t matches = 0;
+        for (const auto &condition : all->conditions)
+            matches += sizes[condition.refId];
+        return computedWithin(context.budget, matches, [&] { return evaluateClassic(*all, context.inputs); });
+    };
+    return command;
+}
+
+ExpressionCommand readByType(const ExpressionField &model)
+{
+    const std::string_view type = model["type"].json().string();
+    if (type == "math")
+        return readMath(model);
+    if (type == "reduce")
+        return readReduce(model);
+    if (type == "resample")
+        return readResample(model);
+    if (type == "threshold")
+        return readThreshold(model);
+    if (type == "classic_conditions")
+        return readClassic(model);
+    const QString expected = u"expected math, reduce, resample, threshold or classic_conditions"_s;
+    model["type"].note(type == "sql"  ? u"SQL expressions are not supported"_s
+                       : type.empty() ? u"no expression command type in query: %1"_s.arg(expected)
+                                      : u"'%1' is not a recognized expression type: %2"_s.arg(fromUtf8(type).left(60), expected));
+    return {};
+}
+
+} // namespace
+
+ExpressionCommand readExpressionCommand(std::string_view model)
+{
+    const auto document = JsonDocument::parse(model);
+    if (!document)
+        return {.problems = {.fatal = document.error().detail}};
+    ExpressionProblems problems;
+    ExpressionCommand command = readByType(ExpressionField(document->root(), problems));
+    command.problems = std::move(problems);
+    return command;
+}
+
+} // namespace mdash

@@ -1,0 +1,173 @@
+#include "features/yaml/yamltree.h"
+
+#include <istream>
+#include <map>
+#include <yaml-cpp/eventhandler.h>
+#include <yaml-cpp/yaml.h>
+
+namespace mdash {
+namespace {
+
+constexpr std::size_t bytesOfYamlNode = sizeof(YamlNode) + 24, bytesToReadYamlNode = 168;
+
+/// An upper bound for the tokens that yaml-cpp finds in @p text, if all of it is inside a flow collection.
+std::size_t sizeOfYamlTokens(std::string_view text)
+{
+    constexpr std::size_t token = 96;
+    std::size_t bytes = 0;
+    for (const char c : text) {
+        if (c == ',' || c == '[' || c == '{')
+            bytes += 3 * token; // itself, a possible key and a scalar
+        else if (c == '"' || c == '\'')
+            bytes += token / 2;
+        else if (std::string_view(":?&!*#]}").find(c) != std::string_view::npos)
+            bytes += 2 * token;
+    }
+    return bytes;
+}
+
+/// Hands text to the parser piece by piece. yaml-cpp queues all tokens of a flow collection before it reports the first, so the text that
+/// it has read since its last event is charged too. Over the budget the text ends early.
+class ChargedYamlInput final : public std::streambuf
+{
+public:
+    ChargedYamlInput(std::string_view text, const MemoryBudget &budget, Result<void> &charged)
+        : m_text(text), m_tokens(budget), m_charged(charged)
+    {
+        setg(m_text.data(), m_text.data(), m_text.data());
+    }
+
+    void noteEvent() { m_hadEvent = true; }
+
+private:
+    int_type underflow() override
+    {
+        constexpr std::size_t pieceSize = 16u << 10;
+        const std::string_view piece = std::string_view(m_text).substr(static_cast<std::size_t>(egptr() - eback()), pieceSize);
+        if (std::exchange(m_hadEvent, false))
+            m_tokens.release(m_tokens.bytes());
+        if (m_charged && !piece.empty())
+            m_charged = m_tokens.add(sizeOfYamlTokens(piece));
+        if (!m_charged || piece.empty())
+            return traits_type::eof();
+        setg(eback(), gptr(), egptr() + piece.size());
+        return traits_type::to_int_type(*gptr());
+    }
+
+    std::string m_text;
+    const MemoryCharge m_tokens;
+    Result<void> &m_charged;
+    bool m_hadEvent = false;
+};
+
+} // namespace
+
+class YamlTree::Builder final : public YAML::EventHandler
+{
+public:
+    Builder(YamlTree &tree, std::string_view text) : m_tree(tree), m_input(text, tree.m_budget, m_charged) {}
+
+    Result<const YamlNode *> run()
+    {
+        try {
+            std::istream stream(&m_input);
+            YAML::Parser(stream).HandleNextDocument(*this);
+        } catch (const YAML::Exception &) {
+            if (m_charged)
+                throw;
+        }
+        if (!m_charged)
+            return tl::unexpected(m_charged.error());
+        static const YamlNode nothing;
+        return m_document.children.empty() ? &nothing : m_document.children.front();
+    }
+
+private:
+    void OnDocumentStart(const YAML::Mark &) override {}
+    void OnDocumentEnd() override {}
+    void OnNull(const YAML::Mark &, YAML::anchor_t anchor) override { append({}, anchor); }
+    void OnAlias(const YAML::Mark &, YAML::anchor_t anchor) override
+    {
+        append({}, YAML::NullAnchor); // charged as a node, since it is read as one
+        m_open.back()->children.back() = m_anchors.at(anchor);
+    }
+    void OnScalar(const YAML::Mark &, const std::string &tag, YAML::anchor_t anchor, const std::string &value) override
+    {
+        append({YamlNode::Kind::Scalar, tag == "!", value}, anchor);
+    }
+    void OnSequenceStart(const YAML::Mark &, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value) override
+    {
+        m_open.push_back(append({YamlNode::Kind::List}, anchor));
+    }
+    void OnSequenceEnd() override { m_open.pop_back(); }
+    void OnMapStart(const YAML::Mark &, const std::string &, YAML::anchor_t anchor, YAML::EmitterStyle::value) override
+    {
+        m_open.push_back(append({YamlNode::Kind::Mapping}, anchor));
+    }
+    void OnMapEnd() override { m_open.pop_back(); }
+
+    YamlNode *append(YamlNode node, YAML::anchor_t anchor)
+    {
+        const auto added = m_charged.and_then([&] { return m_tree.add(std::move(node)); });
+        if (!added) {
+            m_charged = tl::unexpected(added.error());
+            throw YAML::Exception(YAML::Mark::null_mark(), {}); // the only way to stop the parser
+        }
+        m_input.noteEvent();
+        m_open.back()->children.push_back(*added);
+        if (anchor != YAML::NullAnchor)
+            m_anchors[anchor] = *added;
+        return *added;
+    }
+
+    YamlTree &m_tree;
+    Result<void> m_charged;
+    ChargedYamlInput m_input;
+    YamlNode m_document;
+    std::vector<YamlNode *> m_open{&m_document};
+    std::map<YAML::anchor_t, const YamlNode *> m_anchors;
+};
+
+Result<const YamlNode *> YamlTree::parse(std::string_view text)
+{
+    // JSON does not go through yaml-cpp, which refuses its escaped surrogate pairs.
+    if (const auto json = JsonDocument::parse(text))
+        return addJson(json->root());
+    return Builder(*this, text).run();
+}
+
+void YamlTree::finish()
+{
+    m_memory.release(m_nodes.size() * bytesToReadYamlNode);
+}
+
+Result<YamlNode *> YamlTree::add(YamlNode node)
+{
+    if (const auto room = m_memory.add(bytesOfYamlNode + bytesToReadYamlNode + node.text.size()); !room)
+        return tl::unexpected(room.error());
+    return &m_nodes.emplace_back(std::move(node));
+}
+
+Result<const YamlNode *> YamlTree::addJson(const JsonValue &json)
+{
+    using enum YamlNode::Kind;
+    YamlNode node{json.isNull() ? Null : json.isArray() ? List : json.isObject() ? Mapping : Scalar, json.isString()};
+    if (node.kind == Scalar)
+        node.text = json.isString() ? std::string(json.string()) : json.json();
+    for (const JsonValue &element : json.elements()) {
+        const auto child = addJson(element);
+        if (!child)
+            return child;
+        node.children.push_back(*child);
+    }
+    for (const JsonMember &field : json.members()) {
+        const Result<const YamlNode *> key = add({Scalar, true, std::string(field.key)});
+        const auto child = key ? addJson(field.value) : key;
+        if (!child)
+            return child;
+        node.children.insert(node.children.end(), {*key, *child});
+    }
+    return add(std::move(node));
+}
+
+} // namespace mdash

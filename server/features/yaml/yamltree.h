@@ -1,0 +1,43 @@
+#pragma once
+
+#include "base/json.h"
+#include "base/memorybudget.h"
+
+#include <deque>
+
+namespace mdash {
+
+/// A parsed value. Aliases share nodes, so a node may even contain itself.
+struct YamlNode
+{
+    enum class Kind : char { Null, Scalar, List, Mapping };
+
+    Kind kind = Kind::Null;
+    bool isQuoted = false; // a scalar that is a string whatever it looks like
+    std::string text{}; // of a scalar
+    std::vector<const YamlNode *> children{}; // of a mapping: key, value, key, value, …
+};
+
+/// Owns the nodes of one file. They take a sixth of the memory of yaml-cpp's own nodes, and are charged to a budget while they are parsed.
+class YamlTree
+{
+public:
+    explicit YamlTree(const MemoryBudget &budget) : m_budget(budget), m_memory(budget) {}
+
+    /// The root of the first document in @p text, which may also be JSON. Fails over the budget; throws YAML::Exception for bad syntax.
+    [[nodiscard]] Result<const YamlNode *> parse(std::string_view text);
+    /// Ends parsing. Until then each node is also charged for what its readers will need, which bounds their number.
+    void finish();
+
+private:
+    class Builder;
+
+    [[nodiscard]] Result<YamlNode *> add(YamlNode node);
+    [[nodiscard]] Result<const YamlNode *> addJson(const JsonValue &json);
+
+    const MemoryBudget m_budget;
+    const MemoryCharge m_memory;
+    std::deque<YamlNode> m_nodes;
+};
+
+} // namespace mdash

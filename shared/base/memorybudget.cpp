@@ -1,0 +1,162 @@
+#include "base/memorybudget.h"
+
+#include <algorithm>
+#include <atomic>
+
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace mdash {
+namespace {
+
+/// Bytes in use, of which the last eighth is reserved for small jobs.
+class MemoryPool
+{
+public:
+    [[nodiscard]] bool take(std::size_t bytes, std::size_t limit, bool isSmallJob)
+    {
+        const std::size_t most = isSmallJob ? limit : limit - limit / 8;
+        std::size_t used = m_used;
+        while (used + bytes <= most) {
+            if (m_used.compare_exchange_weak(used, used + bytes))
+                return true;
+        }
+        return false;
+    }
+    void release(std::size_t bytes) { m_used -= bytes; }
+    [[nodiscard]] std::size_t used() const { return m_used; }
+
+private:
+    std::atomic<std::size_t> m_used{0};
+};
+
+MemoryBudget::Limits memoryLimits;
+MemoryPool memoryOfNode, memoryOfRequests;
+
+bool takeFromPools(std::size_t bytes, MemoryBudget::Owner owner, bool isSmallJob)
+{
+    const bool isRequest = owner == MemoryBudget::Owner::Request;
+    if (isRequest && !memoryOfRequests.take(bytes, memoryLimits.node / 3 * 2, isSmallJob))
+        return false;
+    if (memoryOfNode.take(bytes, memoryLimits.node, isSmallJob))
+        return true;
+    if (isRequest)
+        memoryOfRequests.release(bytes);
+    return false;
+}
+
+} // namespace
+
+class MemoryBudget::Account
+{
+public:
+    Account(Owner owner, std::size_t held) : m_owner(owner), m_used(held) {}
+    Account(const Account &) = delete;
+    Account &operator=(const Account &) = delete;
+
+    ~Account()
+    {
+#ifdef __GLIBC__
+        if (m_wasLarge) // else each thread's arena keeps what its largest job has freed
+            malloc_trim(0);
+#endif
+    }
+
+    Result<void> take(std::size_t bytes)
+    {
+        constexpr std::size_t smallJob = 8u << 20, largeJob = 96u << 20;
+        const std::size_t used = m_used += bytes;
+        if (used > memoryLimits.each)
+            m_isExceeded = true;
+        const bool isExceeded = m_isExceeded;
+        if (!isExceeded && takeFromPools(bytes, m_owner, used <= smallJob)) {
+            if (used > largeJob)
+                m_wasLarge = true;
+            return {};
+        }
+        m_used -= bytes;
+        if (isExceeded)
+            return fail(ErrorCode::TooLarge,
+                        u"More than %1 MiB of memory are needed ([memory] request_limit_mb): use less data"_s.arg(memoryLimits.each >> 20),
+                        u"memory.requestLimit"_s);
+        return fail(ErrorCode::TooManyRequests, u"The node has no memory left for this at present ([memory] node_limit_mb): try again"_s,
+                    MemoryCharge::nodeIsFull);
+    }
+
+    void release(std::size_t bytes)
+    {
+        m_used -= bytes;
+        memoryOfNode.release(bytes);
+        if (m_owner == Owner::Request)
+            memoryOfRequests.release(bytes);
+    }
+
+private:
+    const Owner m_owner;
+    std::atomic<std::size_t> m_used;
+    std::atomic<bool> m_isExceeded{false}, m_wasLarge{false};
+};
+
+struct MemoryCharge::Part
+{
+    explicit Part(std::shared_ptr<MemoryBudget::Account> of) : account(std::move(of)) {}
+    Part(const Part &) = delete;
+    Part &operator=(const Part &) = delete;
+    ~Part() { account->release(bytes); }
+
+    const std::shared_ptr<MemoryBudget::Account> account;
+    std::atomic<std::size_t> bytes{0};
+};
+
+MemoryBudget::MemoryBudget(Owner owner, std::size_t held) : m_account(std::make_shared<Account>(owner, held)) {}
+
+void MemoryBudget::setLimits(Limits limits)
+{
+    memoryLimits = limits;
+}
+
+std::size_t MemoryBudget::usedByNode()
+{
+    return memoryOfNode.used();
+}
+
+MemoryCharge::MemoryCharge(const MemoryBudget &budget) : m_part(budget.m_account ? std::make_shared<Part>(budget.m_account) : nullptr) {}
+
+std::size_t MemoryCharge::bytes() const
+{
+    return m_part ? m_part->bytes.load() : 0;
+}
+
+Result<void> MemoryCharge::add(std::size_t bytes) const
+{
+    if (!m_part)
+        return {};
+    auto taken = m_part->account->take(bytes);
+    if (taken)
+        m_part->bytes += bytes;
+    return taken;
+}
+
+void MemoryCharge::release(std::size_t bytes) const
+{
+    if (!m_part)
+        return;
+    std::size_t before = m_part->bytes;
+    while (!m_part->bytes.compare_exchange_weak(before, before - std::min(before, bytes))) {
+    }
+    m_part->account->release(std::min(before, bytes));
+}
+
+Result<void> MemoryCharge::resize(std::size_t bytes) const
+{
+    const std::size_t before = this->bytes();
+    if (bytes > before)
+        return add(bytes - before);
+    release(before - bytes);
+    return {};
+}
+
+} // namespace mdash

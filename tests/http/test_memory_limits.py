@@ -1,0 +1,79 @@
+"""Inputs within all other limits that together need too much memory, at a node with a small budget."""
+import json
+
+import pytest
+from alertscene import PROVISIONING, threshold_rule
+from ports import wait_until
+
+REFUSAL = "More than 16 MiB of memory are needed ([memory] request_limit_mb): use less data"
+APIS = "/apis/dashboard.grafana.app/v1/namespaces/default/dashboards?dryRun=All"
+
+
+@pytest.fixture(scope="module")
+def api(module_node):
+    made = module_node(**{"memory.request_limit_mb": "16"}).api()
+    made("POST", "/api/datasources", json={"name": "td", "uid": "td", "type": "testdata", "access": "proxy"}).raise_for_status()
+    made("POST", "/api/folders", json={"uid": "ops", "title": "Ops"}).raise_for_status()
+    return made
+
+
+def walk(ref="A", series=10):
+    """Each series has 10,000 points, which are 160 kB."""
+    return {"refId": ref, "datasource": {"uid": "td"}, "scenarioId": "random_walk", "seriesCount": series, "intervalMs": 10,
+            "labels": "n=$seriesIndex"}
+
+
+def math(ref, formula):
+    return {"refId": ref, "datasource": {"uid": "__expr__"}, "type": "math", "expression": formula}
+
+
+def query(api, queries):
+    return api("POST", "/api/ds/query", json={"from": "now-1h", "to": "now", "queries": queries})
+
+
+def rule_on_walks(name, series, **more):
+    rule = threshold_rule(name, source="td", above=-1e9, **more)
+    rule["data"][0]["model"] = walk(series=series)
+    return rule
+
+
+@pytest.mark.parametrize("queries", [
+    pytest.param([walk(f"A{i}") for i in range(100)], id="queries"),
+    pytest.param([walk(), *(math(f"B{i}", "$A + 1") for i in range(49))], id="expressions"),
+    pytest.param([walk(series=60)], id="output"),
+    pytest.param([{**walk(), "scenarioId": "predictable_csv_wave", "csvWave": [{"timeStep": 0.1, "valuesCSV": "1"}] * 20_000}], id="waves")])
+def test_a_request_is_refused_for_the_sum_of_its_parts(api, queries):
+    refused = query(api, queries)
+    assert (refused.status_code, refused.json()["message"]) == (413, REFUSAL)
+    assert query(api, [walk(series=1), math("B", "$A + 1")]).ok
+
+
+def test_a_greedy_panel_fails_alone(api):
+    panels = [{"id": 1, "type": "timeseries", "maxDataPoints": 10_000, "targets": [walk(f"A{i}", 100) for i in range(30)]},
+              {"id": 2, "type": "timeseries", "targets": [walk(series=1)]}]
+    api("POST", "/api/dashboards/db", json={"dashboard": {"uid": "d", "title": "D", "panels": panels}}).raise_for_status()
+    lines = [json.loads(line) for line in api("POST", "/api/dashboards/uid/d/view", json={}).text.splitlines()]
+    assert {each["id"]: REFUSAL in json.dumps(each) for each in lines if each["kind"] == "panel"} == {1: True, 2: False}
+
+
+def test_annotations_count_in_a_preview(api):
+    rule = rule_on_walks("wordy", 20, annotations={f"a{i}": "x" * 60_000 for i in range(10)})
+    refused = api("POST", "/api/alerting/preview", json={"rule": rule})
+    assert (refused.status_code, refused.json()["message"]) == (413, REFUSAL)
+
+
+@pytest.mark.parametrize("values", ["[" + "1," * 200_000 + "1]", "\n  - 1" * 200_000], ids=["flow", "block"])
+def test_yaml_of_many_short_values_is_refused(api, values):
+    refused = api("POST", APIS, data="metadata: {name: y}\nspec:\n values: " + values, headers={"Content-Type": "application/yaml"})
+    assert not refused.ok and REFUSAL in refused.json()["message"]
+
+
+def test_a_greedy_rule_fails_alone(api):
+    rules = [rule_on_walks("greedy", 90), rule_on_walks("modest", 1)]
+    api("PUT", f"{PROVISIONING}/folder/ops/rule-groups/all", json={"interval": 10, "rules": rules}).raise_for_status()
+
+    def errors():
+        [group] = api("GET", "/api/prometheus/grafana/api/v1/rules").json()["data"]["groups"]
+        return {each["name"]: each.get("lastError", "") for each in group["rules"] if each["health"] != "unknown"}
+    wait_until(lambda: len(errors()) == 2, 30, "both rules evaluated", 0.2)
+    assert errors() == {"greedy": f"C: {REFUSAL}", "modest": ""}
