@@ -1,5 +1,6 @@
 mdash_add_library(mdash_base HOT
     SOURCES badrequest.cpp csvtext.cpp duration.cpp prometheusduration.cpp error.cpp failpoint.cpp goregex.cpp json.cpp jsonsplice.cpp
+            memorybudget.cpp
             network.cpp
             queryinterval.cpp
             regex.cpp jsonsyntax.cpp regexwatch.cpp

@@ -5,6 +5,7 @@ pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 mdash_add_library(mdash_queries HOT
     SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp csvrow.cpp datasourcehttp.cpp proxyrules.cpp queryservice.cpp
         expressions/classicconditions.cpp expressions/expressionengine.cpp expressions/mathparser.cpp expressions/mathvalue.cpp
+        expressions/comparison.cpp expressions/expressioncommand.cpp expressions/labeljoin.cpp expressions/expressionfield.cpp
         expressions/querymath.cpp expressions/reduction.cpp
         influx/fluxanswer.cpp influx/influxanswer.cpp influx/influxbackend.cpp influx/influxtarget.cpp
         influx/influxbuilder.cpp
@@ -12,7 +13,7 @@ mdash_add_library(mdash_queries HOT
         prometheus/promanswer.cpp prometheus/promformats.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp
         testdata/csvframe.cpp testdata/csvtable.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
-        answerlimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp sparsetable.cpp
+        answerlimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp resultmemory.cpp sparsetable.cpp
         elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
         elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
         graphite/graphiteanswer.cpp graphite/graphitebackend.cpp

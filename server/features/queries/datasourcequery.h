@@ -3,6 +3,7 @@
 #include "base/error.h"
 #include "base/id.h"
 #include "base/json.h"
+#include "base/memorybudget.h"
 #include "base/timerange.h"
 #include "features/datasources/datasourceregistry.h"
 #include "frames/frame.h"
@@ -42,6 +43,8 @@ struct DataQuery
     /// Of an alert rule while the compatibility switch is on: its series keep the labels that release 2 gave them.
     bool isOfLegacyRule = false;
     bool feedsExpression = false; // which tells series apart by their labels only
+    /// Of this query alone, in the budget of its request or rule. Backends charge responses and frames to it.
+    MemoryCharge memory{};
 };
 
 /// What one refId gave. `frames` may be set beside `error`.
@@ -50,6 +53,7 @@ struct QueryResult
     Frames frames;
     std::optional<Error> error;
     Millis took{0};
+    MemoryCharge memory{}; // for the frames
 };
 using QueryResults = std::map<std::string, QueryResult>;
 

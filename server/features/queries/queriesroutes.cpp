@@ -16,7 +16,10 @@ Result<Response> toAnswer(const QueryResults &results, int statusOfFailure, bool
         if (result.error && result.error->messageId == "query.dataSourceNotFound"_L1)
             return tl::unexpected(*result.error);
     }
-    return Response::json(writeQueryResults(results, isServerAdmin), hasError(results) ? statusOfFailure : 200);
+    const auto memory = chargeOutput(results);
+    if (!memory)
+        return tl::unexpected(memory.error());
+    return chargedResponse(writeQueryResults(results, isServerAdmin), *memory, hasError(results) ? statusOfFailure : 200);
 }
 
 Result<Response> healthAnswer(const Result<std::string> &health, const QStringList &warnings, int statusOfFailure, bool isServerAdmin)

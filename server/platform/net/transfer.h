@@ -86,6 +86,7 @@ private:
     int m_peerPort = 0; // of the proxy, or else of the target
     bool m_isRefused = false; // by the address policy
     bool m_isTooLarge = false;
+    Result<void> m_charged; // for the response body
     bool m_isAnswered = false;
     bool m_isPaused = false; // the sink was full
     bool m_isHeldBack = false; // the body, by the gate

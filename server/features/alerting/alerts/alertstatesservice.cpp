@@ -2,6 +2,7 @@
 
 #include "features/alerting/rules/alertgrid.h"
 #include "features/alerting/rules/rulesettings.h"
+#include "model/failurereason.h"
 
 #include <algorithm>
 #include <map>
@@ -102,6 +103,9 @@ Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal
         standing.state = std::move(*state->second);
         if (const auto predecessor = hidden->find(standing.rule.uid); predecessor != hidden->end())
             hidePredecessor(standing.state, standing.rule, predecessor->second);
+        if (const QString reason = std::exchange(standing.state.errorReason, {}); !reason.isEmpty())
+            standing.state.lastError =
+                withFailureReason(QString::fromStdString(standing.state.lastError), reason, caller.isServerAdmin).toStdString();
         const AlertGrid grid = AlertGrid::of(standing.rule);
         const qint64 newest = standing.rule.isPaused ? 0 : grid.newest((*evaluatedTo)[static_cast<std::size_t>(grid.shard)]);
         standing.lastEvaluation = std::max(standing.state.lastTick, newest); // what changes nothing writes no row

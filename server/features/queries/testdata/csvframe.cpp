@@ -94,9 +94,12 @@ Column columnOf(const std::string &heading, const std::vector<Row> &rows, std::s
 
 } // namespace
 
-Result<Frame> frameFromCsv(std::string_view text)
+Result<Frame> frameFromCsv(std::string_view text, const MemoryCharge &memory)
 {
-    return readCsvTable(text).map([](CsvTable table) {
+    return readCsvTable(text).and_then([&](const CsvTable &table) -> Result<Frame> {
+        // Short rows are filled up with nulls.
+        if (const auto room = memory.add(table.header.size() * (sizeof(Field) + table.rows.size() * sizeof(std::string))); !room)
+            return tl::unexpected(room.error());
         Frame frame;
         for (std::size_t column = 0; column < table.header.size(); ++column) {
             const std::string &name = table.header[column];
