@@ -1,6 +1,7 @@
 #include "features/datasources/datasourcesroutes.h"
 
 #include "api/bodyreader.h"
+#include "api/warnings.h"
 #include "features/datasources/datasourcereader.h"
 #include "features/datasources/datasourcetypes.h"
 #include "features/datasources/settingwarnings.h"
@@ -49,7 +50,7 @@ void writeSource(JsonWriter &json, const DataSource &source, OrgId orgId)
     json.beginObject();
     writeCommon(json, source, orgId);
     json.member("basicAuthUser", source.basicAuthUser).member("withCredentials", source.withCredentials).member("version", source.version);
-    writeSettingWarnings(json, settingWarningsOf(source.type, source.jsonData));
+    writeWarnings(json, settingWarningsOf(source.type, source.jsonData));
     json.key("secureJsonFields").beginObject();
     for (const QString &name : source.secretNames)
         json.member(name.toStdString(), true);
@@ -61,7 +62,7 @@ Response savedAnswer(const DataSource &source, OrgId orgId, std::string_view mes
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginObject().member("id", source.id.value).member("name", source.name).member("message", message).key("datasource");
         writeSource(json, source, orgId);
-        writeSettingWarnings(json, settingWarningsOf(source.type, source.jsonData));
+        writeWarnings(json, settingWarningsOf(source.type, source.jsonData));
         json.endObject();
     }));
 }

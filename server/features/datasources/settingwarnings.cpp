@@ -129,14 +129,4 @@ QStringList settingWarningsOf(const QString &type, std::string_view jsonData)
     return warnings;
 }
 
-void writeSettingWarnings(JsonWriter &json, const QStringList &warnings)
-{
-    if (warnings.isEmpty())
-        return;
-    json.key("warnings").beginArray();
-    for (const QString &warning : warnings)
-        json.value(warning);
-    json.endArray();
-}
-
 } // namespace mdash

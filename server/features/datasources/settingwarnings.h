@@ -10,7 +10,5 @@ namespace mdash {
 /// cannot be read. None for fields that are empty or off, for those that only concern Grafana's UI, and for types that cannot be queried.
 [[nodiscard]] QStringList settingWarningsOf(const QString &type, std::string_view jsonData);
 
-/// The field `warnings` of a response, unless there are none.
-void writeSettingWarnings(JsonWriter &json, const QStringList &warnings);
 
 } // namespace mdash

@@ -1,31 +1,16 @@
 #include "features/provisioning/provisioningroutes.h"
 
+#include "api/warnings.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
-namespace {
-
-Response reloadResponse(const QString &kind, const QStringList &faults)
-{
-    return Response::json(jsonBody([&](JsonWriter &json) {
-        json.beginObject().member("message", kind + u" config reloaded"_s);
-        if (!faults.isEmpty()) {
-            json.key("warnings").beginArray();
-            for (const QString &fault : faults)
-                json.value(fault);
-            json.endArray();
-        }
-        json.endObject();
-    }));
-}
-
-} // namespace
 
 void ProvisioningRoutes::declare(Router &router)
 {
     for (const QString &kind : {u"Alerting"_s, u"Dashboards"_s, u"Datasources"_s, u"Notifications"_s, u"Plugins"_s}) {
         const auto answer = [this, kind](const Request &, const Principal &) -> Reply {
-            return reload().map([&] { return reloadResponse(kind, m_provisioning.faults().texts); });
+            return reload().map([&] { return Response::json(messageWithWarnings(kind.toStdString() + " config reloaded", m_provisioning.faults().texts)); });
         };
         router.add(
             {Method::Post, u"/api/admin/provisioning/%1/reload"_s.arg(kind.toLower()).toStdString(), Access::serverAdmin(), 1_KiB, answer});

@@ -1,5 +1,6 @@
 #include "features/queries/queriesroutes.h"
 
+#include "api/warnings.h"
 #include "base/utf8.h"
 #include "features/datasources/settingwarnings.h"
 #include "features/queries/queryjson.h"
@@ -32,7 +33,7 @@ Result<Response> healthAnswer(const Result<std::string> &health, const QStringLi
                                   json.member("message", *health);
                               else
                                   json.member("message", withFailureReason(health.error(), isServerAdmin).detail);
-                              writeSettingWarnings(json, warnings);
+                              writeWarnings(json, warnings);
                               json.endObject();
                           }),
                           health ? 200 : statusOfFailure);

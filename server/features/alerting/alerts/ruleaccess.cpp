@@ -18,9 +18,9 @@ struct SilencedRules
     explicit SilencedRules(const Silence &silence)
     {
         for (const LabelMatcher &matcher : silence.matchers) {
-            if (matcher.label == silencedRuleLabel && matcher.op == LabelMatcher::Operator::Equal)
+            if (matcher.label == ruleUidLabel && matcher.op == LabelMatcher::Operator::Equal)
                 uid = QString::fromStdString(matcher.value);
-            else if (matcher.label == silencedRuleLabel && matcher.op == LabelMatcher::Operator::Matches)
+            else if (matcher.label == ruleUidLabel && matcher.op == LabelMatcher::Operator::Matches)
                 pattern = &matcher;
         }
         if (silence.acknowledgement)

@@ -8,8 +8,6 @@
 
 namespace mdash {
 
-/// The label by which a silence names a rule.
-inline constexpr std::string_view silencedRuleLabel = "__alert_rule_uid__";
 
 /// A deleted rule that a caller may not read, whose uid another rule has now. Alerts, history and notifications are stored by uid.
 struct HiddenPredecessor
@@ -37,7 +35,7 @@ public:
 
     [[nodiscard]] Result<HiddenPredecessors> hiddenPredecessors(const Principal &caller);
     /// Those of @p silences on all of whose rules the caller has the right @p least. An acknowledgement has one rule, a silence those that
-    /// it selects by silencedRuleLabel; general silences have none.
+    /// it selects by ruleUidLabel; general silences have none.
     [[nodiscard]] Result<std::vector<Silence>> allowed(const Principal &caller, std::vector<Silence> silences, Right least);
     /// Fails with Forbidden.
     [[nodiscard]] Result<void> require(const Principal &caller, const Silence &silence, Right least);

@@ -1,6 +1,7 @@
 #include "features/alerting/alerts/silencesroutes.h"
 
 #include "api/bodyreader.h"
+#include "api/warnings.h"
 #include "base/regexwatch.h"
 #include "base/timestamp.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"

@@ -46,7 +46,7 @@ bool canChange(const Silence &stored, const Silence &wanted, qint64 now)
 void keepTieToRule(Silence &silence, const Silence &former)
 {
     if (former.acknowledgement && !former.acknowledgement->ruleUid.startsWith(u'('))
-        silence.matchers.push_back({std::string(silencedRuleLabel), LabelMatcher::Operator::Equal, former.acknowledgement->ruleUid.toStdString()});
+        silence.matchers.push_back({ruleUidLabel, LabelMatcher::Operator::Equal, former.acknowledgement->ruleUid.toStdString()});
 }
 
 } // namespace

@@ -3,29 +3,16 @@
 #include "base/utf8.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/states/alertinstance.h"
+#include "features/alerting/templates/scalarformat.h"
 
 #include <algorithm>
 
 namespace mdash {
 namespace {
 
-/// As Go's %q.
-std::string quotedAsInGo(std::string_view text)
+std::string quotedAsInGo(const std::string &text)
 {
-    constexpr std::string_view special = "\a\b\f\n\r\t\v\\\"", letters = "abfnrtv\\\"";
-    std::string out = "\"";
-    for (const char32_t code : fromUtf8(text).toStdU32String()) {
-        const std::size_t known = code < 0x80 ? special.find(static_cast<char>(code)) : special.npos;
-        const char *const escape = code < 0x80 ? "\\x" : code < 0x10000 ? "\\u" : "\\U";
-        const qsizetype digits = code < 0x80 ? 2 : code < 0x10000 ? 4 : 8;
-        if (known != special.npos)
-            out.append(1, '\\').append(1, letters[known]);
-        else if (code == ' ' || (QChar::isPrint(code) && !QChar::isSpace(code)))
-            out += QString::fromUcs4(&code, 1).toStdString();
-        else
-            out += escape + QByteArray::number(static_cast<uint>(code), 16).rightJustified(digits, '0').toStdString();
-    }
-    return out + '"';
+    return tmpl::formatText(text, {.verb = 'q'});
 }
 
 std::string matcherInGroupKey(const LabelMatcher &matcher)

@@ -1,6 +1,7 @@
 #include "features/alerting/integrations/receivertestroutes.h"
 
 #include "api/jsonmembers.h"
+#include "api/warnings.h"
 #include "base/timestamp.h"
 #include "features/alerting/integrations/messagedata.h"
 #include "features/alerting/integrations/samplealert.h"
@@ -53,7 +54,7 @@ void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std:
             json.beginObject().member("name", name).member("uid", test->draft.integration.uid);
             json.member("status", test->error().isEmpty() ? "ok" : "failed");
             writeText(json, "error", test->error(isServerAdmin).toStdString());
-            writeIntegrationWarnings(json, test->message ? integrationWarnings(test->draft.integration) : QStringList());
+            writeWarnings(json, test->message ? integrationWarnings(test->draft.integration) : QStringList());
             json.endObject();
         }
         json.endArray().endObject();

@@ -1,5 +1,6 @@
 #include "features/alerting/legacy/alertchannelsroutes.h"
 
+#include "api/warnings.h"
 #include "base/duration.h"
 #include "base/timestamp.h"
 #include "features/alerting/integrations/samplealert.h"
@@ -25,7 +26,7 @@ void writeAlertChannel(JsonWriter &json, const AlertChannel &channel, bool isWho
         for (const std::string &name : secretNamesOf(integration))
             json.member(name, true);
         json.endObject();
-        writeIntegrationWarnings(json, integrationWarnings(integration));
+        writeWarnings(json, integrationWarnings(integration));
     }
     json.endObject();
 }

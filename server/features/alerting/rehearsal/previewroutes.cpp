@@ -87,13 +87,9 @@ std::string previewedAlerts(const RulePreview &preview, qint64 now)
     });
 }
 
-Result<Response> resultsResponse(QueryResults results, bool isServerAdmin)
+Result<Response> resultsResponse(const QueryResults &results, bool isServerAdmin)
 {
-    for (auto &[refId, result] : results) {
-        if (result.error)
-            result.error = withFailureReason(*result.error, isServerAdmin);
-    }
-    return chargeOutput(results).map([&](const MemoryCharge &memory) { return chargedResponse(writeQueryResults(results), memory); });
+    return chargeOutput(results).map([&](const MemoryCharge &memory) { return chargedResponse(writeQueryResults(results, isServerAdmin), memory); });
 }
 
 /// The rule in the field's newer test request, `{rule: {labels, annotations, grafana_alert}, folderUid}`, as the provisioning API has one.
@@ -185,8 +181,8 @@ Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, F
             queries.push_back(std::move(query));
     }
     return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries)),
-                  [rule = *drafted, form, now = *tick, isServerAdmin = caller.isServerAdmin](QueryResults results) {
-                      return form == Form::Results ? resultsResponse(std::move(results), isServerAdmin)
+                  [rule = *drafted, form, now = *tick, isServerAdmin = caller.isServerAdmin](const QueryResults &results) {
+                      return form == Form::Results ? resultsResponse(results, isServerAdmin)
                                                    : previewResponse(rule, form, now, results, isServerAdmin);
                   });
 }

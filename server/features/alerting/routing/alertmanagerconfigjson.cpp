@@ -1,6 +1,7 @@
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 
 #include "api/jsonmembers.h"
+#include "api/warnings.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/policyjson.h"
 
@@ -22,7 +23,7 @@ void writeReceiver(JsonWriter &json, const StoredContactPoint &point, SettingsVi
             json.member(name, true);
         json.endObject();
         writeText(json, "provenance", each.provenance.toStdString());
-        writeIntegrationWarnings(json, view == SettingsView::Reader ? QStringList() : integrationWarnings(each));
+        writeWarnings(json, view == SettingsView::Reader ? QStringList() : integrationWarnings(each));
         json.endObject();
     }
     json.endArray().endObject();
@@ -139,20 +140,6 @@ Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object)
         config.document.policies = std::move(policies);
         return std::move(config);
     });
-}
-
-void writeWarnings(JsonWriter &json, const QStringList &warnings)
-{
-    writeSome(json, "warnings", std::vector<QString>(warnings.begin(), warnings.end()), writeValue<QString>);
-}
-
-std::string savedMessageJson(std::string_view message, const QStringList &warnings)
-{
-    std::string text;
-    JsonWriter json(text);
-    writeWarnings(json.beginObject().member("message", message), warnings);
-    json.endObject();
-    return text;
 }
 
 } // namespace mdash

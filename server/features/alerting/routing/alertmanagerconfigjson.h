@@ -26,8 +26,5 @@ void writeMuteTiming(JsonWriter &json, const MuteTiming &timing);
 /// Leaves the intervals to checkTimeIntervals(), since those that are stored already need not pass it.
 [[nodiscard]] Result<MuteTiming> readMuteTiming(const JsonValue &object, const QString &place = {});
 
-/// Adds the field `warnings` unless there are none.
-void writeWarnings(JsonWriter &json, const QStringList &warnings);
-[[nodiscard]] std::string savedMessageJson(std::string_view message, const QStringList &warnings);
 
 } // namespace mdash

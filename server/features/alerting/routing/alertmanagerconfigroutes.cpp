@@ -1,5 +1,6 @@
 #include "features/alerting/routing/alertmanagerconfigroutes.h"
 
+#include "api/warnings.h"
 #include "base/timestamp.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 
@@ -37,7 +38,7 @@ Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const
                     config.warnings += integrationWarnings(draft.integration);
             }
             return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion).map([&] {
-                return Response::json(savedMessageJson("configuration created", config.warnings), 202);
+                return Response::json(messageWithWarnings("configuration created", config.warnings), 202);
             });
         });
 }

@@ -114,23 +114,4 @@ QStringList integrationWarnings(const StoredIntegration &integration)
     return warnings;
 }
 
-void writeIntegrationWarnings(JsonWriter &json, const QStringList &warnings)
-{
-    if (warnings.isEmpty())
-        return;
-    json.key("warnings").beginArray();
-    for (const QString &warning : warnings)
-        json.value(warning);
-    json.endArray();
-}
-
-std::string acceptedWithWarnings(std::string_view message, const QStringList &warnings)
-{
-    std::string text;
-    JsonWriter json(text);
-    writeIntegrationWarnings(json.beginObject().member("message", message), warnings);
-    json.endObject();
-    return text;
-}
-
 } // namespace mdash

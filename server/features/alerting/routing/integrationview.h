@@ -29,9 +29,5 @@ enum class SettingsView {
 
 /// What is stored but has no effect: the type, or else unknown settings.
 [[nodiscard]] QStringList integrationWarnings(const StoredIntegration &integration);
-/// The field `warnings` of an open object, unless there are none.
-void writeIntegrationWarnings(JsonWriter &json, const QStringList &warnings);
-/// `{"message": …, "warnings": […]}`
-[[nodiscard]] std::string acceptedWithWarnings(std::string_view message, const QStringList &warnings);
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "features/alerting/routing/notificationsroutes.h"
 
 #include "api/jsonmembers.h"
+#include "api/warnings.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
@@ -26,7 +27,7 @@ void writeContactPoint(JsonWriter &json, const QString &pointName, const StoredI
     json.beginObject().member("uid", integration.uid).member("name", pointName).member("type", integration.type);
     json.rawMember("settings", redactedSettings(integration, SettingsView::Whole)).member("disableResolveMessage", !integration.tellsResolved);
     writeText(json, "provenance", integration.provenance.toStdString());
-    writeIntegrationWarnings(json, warnings);
+    writeWarnings(json, warnings);
     json.endObject();
 }
 
@@ -228,7 +229,7 @@ Result<Response> NotificationsRoutes::replaceContactPoint(const Request &request
         return tl::unexpected(sent.error());
     sent->draft.integration.uid = request.param("uid");
     return m_notifications.replaceIntegration(caller, sent->name, sent->draft, provisioningWay(request)).map([&] {
-        return Response::json(acceptedWithWarnings("contactpoint updated", integrationWarnings(sent->draft.integration)), 202);
+        return Response::json(messageWithWarnings("contactpoint updated", integrationWarnings(sent->draft.integration)), 202);
     });
 }
 
@@ -250,7 +251,7 @@ Result<Response> NotificationsRoutes::setPolicies(const Request &request, const 
         .and_then([](const JsonDocument &body) { return readPolicy(body.root()); })
         .and_then([&](const NotificationPolicy &policies) {
             return m_notifications.setPolicies(caller, policies, provisioningWay(request)).map([&] {
-                return Response::json(savedMessageJson("policies updated", policyWarnings(policies)), 202);
+                return Response::json(messageWithWarnings("policies updated", policyWarnings(policies)), 202);
             });
         });
 }

@@ -3,6 +3,7 @@
 #include "api/bodyreader.h"
 #include "api/jsonmembers.h"
 #include "base/duration.h"
+#include "base/prometheusduration.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/matchertext.h"
 
@@ -15,20 +16,6 @@ namespace mdash {
 namespace {
 
 using Operator = LabelMatcher::Operator;
-
-/// As Prometheus writes durations: `1d12h`; years and weeks only where nothing remains.
-std::string prometheusDurationText(Millis duration)
-{
-    constexpr Millis day = std::chrono::hours(24);
-    if (duration < day)
-        return formatDuration(duration);
-    const auto days = duration / day;
-    if (duration % day != Millis(0))
-        return std::to_string(days) + 'd' + formatDuration(duration % day);
-    if (days % 365 == 0)
-        return std::to_string(days / 365) + 'y';
-    return days % 7 == 0 ? std::to_string(days / 7) + 'w' : std::to_string(days) + 'd';
-}
 
 void writeMatcher(JsonWriter &json, const LabelMatcher &matcher)
 {
@@ -51,7 +38,7 @@ void writePolicyFields(JsonWriter &json, const NotificationPolicy &policy, bool 
     for (const auto &[name, duration] : {std::pair("group_wait", policy.groupWait), std::pair("group_interval", policy.groupInterval),
                                          std::pair("repeat_interval", policy.repeatInterval)}) {
         if (duration)
-            json.member(name, isStored ? formatDuration(*duration) : prometheusDurationText(*duration));
+            json.member(name, isStored ? formatDuration(*duration) : formatPrometheusDuration(*duration));
     }
 }
 
