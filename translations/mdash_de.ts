@@ -6732,8 +6732,9 @@
         <extra-other>Delete %n items</extra-other>
     </message>
     <message id="browse.deleteEffect">
-        <source>Dashboards and their versions are deleted for everybody.</source>
-        <translation>Dashboards und ihre Versionen werden für alle gelöscht.</translation>
+        <source>Dashboards are deleted for everybody. They can be restored for 30 days.</source>
+        <oldsource>Dashboards and their versions are deleted for everybody.</oldsource>
+        <translation>Dashboards werden für alle gelöscht. Sie lassen sich 30 Tage lang wiederherstellen.</translation>
     </message>
     <message id="browse.deleteEffectFolders">
         <source>Everything inside the folders is deleted too, for everybody.</source>
@@ -10102,6 +10103,114 @@
     <message id="console.badLink">
         <source>This link was not made by a console, or is cut off. Begin again in the console.</source>
         <translation>Dieser Link stammt nicht von einer Konsole oder ist abgeschnitten. Beginnen Sie in der Konsole neu.</translation>
+    </message>
+    <message id="trash.title">
+        <source>Recently deleted</source>
+        <translation>Kürzlich gelöscht</translation>
+    </message>
+    <message id="trash.about">
+        <source>Deleted dashboards and folders can be restored for 30 days.</source>
+        <translation>Gelöschte Dashboards und Ordner lassen sich 30 Tage lang wiederherstellen.</translation>
+    </message>
+    <message id="trash.folder">
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message id="trash.deletedAt">
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message id="trash.deletedBy">
+        <source>Deleted by</source>
+        <translation>Gelöscht von</translation>
+    </message>
+    <message id="trash.restore">
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message id="trash.restoreTitle">
+        <source>Restore “%1”?</source>
+        <translation>„%1“ wiederherstellen?</translation>
+    </message>
+    <message id="trash.effect">
+        <source>It comes back with its permissions, versions, annotations and stars.</source>
+        <translation>Berechtigungen, Versionen, Annotationen und Favoriten werden mit wiederhergestellt.</translation>
+    </message>
+    <message id="trash.others">
+        <source>Also restored: %1</source>
+        <translation>Ebenfalls wiederhergestellt: %1</translation>
+    </message>
+    <message id="trash.links">
+        <source>Public links that work again: %1</source>
+        <translation>Öffentliche Links, die wieder funktionieren: %1</translation>
+    </message>
+    <message id="trash.pausedLinks">
+        <source>Public links that stay paused: %1</source>
+        <translation>Öffentliche Links, die pausiert bleiben: %1</translation>
+    </message>
+    <message id="trash.rules">
+        <source>Alert rules that come back: %1</source>
+        <translation>Alarmregeln, die zurückkommen: %1</translation>
+    </message>
+    <message id="trash.restored">
+        <source>Restored “%1”</source>
+        <translation>„%1“ wiederhergestellt</translation>
+    </message>
+    <message id="alerting.logicOr">
+        <source>or else</source>
+        <translation>oder sonst</translation>
+    </message>
+    <message id="alerting.compatibility">
+        <source>Compatibility</source>
+        <translation>Kompatibilität</translation>
+    </message>
+    <message id="alerting.isLegacy">
+        <source>All organisations use the legacy alerting behaviour, so that the upgrade changed no alert.</source>
+        <translation>Alle Organisationen verwenden das bisherige Alarmverhalten, damit das Upgrade keinen Alarm verändert.</translation>
+    </message>
+    <message id="alerting.isCurrent">
+        <source>All organisations use the current alerting behaviour.</source>
+        <translation>Alle Organisationen verwenden das aktuelle Alarmverhalten.</translation>
+    </message>
+    <message id="alerting.currentMeans">
+        <source>The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:</source>
+        <translation>Das aktuelle Verhalten folgt Grafana. Es unterscheidet sich so vom bisherigen:</translation>
+    </message>
+    <message id="alerting.currentFolderLabel">
+        <source>The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title.</source>
+        <translation>Das Label grafana_folder ist der Pfad des Ordners, etwa Prod/Database, statt seines Titels.</translation>
+    </message>
+    <message id="alerting.currentValue">
+        <source>In labels and annotations, $value is the number of the query if a rule has one instant query.</source>
+        <translation>In Labels und Annotationen ist $value die Zahl, die die Abfrage liefert, wenn eine Regel genau eine Zeitpunkt-Abfrage hat.</translation>
+    </message>
+    <message id="alerting.currentFiles">
+        <source>In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are expanded.</source>
+        <translation>In Regeldateien trennt ein Schrägstrich im Ordner Unterordner. In ihren Labels ist $$ ein Dollarzeichen, und Umgebungsvariablen werden eingesetzt.</translation>
+    </message>
+    <message id="alerting.currentEmail">
+        <source>An e-mail contact point without the setting singleEmail sends one e-mail to each address.</source>
+        <translation>Ein E-Mail-Kontaktpunkt ohne die Einstellung singleEmail sendet an jede Adresse eine eigene E-Mail.</translation>
+    </message>
+    <message id="alerting.useCurrent">
+        <source>Use the current behaviour</source>
+        <translation>Aktuelles Verhalten verwenden</translation>
+    </message>
+    <message id="alerting.useLegacy">
+        <source>Use the legacy behaviour</source>
+        <translation>Bisheriges Verhalten verwenden</translation>
+    </message>
+    <message id="alerting.switchEffect">
+        <source>Alerts whose labels change are resolved and fire again. Check the policies and silences that match those labels first. Provisioning files are applied again.</source>
+        <translation>Alarme, deren Labels sich ändern, werden behoben und erneut ausgelöst. Prüfen Sie zuerst die Richtlinien und Stummschaltungen, die auf diese Labels passen. Provisionierungsdateien werden erneut angewendet.</translation>
+    </message>
+    <message id="alerting.olderNodes">
+        <source>Upgrade or stop these nodes before you change the behaviour: %1</source>
+        <translation>Aktualisieren oder beenden Sie diese Knoten, bevor Sie das Verhalten ändern: %1</translation>
+    </message>
+    <message id="datasources.warningWord">
+        <source>Warning.</source>
+        <translation>Warnung.</translation>
     </message>
 </context>
 <context>
@@ -13783,16 +13892,8 @@ Browser: %3</translation>
         <translation>Ausdruck %1: %L2</translation>
     </message>
     <message>
-        <source>condition %1 gave two series with the labels %2</source>
-        <translation>Bedingung %1 ergab zwei Serien mit den Labels %2</translation>
-    </message>
-    <message>
         <source>the condition is none of the rule&apos;s queries and expressions</source>
         <translation>die Bedingung ist keine der Abfragen und keiner der Ausdrücke der Regel</translation>
-    </message>
-    <message>
-        <source>condition %1 gave %L2</source>
-        <translation>Bedingung %1 ergab %L2</translation>
     </message>
     <message>
         <source>another node has gone on with the rule</source>
@@ -14199,10 +14300,6 @@ Browser: %3</translation>
         <translation>die Dateien haben keinen Empfänger „%1“: Er benachrichtigt niemanden, bis er importiert oder ausgefüllt ist</translation>
     </message>
     <message>
-        <source>the use of the timing &quot;%1&quot;, which is neither here nor in the files</source>
-        <translation>die Verwendung des Zeitplans „%1“, den es weder hier noch in den Dateien gibt</translation>
-    </message>
-    <message>
         <source>replaces the tree of an earlier import</source>
         <translation>ersetzt den Baum eines früheren Imports</translation>
     </message>
@@ -14587,16 +14684,8 @@ Browser: %3</translation>
         <translation>ungültige Angaben: Integration %1: %L2</translation>
     </message>
     <message>
-        <source>no such type is known</source>
-        <translation>dieser Typ ist unbekannt</translation>
-    </message>
-    <message>
         <source>expected a token, since a webhook cannot edit its messages</source>
         <translation>erwartet wird ein Token, da ein Webhook seine Nachrichten nicht bearbeiten kann</translation>
-    </message>
-    <message>
-        <source>expected an address such as https://example.org/hook, got &quot;%1&quot;</source>
-        <translation>erwartet wird eine Adresse wie https://example.org/hook; erhalten: „%1“</translation>
     </message>
     <message>
         <source>one of %1</source>
@@ -14963,10 +15052,6 @@ Browser: %3</translation>
         <translation>Sendet Nachrichten als JSON an eine Adresse</translation>
     </message>
     <message>
-        <source>expected a label&apos;s name in each</source>
-        <translation>in jeder wird der Name eines Labels erwartet</translation>
-    </message>
-    <message>
         <source>matcher of &quot;%1&quot;: %L2</source>
         <translation>Bedingung für „%1“: %L2</translation>
     </message>
@@ -15107,10 +15192,6 @@ Browser: %3</translation>
         <translation>„sunday“ für sich allein, da die Woche damit beginnt</translation>
     </message>
     <message>
-        <source>a time zone such as &quot;Europe/Berlin&quot;</source>
-        <translation>eine Zeitzone wie „Europe/Berlin“</translation>
-    </message>
-    <message>
         <source>start_time before end_time, both as &quot;HH:MM&quot;</source>
         <translation>start_time vor end_time, beide als „HH:MM“</translation>
     </message>
@@ -15187,10 +15268,6 @@ Browser: %3</translation>
         <translation>die uid %1 kommt in der Gruppe zweimal vor</translation>
     </message>
     <message>
-        <source>two rules of the group are called &quot;%1&quot;: a title is taken once in a folder</source>
-        <translation>zwei Regeln der Gruppe heißen „%1“: Ein Titel darf in einem Ordner nur einmal vorkommen</translation>
-    </message>
-    <message>
         <source>expected seconds before the evaluation with from ≥ to ≥ 0, got %1</source>
         <translation>erwartet werden Sekunden vor der Auswertung mit from ≥ to ≥ 0; erhalten: %1</translation>
     </message>
@@ -15241,10 +15318,6 @@ Browser: %3</translation>
     <message>
         <source>Access denied: %1 of the rules lie where you may not edit</source>
         <translation>Kein Zugriff: %1 der Regeln liegen dort, wo Sie nicht bearbeiten dürfen</translation>
-    </message>
-    <message>
-        <source>a rule &quot;%1&quot; exists in this folder already: a title is taken once in a folder</source>
-        <translation>eine Regel „%1“ gibt es in diesem Ordner schon: Ein Titel darf in einem Ordner nur einmal vorkommen</translation>
     </message>
     <message>
         <source>expected 1 to %1 uids of rules, got %2</source>
@@ -15349,10 +15422,6 @@ Browser: %3</translation>
     <message>
         <source>expected one character between &apos; and &apos;: texts stand between &quot; and &quot;</source>
         <translation>zwischen &apos; und &apos; wird ein Zeichen erwartet: Texte stehen zwischen &quot; und &quot;</translation>
-    </message>
-    <message>
-        <source>expected a number, got %1</source>
-        <translation>erwartet wird eine Zahl; erhalten: %1</translation>
     </message>
     <message>
         <source>no arguments</source>
@@ -15505,10 +15574,6 @@ Browser: %3</translation>
     <message>
         <source>no trial has this address</source>
         <translation>kein Probebetrieb hat diese Adresse</translation>
-    </message>
-    <message>
-        <source>seconds since 1970</source>
-        <translation>eine Zeit in Sekunden seit 1970</translation>
     </message>
     <message>
         <source>Failed to save Graphite annotation</source>
@@ -16499,66 +16564,6 @@ Browser: %3</translation>
         <translation>Abfrage %1: bucketAggs ist leer: Erwartet wird mindestens ein Eintrag, etwa ein date_histogram</translation>
     </message>
     <message>
-        <source>expected the name of a query</source>
-        <translation>erwartet wird der Name einer Abfrage</translation>
-    </message>
-    <message>
-        <source>reducer &apos;%1&apos; is not valid</source>
-        <translation>reducer „%1“ ist ungültig</translation>
-    </message>
-    <message>
-        <source>evaluator &apos;%1&apos; is not valid: expected gt, lt, within_range, outside_range or no_value</source>
-        <translation>evaluator „%1“ ist ungültig: Erwartet wird gt, lt, within_range, outside_range oder no_value</translation>
-    </message>
-    <message>
-        <source>evaluator &apos;%1&apos; needs %2 numbers in params</source>
-        <translation>evaluator „%1“ braucht %2 Zahlen in params</translation>
-    </message>
-    <message>
-        <source>no variable specified to reference</source>
-        <translation>es ist keine Variable angegeben, auf die verwiesen wird</translation>
-    </message>
-    <message>
-        <source>reducer &apos;%1&apos;: expected sum, mean, median, min, max, count or last</source>
-        <translation>reducer „%1“: Erwartet wird sum, mean, median, min, max, count oder last</translation>
-    </message>
-    <message>
-        <source>settings.mode &apos;%1&apos;: expected dropNN, replaceNN or nothing</source>
-        <translation>settings.mode „%1“: Erwartet wird dropNN, replaceNN oder nichts</translation>
-    </message>
-    <message>
-        <source>expected a number</source>
-        <translation>erwartet wird eine Zahl</translation>
-    </message>
-    <message>
-        <source>failed to parse duration &apos;%1&apos;: expected one like 10s</source>
-        <translation>die Dauer „%1“ ist nicht lesbar: Erwartet wird eine wie 10s</translation>
-    </message>
-    <message>
-        <source>downsampler &apos;%1&apos;: expected sum, mean, median, min, max or last</source>
-        <translation>downsampler „%1“: Erwartet wird sum, mean, median, min, max oder last</translation>
-    </message>
-    <message>
-        <source>upsampler &apos;%1&apos;: expected pad, backfilling or fillna</source>
-        <translation>upsampler „%1“: Erwartet wird pad, backfilling oder fillna</translation>
-    </message>
-    <message>
-        <source>threshold expression requires exactly one condition</source>
-        <translation>ein Schwellenwert-Ausdruck braucht genau eine Bedingung</translation>
-    </message>
-    <message>
-        <source>evaluator &apos;%1&apos; is not valid</source>
-        <translation>evaluator „%1“ ist ungültig</translation>
-    </message>
-    <message>
-        <source>invalid command type in expression &apos;%1&apos;: no expression command type in query for refId %2</source>
-        <translation>ungültiger Typ im Ausdruck „%1“: Die Abfrage mit der refId %2 nennt keinen Ausdruckstyp</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a recognized expression type</source>
-        <translation>„%1“ ist kein bekannter Ausdruckstyp</translation>
-    </message>
-    <message>
         <source>failed to parse expression &apos;%1&apos;: %L2</source>
         <translation>der Ausdruck „%1“ ist nicht lesbar: %L2</translation>
     </message>
@@ -16609,10 +16614,6 @@ Browser: %3</translation>
     <message>
         <source>%1 and %2 series cannot be combined: at most %3 pairs are tried</source>
         <translation>%1 und %2 Serien lassen sich nicht verknüpfen: Versucht werden höchstens %3 Paare</translation>
-    </message>
-    <message>
-        <source>the result has more than %1 points</source>
-        <translation>das Ergebnis hat mehr als %1 Punkte</translation>
     </message>
     <message>
         <source>the series cannot be sampled further; the time range is shorter than the interval</source>
@@ -16693,10 +16694,6 @@ Browser: %3</translation>
     <message>
         <source>the client library does not start</source>
         <translation>die Client-Bibliothek startet nicht</translation>
-    </message>
-    <message>
-        <source>the server offers no TLS</source>
-        <translation>der Server bietet kein TLS an</translation>
     </message>
     <message>
         <source>COPY from or to the client is not possible</source>
@@ -17391,24 +17388,8 @@ Browser: %3</translation>
         <translation>der Mailserver ist nicht erreichbar</translation>
     </message>
     <message>
-        <source>the mail server does not accept [smtp] user and password: %1</source>
-        <translation>der Mailserver nimmt [smtp] user und password nicht an: %1</translation>
-    </message>
-    <message>
         <source>the mail server offers no encryption, which [smtp] startTLS_policy or a password demands</source>
         <translation>der Mailserver bietet keine Verschlüsselung an, die [smtp] startTLS_policy oder ein Passwort verlangt</translation>
-    </message>
-    <message>
-        <source>no encrypted connection to the mail server: %1</source>
-        <translation>keine verschlüsselte Verbindung zum Mailserver: %1</translation>
-    </message>
-    <message>
-        <source>the mail server refused the message: %1</source>
-        <translation>der Mailserver hat die Nachricht abgelehnt: %1</translation>
-    </message>
-    <message>
-        <source>the mail server does not take the message now: %1</source>
-        <translation>der Mailserver nimmt die Nachricht gerade nicht an: %1</translation>
     </message>
     <message>
         <source>the mail server did not say whether it took the message</source>
@@ -18286,6 +18267,610 @@ Browser: %3</translation>
     <message>
         <source>template &quot;%1&quot;</source>
         <translation>Vorlage „%1“</translation>
+    </message>
+    <message>
+        <source>query %1</source>
+        <translation>Abfrage %1</translation>
+    </message>
+    <message>
+        <source>expression %1</source>
+        <translation>Ausdruck %1</translation>
+    </message>
+    <message>
+        <source>a series has %1 bytes of labels: at most %2 are accepted</source>
+        <translation>eine Serie hat %1 Bytes an Labels: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>there are two series with the labels %1</source>
+        <translation>es gibt zwei Serien mit den Labels %1</translation>
+    </message>
+    <message>
+        <source>condition %1</source>
+        <translation>Bedingung %1</translation>
+    </message>
+    <message>
+        <source>The state of the rule cannot be stored: %L1</source>
+        <translation>Der Zustand der Regel kann nicht gespeichert werden: %L1</translation>
+    </message>
+    <message>
+        <source>%L1 (contact point %2)</source>
+        <translation>%L1 (Kontaktpunkt %2)</translation>
+    </message>
+    <message>
+        <source>contact points</source>
+        <translation>Kontaktpunkte</translation>
+    </message>
+    <message>
+        <source>expected a mapping, got text with a no-break space (U+00A0)</source>
+        <translation>erwartet wird eine Zuordnung; erhalten: Text mit einem geschützten Leerzeichen (U+00A0)</translation>
+    </message>
+    <message>
+        <source>expected a mapping</source>
+        <translation>erwartet wird eine Zuordnung</translation>
+    </message>
+    <message>
+        <source>the timing &quot;%1&quot; is missing or was refused, so this route notifies without it</source>
+        <translation>der Zeitplan „%1“ fehlt oder wurde abgelehnt, daher benachrichtigt diese Route ohne ihn</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server</source>
+        <translation>Der OAuth2-Server</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server returned status %1 without an access token: %2</source>
+        <translation>Der OAuth2-Server antwortete mit Status %1 ohne Zugriffstoken: %2</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server returned status %1 without an access token</source>
+        <translation>Der OAuth2-Server antwortete mit Status %1 ohne Zugriffstoken</translation>
+    </message>
+    <message>
+        <source>the template of the URL must give at most 16 KiB that begin with http:// or https://</source>
+        <translation>die Vorlage der URL muss höchstens 16 KiB ergeben, die mit http:// oder https:// beginnen</translation>
+    </message>
+    <message>
+        <source>expected text, got %L1</source>
+        <translation>erwartet wird Text; erhalten: %L1</translation>
+    </message>
+    <message>
+        <source>an id, a name or a username</source>
+        <translation>eine id, ein name oder ein username</translation>
+    </message>
+    <message>
+        <source>a URL that begins with http://, https:// or socks5://</source>
+        <translation>eine URL, die mit http://, https:// oder socks5:// beginnt</translation>
+    </message>
+    <message>
+        <source>an address that begins with http:// or https://</source>
+        <translation>eine Adresse, die mit http:// oder https:// beginnt</translation>
+    </message>
+    <message>
+        <source>expected an object of names and values</source>
+        <translation>erwartet wird ein Objekt aus Namen und Werten</translation>
+    </message>
+    <message>
+        <source>expected a single value, got an object or a list</source>
+        <translation>erwartet wird ein einzelner Wert; erhalten: ein Objekt oder eine Liste</translation>
+    </message>
+    <message>
+        <source>an address such as https://example.org/hook</source>
+        <translation>eine Adresse wie https://example.org/hook</translation>
+    </message>
+    <message>
+        <source>expected a fixed host and a / before the first template, because the integration has secrets</source>
+        <translation>erwartet werden ein fester Host und ein / vor der ersten Vorlage, da die Integration Geheimnisse hat</translation>
+    </message>
+    <message>
+        <source>expected the credentials in place of [REDACTED]</source>
+        <translation>erwartet werden die Zugangsdaten anstelle von [REDACTED]</translation>
+    </message>
+    <message>
+        <source>only administrators may set a proxy</source>
+        <translation>nur Administratoren dürfen einen Proxy festlegen</translation>
+    </message>
+    <message>
+        <source>invalid object specification: type: expected one of %1, got &quot;%2&quot;</source>
+        <translation>ungültige Angaben: type: Erwartet wird eines von %1; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>Matchers from match_re</source>
+        <translation>Bedingungen aus match_re</translation>
+    </message>
+    <message>
+        <source>One label=regex a line. Alertmanager spells these differently in its group keys.</source>
+        <translation>Ein Label=Regex pro Zeile. Alertmanager schreibt diese in seinen Gruppenschlüsseln anders.</translation>
+    </message>
+    <message>
+        <source>Proxy URL</source>
+        <translation>Proxy-URL</translation>
+    </message>
+    <message>
+        <source>Only administrators may set a proxy.</source>
+        <translation>Nur Administratoren dürfen einen Proxy festlegen.</translation>
+    </message>
+    <message>
+        <source>Hosts without proxy</source>
+        <translation>Hosts ohne Proxy</translation>
+    </message>
+    <message>
+        <source>Proxy headers</source>
+        <translation>Proxy-Header</translation>
+    </message>
+    <message>
+        <source>Follow redirects</source>
+        <translation>Umleitungen folgen</translation>
+    </message>
+    <message>
+        <source>Put the message into the embed</source>
+        <translation>Nachricht in das Embed setzen</translation>
+    </message>
+    <message>
+        <source>Hide the link button</source>
+        <translation>Link-Schaltfläche ausblenden</translation>
+    </message>
+    <message>
+        <source>Show the message as HTML</source>
+        <translation>Nachricht als HTML anzeigen</translation>
+    </message>
+    <message>
+        <source>Attach the image</source>
+        <translation>Bild anhängen</translation>
+    </message>
+    <message>
+        <source>Escape values in HTML templates</source>
+        <translation>Werte in HTML-Vorlagen maskieren</translation>
+    </message>
+    <message>
+        <source>Payload format</source>
+        <translation>Format des Inhalts</translation>
+    </message>
+    <message>
+        <source>OAuth2 token URL</source>
+        <translation>OAuth2-Token-URL</translation>
+    </message>
+    <message>
+        <source>OAuth2 client ID</source>
+        <translation>OAuth2-Client-ID</translation>
+    </message>
+    <message>
+        <source>OAuth2 client secret</source>
+        <translation>OAuth2-Client-Geheimnis</translation>
+    </message>
+    <message>
+        <source>Separated by spaces or lines.</source>
+        <translation>Durch Leerzeichen oder Zeilen getrennt.</translation>
+    </message>
+    <message>
+        <source>OAuth2: accept any certificate</source>
+        <translation>OAuth2: jedes Zertifikat annehmen</translation>
+    </message>
+    <message>
+        <source>OAuth2 client certificate</source>
+        <translation>OAuth2-Client-Zertifikat</translation>
+    </message>
+    <message>
+        <source>OAuth2 client key</source>
+        <translation>OAuth2-Client-Schlüssel</translation>
+    </message>
+    <message>
+        <source>OAuth2 proxy URL</source>
+        <translation>OAuth2-Proxy-URL</translation>
+    </message>
+    <message>
+        <source>OAuth2 hosts without proxy</source>
+        <translation>OAuth2-Hosts ohne Proxy</translation>
+    </message>
+    <message>
+        <source>OAuth2 proxy headers</source>
+        <translation>OAuth2-Proxy-Header</translation>
+    </message>
+    <message>
+        <source>OAuth2: use the proxy of the node</source>
+        <translation>OAuth2: Proxy des Knotens verwenden</translation>
+    </message>
+    <message>
+        <source>%1 integration: the setting &quot;%2&quot; is unknown and has no effect</source>
+        <translation>Integration %1: Die Einstellung „%2“ ist unbekannt und hat keine Wirkung</translation>
+    </message>
+    <message>
+        <source>expected a list, got %L1</source>
+        <translation>erwartet wird eine Liste; erhalten: %L1</translation>
+    </message>
+    <message>
+        <source>the regular expression &quot;%1&quot; is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit</source>
+        <translation>der reguläre Ausdruck „%1“ ist in Grafana und Alertmanager ungültig; er läuft mit PCRE2 und begrenztem Suchaufwand</translation>
+    </message>
+    <message>
+        <source>the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted</source>
+        <translation>die Konfiguration ist zu tief verschachtelt: Erlaubt sind höchstens 55 Ebenen von Richtlinien und 110 Ebenen von Einstellungen</translation>
+    </message>
+    <message>
+        <source>A matcher or mute timing could not be applied to an alert: %1</source>
+        <translation>Eine Bedingung oder ein Zeitplan konnte nicht auf einen Alarm angewendet werden: %1</translation>
+    </message>
+    <message>
+        <source>Correct it. Until then it suppresses no notification.</source>
+        <translation>Korrigieren Sie das. Bis dahin wird dadurch keine Benachrichtigung unterdrückt.</translation>
+    </message>
+    <message>
+        <source>the stored matchers cannot be read</source>
+        <translation>die gespeicherten Bedingungen sind nicht lesbar</translation>
+    </message>
+    <message>
+        <source>unknown field, expected times, weekdays, days_of_month, months, years or location</source>
+        <translation>unbekanntes Feld; erwartet wird times, weekdays, days_of_month, months, years oder location</translation>
+    </message>
+    <message>
+        <source>a negative last day after a negative first day</source>
+        <translation>ein negativer letzter Tag nach einem negativen ersten Tag</translation>
+    </message>
+    <message>
+        <source>invalid object specification: time_intervals[%1]: %L2</source>
+        <translation>ungültige Angaben: time_intervals[%1]: %L2</translation>
+    </message>
+    <message>
+        <source>expected a number, got %L1</source>
+        <translation>erwartet wird eine Zahl; erhalten: %L1</translation>
+    </message>
+    <message>
+        <source>upgrade or stop these nodes first: %1</source>
+        <translation>aktualisieren oder beenden Sie zuerst diese Knoten: %1</translation>
+    </message>
+    <message>
+        <source>expected seconds since 1970, before the year 2262, got %1</source>
+        <translation>erwartet werden Sekunden seit 1970, vor dem Jahr 2262; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>a time like &quot;%1&quot;</source>
+        <translation>eine Zeit wie „%1“</translation>
+    </message>
+    <message>
+        <source>Base64 with the alphabet for URLs</source>
+        <translation>Base64 mit dem Alphabet für URLs</translation>
+    </message>
+    <message>
+        <source>a URL with the parameter g0.expr</source>
+        <translation>eine URL mit dem Parameter g0.expr</translation>
+    </message>
+    <message>
+        <source>seconds or milliseconds since 1970</source>
+        <translation>eine Zeit in Sekunden oder Millisekunden seit 1970</translation>
+    </message>
+    <message>
+        <source>the item is not in the trash, or its uid is in use again</source>
+        <translation>das Element ist nicht im Papierkorb, oder seine uid ist wieder vergeben</translation>
+    </message>
+    <message>
+        <source>uid &quot;%1&quot; belongs to an item in the trash: expected another one</source>
+        <translation>die uid „%1“ gehört zu einem Element im Papierkorb: Erwartet wird eine andere</translation>
+    </message>
+    <message>
+        <source>a string</source>
+        <translation>eine Zeichenkette</translation>
+    </message>
+    <message>
+        <source>a duration such as 15s</source>
+        <translation>eine Dauer wie 15s</translation>
+    </message>
+    <message>
+        <source>jsonData.%1 is not supported and has no effect</source>
+        <translation>jsonData.%1 wird nicht unterstützt und hat keine Wirkung</translation>
+    </message>
+    <message>
+        <source>dashboard provider %1: the file %2</source>
+        <translation>Dashboard-Provider %1: die Datei %2</translation>
+    </message>
+    <message>
+        <source>Correct the files. The log lists every item.</source>
+        <translation>Korrigieren Sie die Dateien. Das Log nennt jeden Eintrag.</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query: the result has no column &quot;%1&quot;</source>
+        <translation>Die Abfrage der Variablen: Das Ergebnis hat keine Spalte „%1“</translation>
+    </message>
+    <message>
+        <source>Query %1: %2: expected %L3, got %L4</source>
+        <translation>Abfrage %1: %2: Erwartet wird %L3; erhalten: %L4</translation>
+    </message>
+    <message>
+        <source>a metric such as count or avg</source>
+        <translation>eine Metrik wie count oder avg</translation>
+    </message>
+    <message>
+        <source>_term, _count or the id of a metric</source>
+        <translation>_term, _count oder die id einer Metrik</translation>
+    </message>
+    <message>
+        <source>a filter with one of = != &lt; &gt; =~ !~</source>
+        <translation>ein Filter mit einem von = != &lt; &gt; =~ !~</translation>
+    </message>
+    <message>
+        <source>the name of a query</source>
+        <translation>der Name einer Abfrage</translation>
+    </message>
+    <message>
+        <source>%1 needs two numbers</source>
+        <translation>%1 braucht zwei Zahlen</translation>
+    </message>
+    <message>
+        <source>%1 needs a number</source>
+        <translation>%1 braucht eine Zahl</translation>
+    </message>
+    <message>
+        <source>the name of a query or expression</source>
+        <translation>der Name einer Abfrage oder eines Ausdrucks</translation>
+    </message>
+    <message>
+        <source>a formula such as $A &gt; 1</source>
+        <translation>eine Formel wie $A &gt; 1</translation>
+    </message>
+    <message>
+        <source>a duration such as 10s</source>
+        <translation>eine Dauer wie 10s</translation>
+    </message>
+    <message>
+        <source>expected exactly one condition, got %1</source>
+        <translation>erwartet wird genau eine Bedingung; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected math, reduce, resample, threshold or classic_conditions</source>
+        <translation>erwartet wird math, reduce, resample, threshold oder classic_conditions</translation>
+    </message>
+    <message>
+        <source>SQL expressions are not supported</source>
+        <translation>SQL-Ausdrücke werden nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>no expression command type in query: %L1</source>
+        <translation>die Abfrage nennt keinen Ausdruckstyp: %L1</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a recognized expression type: %L2</source>
+        <translation>„%1“ ist kein bekannter Ausdruckstyp: %L2</translation>
+    </message>
+    <message>
+        <source>%1 series were dropped: no labels on the other side match</source>
+        <translation>%1 Serien wurden verworfen: Auf der anderen Seite passen keine Labels</translation>
+    </message>
+    <message>
+        <source>The table would have more than 20,000,000 cells: select fewer series or columns</source>
+        <translation>Die Tabelle hätte mehr als 20.000.000 Zellen: Wählen Sie weniger Serien oder Spalten</translation>
+    </message>
+    <message>
+        <source>InfluxDB returned only a part of the result, because of its max-row-limit.</source>
+        <translation>InfluxDB hat wegen seines max-row-limit nur einen Teil des Ergebnisses geliefert.</translation>
+    </message>
+    <message>
+        <source>the name of a function</source>
+        <translation>der Name einer Funktion</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: the query language SQL is not supported: expected InfluxQL or Flux</source>
+        <translation>Datenquelle „%1“: Die Abfragesprache SQL wird nicht unterstützt: Erwartet wird InfluxQL oder Flux</translation>
+    </message>
+    <message>
+        <source>Only the first 5,000 lines are shown.</source>
+        <translation>Nur die ersten 5.000 Zeilen werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query: expected type 0 (label names), or type 1 with a label</source>
+        <translation>Die Abfrage der Variablen: Erwartet wird type 0 (Namen der Labels) oder type 1 mit einem Label</translation>
+    </message>
+    <message>
+        <source>Min step (interval) &quot;%1&quot; is not applied: expected a duration such as 1m.</source>
+        <translation>Der kleinste Schritt (interval) „%1“ wird nicht angewendet: Erwartet wird eine Dauer wie 1m.</translation>
+    </message>
+    <message>
+        <source>connection refused, or no route to the host</source>
+        <translation>Verbindung abgelehnt oder keine Route zum Host</translation>
+    </message>
+    <message>
+        <source>TLS: the server does not offer it</source>
+        <translation>TLS: Der Server bietet es nicht an</translation>
+    </message>
+    <message>
+        <source>connection refused</source>
+        <translation>Verbindung abgelehnt</translation>
+    </message>
+    <message>
+        <source>unknown host: %L1</source>
+        <translation>unbekannter Host: %L1</translation>
+    </message>
+    <message>
+        <source>CSV column &quot;%1&quot; is read as text, since its dates are ambiguous: expected dates such as 2024-05-31</source>
+        <translation>Die CSV-Spalte „%1“ wird als Text gelesen, da ihre Datumsangaben mehrdeutig sind: Erwartet wird ein Datum wie 2024-05-31</translation>
+    </message>
+    <message>
+        <source>the first CSV row looks like a title: expected the names of the columns</source>
+        <translation>die erste CSV-Zeile sieht wie ein Titel aus: Erwartet werden die Namen der Spalten</translation>
+    </message>
+    <message>
+        <source>the CSV text has a double quote that is never closed</source>
+        <translation>der CSV-Text hat ein doppeltes Anführungszeichen, das nicht geschlossen wird</translation>
+    </message>
+    <message>
+        <source>folder &quot;%1&quot; would give more people access to &quot;%2&quot;: restore it to the top level, then move it</source>
+        <translation>der Ordner „%1“ gäbe mehr Personen Zugriff auf „%2“: Stellen Sie es auf der obersten Ebene wieder her und verschieben Sie es dann</translation>
+    </message>
+    <message>
+        <source>a public link or library panel of &quot;%1&quot; was not restored: its uid or token is in use</source>
+        <translation>ein öffentlicher Link oder ein Bibliothekspanel von „%1“ wurde nicht wiederhergestellt: uid oder Token ist vergeben</translation>
+    </message>
+    <message>
+        <source>member of the organisation</source>
+        <translation>Mitglied der Organisation</translation>
+    </message>
+    <message>
+        <source>the mail server requires [smtp] user and password, or encryption</source>
+        <translation>der Mailserver verlangt [smtp] user und password oder Verschlüsselung</translation>
+    </message>
+    <message>
+        <source>the mail server refused the message</source>
+        <translation>der Mailserver hat die Nachricht abgelehnt</translation>
+    </message>
+    <message>
+        <source>the mail server does not take the message now</source>
+        <translation>der Mailserver nimmt die Nachricht gerade nicht an</translation>
+    </message>
+    <message>
+        <source>the mail server does not accept [smtp] user and password</source>
+        <translation>der Mailserver nimmt [smtp] user und password nicht an</translation>
+    </message>
+    <message>
+        <source>no supported authentication mechanism</source>
+        <translation>kein unterstütztes Anmeldeverfahren</translation>
+    </message>
+    <message>
+        <source>unknown host</source>
+        <translation>unbekannter Host</translation>
+    </message>
+    <message>
+        <source>no encrypted connection to the mail server</source>
+        <translation>keine verschlüsselte Verbindung zum Mailserver</translation>
+    </message>
+    <message>
+        <source>expected a URL that begins with http://, https:// or socks5://</source>
+        <translation>erwartet wird eine URL, die mit http://, https:// oder socks5:// beginnt</translation>
+    </message>
+    <message>
+        <source>proxy %1</source>
+        <translation>Proxy %1</translation>
+    </message>
+    <message>
+        <source>regular expression: %L1</source>
+        <translation>regulärer Ausdruck: %L1</translation>
+    </message>
+    <message>
+        <source>the end of the text</source>
+        <translation>das Ende des Textes</translation>
+    </message>
+    <message>
+        <source>a comma or %1</source>
+        <translation>ein Komma oder %1</translation>
+    </message>
+    <message>
+        <source>a field name in double quotes</source>
+        <translation>ein Feldname in doppelten Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a colon</source>
+        <translation>ein Doppelpunkt</translation>
+    </message>
+    <message>
+        <source>a digit</source>
+        <translation>eine Ziffer</translation>
+    </message>
+    <message>
+        <source>a number below 1.8e308</source>
+        <translation>eine Zahl unter 1.8e308</translation>
+    </message>
+    <message>
+        <source>a closing double quote, or an escaped control character</source>
+        <translation>ein schließendes doppeltes Anführungszeichen oder ein maskiertes Steuerzeichen</translation>
+    </message>
+    <message>
+        <source>a valid escape sequence</source>
+        <translation>eine gültige Escape-Sequenz</translation>
+    </message>
+    <message>
+        <source>text in UTF-8</source>
+        <translation>Text in UTF-8</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: expected %L3</source>
+        <translation>Zeile %1, Spalte %2: Erwartet wird %L3</translation>
+    </message>
+    <message>
+        <source>More than %1 MiB of memory are needed ([memory] request_limit_mb): use less data</source>
+        <translation>Es werden mehr als %1 MiB Speicher benötigt ([memory] request_limit_mb): Verwenden Sie weniger Daten</translation>
+    </message>
+    <message>
+        <source>The node has no memory left for this at present ([memory] node_limit_mb): try again</source>
+        <translation>Der Knoten hat dafür gerade keinen Speicher frei ([memory] node_limit_mb): Versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>the regular expression &quot;%1&quot; exceeds the matching limit: simplify it</source>
+        <translation>der reguläre Ausdruck „%1“ überschreitet den erlaubten Suchaufwand: Vereinfachen Sie ihn</translation>
+    </message>
+    <message>
+        <source>expected a time zone such as Europe/Berlin or UTC, got &quot;%1&quot;</source>
+        <translation>erwartet wird eine Zeitzone wie Europe/Berlin oder UTC; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a calculation such as last, mean or max</source>
+        <translation>%1 ist „%2“; erwartet wird eine Berechnung wie last, mean oder max</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected one of %3</source>
+        <translation>%1 ist „%2“; erwartet wird eines von %3</translation>
+    </message>
+    <message>
+        <source>the joined strings would be longer than 64 MiB</source>
+        <translation>die verbundenen Zeichenketten wären länger als 64 MiB</translation>
+    </message>
+    <message>
+        <source>window.windowSize is %1, expected a number above 0</source>
+        <translation>window.windowSize ist %1; erwartet wird eine Zahl über 0</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a number</source>
+        <translation>%1 ist „%2“; erwartet wird eine Zahl</translation>
+    </message>
+    <message>
+        <source>no series has the label %1</source>
+        <translation>keine Serie hat das Label %1</translation>
+    </message>
+    <message>
+        <source>too many rows are equal in the fields that all frames have</source>
+        <translation>zu viele Zeilen sind in den Feldern gleich, die alle Frames haben</translation>
+    </message>
+    <message>
+        <source>An option is ignored: %L1.</source>
+        <translation>Eine Option wird ignoriert: %L1.</translation>
+    </message>
+    <message>
+        <source>The series cannot be joined: %L1</source>
+        <translation>Die Serien können nicht verbunden werden: %L1</translation>
+    </message>
+    <message>
+        <source>The first %1 series are shown.</source>
+        <translation>Die ersten %1 Serien werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The values cannot be counted: %L1</source>
+        <translation>Die Werte können nicht gezählt werden: %L1</translation>
+    </message>
+    <message>
+        <source>contact point %1: %L2</source>
+        <translation>Kontaktpunkt %1: %L2</translation>
+    </message>
+    <message>
+        <source>alert rule &quot;%1&quot; was not restored: %L2</source>
+        <translation>die Alarmregel „%1“ wurde nicht wiederhergestellt: %L2</translation>
+    </message>
+    <message>
+        <source>No notification could be created: %L1</source>
+        <translation>Es konnte keine Benachrichtigung erstellt werden: %L1</translation>
+    </message>
+    <message>
+        <source>the template of the URL failed: %L1</source>
+        <translation>die Vorlage der URL ist fehlgeschlagen: %L1</translation>
+    </message>
+    <message>
+        <source>Items of the provisioning files were not applied (%1): %L2</source>
+        <translation>Einträge der Provisionierungsdateien wurden nicht angewendet (%1): %L2</translation>
+    </message>
+    <message>
+        <source>OAuth2 CA certificate</source>
+        <translation>OAuth2-CA-Zertifikat</translation>
+    </message>
+    <message>
+        <source>OAuth2 parameters</source>
+        <translation>OAuth2-Parameter</translation>
+    </message>
+    <message>
+        <source>OAuth2 scopes</source>
+        <translation>OAuth2-Scopes</translation>
     </message>
 </context>
 <context>
@@ -19711,6 +20296,10 @@ Browser: %3</translation>
         <source>On / Off</source>
         <translation>An / Aus</translation>
     </message>
+    <message>
+        <source>Centimetre (cm)</source>
+        <translation>Zentimeter (cm)</translation>
+    </message>
 </context>
 <context>
     <name>WholeFile</name>
@@ -20265,16 +20854,24 @@ Browser: %3</translation>
         <translation>%1 zurückholen?</translation>
     </message>
     <message>
-        <source>History and own permissions do not come back: whoever may see the folder, or the top level, sees it.</source>
-        <translation>Verlauf und eigene Berechtigungen kommen nicht zurück: Wer den Ordner oder die oberste Ebene sehen darf, sieht es.</translation>
-    </message>
-    <message>
         <source>Bring back</source>
         <translation>Zurückholen</translation>
     </message>
     <message>
         <source>%1 is not in the bin.</source>
         <translation>%1 ist nicht im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>Permissions, versions, annotations and stars are restored too.</source>
+        <translation>Berechtigungen, Versionen, Annotationen und Favoriten werden mit wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>Public links that come back: %1.</source>
+        <translation>Öffentliche Links, die zurückkommen: %1.</translation>
+    </message>
+    <message>
+        <source>Alert rules that come back: %1.</source>
+        <translation>Alarmregeln, die zurückkommen: %1.</translation>
     </message>
 </context>
 <context>
@@ -21541,8 +22138,8 @@ Browser: %3</translation>
         <translation>Bibliothekspanels, die mit gelöscht werden: %1.</translation>
     </message>
     <message>
-        <source>Deleted: %1. Undo brings dashboards and folders back from the bin, without history and own permissions.</source>
-        <translation>Gelöscht: %1. Rückgängig holt Dashboards und Ordner aus dem Papierkorb zurück, ohne Verlauf und eigene Berechtigungen.</translation>
+        <source>Deleted: %1. Undo restores dashboards and folders with their permissions, public links and alert rules.</source>
+        <translation>Gelöscht: %1. Rückgängig stellt Dashboards und Ordner mit ihren Berechtigungen, öffentlichen Links und Alarmregeln wieder her.</translation>
     </message>
 </context>
 <context>

@@ -6684,8 +6684,9 @@
         <extra-other>Delete %n items</extra-other>
     </message>
     <message id="browse.deleteEffect">
-        <source>Dashboards and their versions are deleted for everybody.</source>
-        <translation>仪表板及其各版本将被删除，对所有人生效。</translation>
+        <source>Dashboards are deleted for everybody. They can be restored for 30 days.</source>
+        <oldsource>Dashboards and their versions are deleted for everybody.</oldsource>
+        <translation>仪表板将被删除，对所有人生效。30 天内可以还原。</translation>
     </message>
     <message id="browse.deleteEffectFolders">
         <source>Everything inside the folders is deleted too, for everybody.</source>
@@ -10042,6 +10043,114 @@
     <message id="console.badLink">
         <source>This link was not made by a console, or is cut off. Begin again in the console.</source>
         <translation>此链接不是由控制台生成的，或已被截断。请在控制台中重新开始。</translation>
+    </message>
+    <message id="trash.title">
+        <source>Recently deleted</source>
+        <translation>最近删除</translation>
+    </message>
+    <message id="trash.about">
+        <source>Deleted dashboards and folders can be restored for 30 days.</source>
+        <translation>已删除的仪表板和文件夹可在 30 天内还原。</translation>
+    </message>
+    <message id="trash.folder">
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message id="trash.deletedAt">
+        <source>Deleted</source>
+        <translation>删除时间</translation>
+    </message>
+    <message id="trash.deletedBy">
+        <source>Deleted by</source>
+        <translation>删除者</translation>
+    </message>
+    <message id="trash.restore">
+        <source>Restore</source>
+        <translation>还原</translation>
+    </message>
+    <message id="trash.restoreTitle">
+        <source>Restore “%1”?</source>
+        <translation>还原“%1”？</translation>
+    </message>
+    <message id="trash.effect">
+        <source>It comes back with its permissions, versions, annotations and stars.</source>
+        <translation>其权限、版本、标注和收藏将一并还原。</translation>
+    </message>
+    <message id="trash.others">
+        <source>Also restored: %1</source>
+        <translation>同时还原：%1</translation>
+    </message>
+    <message id="trash.links">
+        <source>Public links that work again: %1</source>
+        <translation>重新生效的公开链接：%1</translation>
+    </message>
+    <message id="trash.pausedLinks">
+        <source>Public links that stay paused: %1</source>
+        <translation>保持暂停的公开链接：%1</translation>
+    </message>
+    <message id="trash.rules">
+        <source>Alert rules that come back: %1</source>
+        <translation>将还原的告警规则：%1</translation>
+    </message>
+    <message id="trash.restored">
+        <source>Restored “%1”</source>
+        <translation>已还原“%1”</translation>
+    </message>
+    <message id="alerting.logicOr">
+        <source>or else</source>
+        <translation>否则</translation>
+    </message>
+    <message id="alerting.compatibility">
+        <source>Compatibility</source>
+        <translation>兼容性</translation>
+    </message>
+    <message id="alerting.isLegacy">
+        <source>All organisations use the legacy alerting behaviour, so that the upgrade changed no alert.</source>
+        <translation>所有组织都使用旧版告警行为，因此升级没有改变任何告警。</translation>
+    </message>
+    <message id="alerting.isCurrent">
+        <source>All organisations use the current alerting behaviour.</source>
+        <translation>所有组织都使用新版告警行为。</translation>
+    </message>
+    <message id="alerting.currentMeans">
+        <source>The current behaviour follows Grafana. It differs from the legacy behaviour in these ways:</source>
+        <translation>新版行为与 Grafana 一致。它与旧版行为的区别如下：</translation>
+    </message>
+    <message id="alerting.currentFolderLabel">
+        <source>The label grafana_folder is the path of the folder, such as Prod/Database, instead of its title.</source>
+        <translation>标签 grafana_folder 是文件夹的路径（如 Prod/Database），而不是其标题。</translation>
+    </message>
+    <message id="alerting.currentValue">
+        <source>In labels and annotations, $value is the number of the query if a rule has one instant query.</source>
+        <translation>如果规则只有一个瞬时查询，标签和注解中的 $value 就是该查询返回的数值。</translation>
+    </message>
+    <message id="alerting.currentFiles">
+        <source>In rule files, a slash in the folder separates subfolders. In their labels, $$ is a dollar sign and environment variables are expanded.</source>
+        <translation>在规则文件中，文件夹名称里的斜杠用于分隔子文件夹。在其标签中，$$ 表示美元符号，环境变量会被展开。</translation>
+    </message>
+    <message id="alerting.currentEmail">
+        <source>An e-mail contact point without the setting singleEmail sends one e-mail to each address.</source>
+        <translation>未设置 singleEmail 的电子邮件联络点会向每个地址各发送一封邮件。</translation>
+    </message>
+    <message id="alerting.useCurrent">
+        <source>Use the current behaviour</source>
+        <translation>使用新版行为</translation>
+    </message>
+    <message id="alerting.useLegacy">
+        <source>Use the legacy behaviour</source>
+        <translation>使用旧版行为</translation>
+    </message>
+    <message id="alerting.switchEffect">
+        <source>Alerts whose labels change are resolved and fire again. Check the policies and silences that match those labels first. Provisioning files are applied again.</source>
+        <translation>标签发生变化的告警会先恢复再重新触发。请先检查匹配这些标签的策略和静默。预配文件将重新应用。</translation>
+    </message>
+    <message id="alerting.olderNodes">
+        <source>Upgrade or stop these nodes before you change the behaviour: %1</source>
+        <translation>更改行为前，请先升级或停止这些节点：%1</translation>
+    </message>
+    <message id="datasources.warningWord">
+        <source>Warning.</source>
+        <translation>警告。</translation>
     </message>
 </context>
 <context>
@@ -13723,16 +13832,8 @@ Browser: %3</source>
         <translation>表达式 %1：%L2</translation>
     </message>
     <message>
-        <source>condition %1 gave two series with the labels %2</source>
-        <translation>条件 %1 返回了两个标签同为 %2 的序列</translation>
-    </message>
-    <message>
         <source>the condition is none of the rule&apos;s queries and expressions</source>
         <translation>该条件不是此规则的任何查询或表达式</translation>
-    </message>
-    <message>
-        <source>condition %1 gave %L2</source>
-        <translation>条件 %1 返回了 %L2</translation>
     </message>
     <message>
         <source>another node has gone on with the rule</source>
@@ -14139,10 +14240,6 @@ Browser: %3</source>
         <translation>文件中没有接收方“%1”：在导入或填写之前，它不会通知任何人</translation>
     </message>
     <message>
-        <source>the use of the timing &quot;%1&quot;, which is neither here nor in the files</source>
-        <translation>对时间表“%1”的引用，此处和文件中都没有该时间表</translation>
-    </message>
-    <message>
         <source>replaces the tree of an earlier import</source>
         <translation>将替换先前导入的策略树</translation>
     </message>
@@ -14527,16 +14624,8 @@ Browser: %3</source>
         <translation>内容无效：%1 集成：%L2</translation>
     </message>
     <message>
-        <source>no such type is known</source>
-        <translation>未知的类型</translation>
-    </message>
-    <message>
         <source>expected a token, since a webhook cannot edit its messages</source>
         <translation>应提供令牌，因为 Webhook 无法编辑其消息</translation>
-    </message>
-    <message>
-        <source>expected an address such as https://example.org/hook, got &quot;%1&quot;</source>
-        <translation>应为形如 https://example.org/hook 的地址，实际为“%1”</translation>
     </message>
     <message>
         <source>one of %1</source>
@@ -14903,10 +14992,6 @@ Browser: %3</source>
         <translation>以 JSON 格式向某个地址发送消息</translation>
     </message>
     <message>
-        <source>expected a label&apos;s name in each</source>
-        <translation>每一项都应有标签名称</translation>
-    </message>
-    <message>
         <source>matcher of &quot;%1&quot;: %L2</source>
         <translation>“%1”的匹配条件：%L2</translation>
     </message>
@@ -15047,10 +15132,6 @@ Browser: %3</source>
         <translation>单独的“sunday”（因为一周从这天开始）</translation>
     </message>
     <message>
-        <source>a time zone such as &quot;Europe/Berlin&quot;</source>
-        <translation>形如“Europe/Berlin”的时区</translation>
-    </message>
-    <message>
         <source>start_time before end_time, both as &quot;HH:MM&quot;</source>
         <translation>start_time 早于 end_time，且格式均为“HH:MM”</translation>
     </message>
@@ -15127,10 +15208,6 @@ Browser: %3</source>
         <translation>uid %1 在该组中出现了两次</translation>
     </message>
     <message>
-        <source>two rules of the group are called &quot;%1&quot;: a title is taken once in a folder</source>
-        <translation>该组中有两条规则都名为“%1”：同一文件夹中的标题不能重复</translation>
-    </message>
-    <message>
         <source>expected seconds before the evaluation with from ≥ to ≥ 0, got %1</source>
         <translation>应为评估之前的秒数，且 from ≥ to ≥ 0，实际为 %1</translation>
     </message>
@@ -15181,10 +15258,6 @@ Browser: %3</source>
     <message>
         <source>Access denied: %1 of the rules lie where you may not edit</source>
         <translation>无权访问：其中 %1 条规则位于您无权编辑的位置</translation>
-    </message>
-    <message>
-        <source>a rule &quot;%1&quot; exists in this folder already: a title is taken once in a folder</source>
-        <translation>此文件夹中已存在规则“%1”：同一文件夹中的标题不能重复</translation>
     </message>
     <message>
         <source>expected 1 to %1 uids of rules, got %2</source>
@@ -15289,10 +15362,6 @@ Browser: %3</source>
     <message>
         <source>expected one character between &apos; and &apos;: texts stand between &quot; and &quot;</source>
         <translation>&apos; 和 &apos; 之间应只有一个字符：文本应写在 &quot; 和 &quot; 之间</translation>
-    </message>
-    <message>
-        <source>expected a number, got %1</source>
-        <translation>应为数字，实际为 %1</translation>
     </message>
     <message>
         <source>no arguments</source>
@@ -15445,10 +15514,6 @@ Browser: %3</source>
     <message>
         <source>no trial has this address</source>
         <translation>没有试运行使用此地址</translation>
-    </message>
-    <message>
-        <source>seconds since 1970</source>
-        <translation>自 1970 年起的秒数</translation>
     </message>
     <message>
         <source>Failed to save Graphite annotation</source>
@@ -16439,66 +16504,6 @@ Browser: %3</source>
         <translation>查询 %1：bucketAggs 为空：应至少有一项，例如 date_histogram</translation>
     </message>
     <message>
-        <source>expected the name of a query</source>
-        <translation>应为查询的名称</translation>
-    </message>
-    <message>
-        <source>reducer &apos;%1&apos; is not valid</source>
-        <translation>reducer“%1”无效</translation>
-    </message>
-    <message>
-        <source>evaluator &apos;%1&apos; is not valid: expected gt, lt, within_range, outside_range or no_value</source>
-        <translation>evaluator“%1”无效：应为 gt、lt、within_range、outside_range 或 no_value</translation>
-    </message>
-    <message>
-        <source>evaluator &apos;%1&apos; needs %2 numbers in params</source>
-        <translation>evaluator“%1”需要在 params 中提供 %2 个数字</translation>
-    </message>
-    <message>
-        <source>no variable specified to reference</source>
-        <translation>未指定要引用的变量</translation>
-    </message>
-    <message>
-        <source>reducer &apos;%1&apos;: expected sum, mean, median, min, max, count or last</source>
-        <translation>reducer“%1”：应为 sum、mean、median、min、max、count 或 last</translation>
-    </message>
-    <message>
-        <source>settings.mode &apos;%1&apos;: expected dropNN, replaceNN or nothing</source>
-        <translation>settings.mode“%1”：应为 dropNN、replaceNN 或留空</translation>
-    </message>
-    <message>
-        <source>expected a number</source>
-        <translation>应为数字</translation>
-    </message>
-    <message>
-        <source>failed to parse duration &apos;%1&apos;: expected one like 10s</source>
-        <translation>无法解析时长“%1”：应形如 10s</translation>
-    </message>
-    <message>
-        <source>downsampler &apos;%1&apos;: expected sum, mean, median, min, max or last</source>
-        <translation>downsampler“%1”：应为 sum、mean、median、min、max 或 last</translation>
-    </message>
-    <message>
-        <source>upsampler &apos;%1&apos;: expected pad, backfilling or fillna</source>
-        <translation>upsampler“%1”：应为 pad、backfilling 或 fillna</translation>
-    </message>
-    <message>
-        <source>threshold expression requires exactly one condition</source>
-        <translation>阈值表达式必须恰好有一个条件</translation>
-    </message>
-    <message>
-        <source>evaluator &apos;%1&apos; is not valid</source>
-        <translation>evaluator“%1”无效</translation>
-    </message>
-    <message>
-        <source>invalid command type in expression &apos;%1&apos;: no expression command type in query for refId %2</source>
-        <translation>表达式“%1”的类型无效：refId 为 %2 的查询未指定表达式类型</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a recognized expression type</source>
-        <translation>“%1”不是可识别的表达式类型</translation>
-    </message>
-    <message>
         <source>failed to parse expression &apos;%1&apos;: %L2</source>
         <translation>无法解析表达式“%1”：%L2</translation>
     </message>
@@ -16549,10 +16554,6 @@ Browser: %3</source>
     <message>
         <source>%1 and %2 series cannot be combined: at most %3 pairs are tried</source>
         <translation>无法组合 %1 个和 %2 个序列：最多尝试 %3 对</translation>
-    </message>
-    <message>
-        <source>the result has more than %1 points</source>
-        <translation>结果超过 %1 个点</translation>
     </message>
     <message>
         <source>the series cannot be sampled further; the time range is shorter than the interval</source>
@@ -16633,10 +16634,6 @@ Browser: %3</source>
     <message>
         <source>the client library does not start</source>
         <translation>客户端库无法启动</translation>
-    </message>
-    <message>
-        <source>the server offers no TLS</source>
-        <translation>服务器不提供 TLS</translation>
     </message>
     <message>
         <source>COPY from or to the client is not possible</source>
@@ -17331,24 +17328,8 @@ Browser: %3</source>
         <translation>无法连接邮件服务器</translation>
     </message>
     <message>
-        <source>the mail server does not accept [smtp] user and password: %1</source>
-        <translation>邮件服务器不接受 [smtp] 的 user 和 password：%1</translation>
-    </message>
-    <message>
         <source>the mail server offers no encryption, which [smtp] startTLS_policy or a password demands</source>
         <translation>邮件服务器不提供加密，而 [smtp] startTLS_policy 或使用密码都要求加密</translation>
-    </message>
-    <message>
-        <source>no encrypted connection to the mail server: %1</source>
-        <translation>无法与邮件服务器建立加密连接：%1</translation>
-    </message>
-    <message>
-        <source>the mail server refused the message: %1</source>
-        <translation>邮件服务器拒绝了该邮件：%1</translation>
-    </message>
-    <message>
-        <source>the mail server does not take the message now: %1</source>
-        <translation>邮件服务器暂时不接收该邮件：%1</translation>
     </message>
     <message>
         <source>the mail server did not say whether it took the message</source>
@@ -18226,6 +18207,610 @@ Browser: %3</source>
     <message>
         <source>template &quot;%1&quot;</source>
         <translation>模板“%1”</translation>
+    </message>
+    <message>
+        <source>query %1</source>
+        <translation>查询 %1</translation>
+    </message>
+    <message>
+        <source>expression %1</source>
+        <translation>表达式 %1</translation>
+    </message>
+    <message>
+        <source>a series has %1 bytes of labels: at most %2 are accepted</source>
+        <translation>某个序列的标签有 %1 字节：最多允许 %2 字节</translation>
+    </message>
+    <message>
+        <source>there are two series with the labels %1</source>
+        <translation>有两个标签同为 %1 的序列</translation>
+    </message>
+    <message>
+        <source>condition %1</source>
+        <translation>条件 %1</translation>
+    </message>
+    <message>
+        <source>The state of the rule cannot be stored: %L1</source>
+        <translation>无法存储规则的状态：%L1</translation>
+    </message>
+    <message>
+        <source>%L1 (contact point %2)</source>
+        <translation>%L1（联络点 %2）</translation>
+    </message>
+    <message>
+        <source>contact points</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>expected a mapping, got text with a no-break space (U+00A0)</source>
+        <translation>应为映射，实际为含不换行空格 (U+00A0) 的文本</translation>
+    </message>
+    <message>
+        <source>expected a mapping</source>
+        <translation>应为映射</translation>
+    </message>
+    <message>
+        <source>the timing &quot;%1&quot; is missing or was refused, so this route notifies without it</source>
+        <translation>时间表“%1”不存在或已被拒绝，因此此路由发送通知时不使用它</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server</source>
+        <translation>OAuth2 服务器</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server returned status %1 without an access token: %2</source>
+        <translation>OAuth2 服务器返回了状态码 %1，但没有访问令牌：%2</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server returned status %1 without an access token</source>
+        <translation>OAuth2 服务器返回了状态码 %1，但没有访问令牌</translation>
+    </message>
+    <message>
+        <source>the template of the URL must give at most 16 KiB that begin with http:// or https://</source>
+        <translation>URL 模板的结果必须以 http:// 或 https:// 开头，且不超过 16 KiB</translation>
+    </message>
+    <message>
+        <source>expected text, got %L1</source>
+        <translation>应为文本，实际为 %L1</translation>
+    </message>
+    <message>
+        <source>an id, a name or a username</source>
+        <translation>id、name 或 username</translation>
+    </message>
+    <message>
+        <source>a URL that begins with http://, https:// or socks5://</source>
+        <translation>以 http://、https:// 或 socks5:// 开头的 URL</translation>
+    </message>
+    <message>
+        <source>an address that begins with http:// or https://</source>
+        <translation>以 http:// 或 https:// 开头的地址</translation>
+    </message>
+    <message>
+        <source>expected an object of names and values</source>
+        <translation>应为由名称和值组成的对象</translation>
+    </message>
+    <message>
+        <source>expected a single value, got an object or a list</source>
+        <translation>应为单个值，实际为对象或列表</translation>
+    </message>
+    <message>
+        <source>an address such as https://example.org/hook</source>
+        <translation>形如 https://example.org/hook 的地址</translation>
+    </message>
+    <message>
+        <source>expected a fixed host and a / before the first template, because the integration has secrets</source>
+        <translation>该集成含有机密，因此第一个模板之前应为固定的主机和 /</translation>
+    </message>
+    <message>
+        <source>expected the credentials in place of [REDACTED]</source>
+        <translation>应填写凭据，而不是 [REDACTED]</translation>
+    </message>
+    <message>
+        <source>only administrators may set a proxy</source>
+        <translation>只有管理员可以设置代理</translation>
+    </message>
+    <message>
+        <source>invalid object specification: type: expected one of %1, got &quot;%2&quot;</source>
+        <translation>内容无效：type：应为 %1 之一，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>Matchers from match_re</source>
+        <translation>来自 match_re 的匹配条件</translation>
+    </message>
+    <message>
+        <source>One label=regex a line. Alertmanager spells these differently in its group keys.</source>
+        <translation>每行一个“标签=正则表达式”。Alertmanager 在分组键中对它们的写法不同。</translation>
+    </message>
+    <message>
+        <source>Proxy URL</source>
+        <translation>代理 URL</translation>
+    </message>
+    <message>
+        <source>Only administrators may set a proxy.</source>
+        <translation>只有管理员可以设置代理。</translation>
+    </message>
+    <message>
+        <source>Hosts without proxy</source>
+        <translation>不使用代理的主机</translation>
+    </message>
+    <message>
+        <source>Proxy headers</source>
+        <translation>代理请求头</translation>
+    </message>
+    <message>
+        <source>Follow redirects</source>
+        <translation>跟随重定向</translation>
+    </message>
+    <message>
+        <source>Put the message into the embed</source>
+        <translation>将消息放入嵌入内容</translation>
+    </message>
+    <message>
+        <source>Hide the link button</source>
+        <translation>隐藏链接按钮</translation>
+    </message>
+    <message>
+        <source>Show the message as HTML</source>
+        <translation>以 HTML 显示消息</translation>
+    </message>
+    <message>
+        <source>Attach the image</source>
+        <translation>附加图片</translation>
+    </message>
+    <message>
+        <source>Escape values in HTML templates</source>
+        <translation>转义 HTML 模板中的值</translation>
+    </message>
+    <message>
+        <source>Payload format</source>
+        <translation>消息体格式</translation>
+    </message>
+    <message>
+        <source>OAuth2 token URL</source>
+        <translation>OAuth2 令牌 URL</translation>
+    </message>
+    <message>
+        <source>OAuth2 client ID</source>
+        <translation>OAuth2 客户端 ID</translation>
+    </message>
+    <message>
+        <source>OAuth2 client secret</source>
+        <translation>OAuth2 客户端密钥</translation>
+    </message>
+    <message>
+        <source>Separated by spaces or lines.</source>
+        <translation>以空格或换行分隔。</translation>
+    </message>
+    <message>
+        <source>OAuth2: accept any certificate</source>
+        <translation>OAuth2：接受任何证书</translation>
+    </message>
+    <message>
+        <source>OAuth2 client certificate</source>
+        <translation>OAuth2 客户端证书</translation>
+    </message>
+    <message>
+        <source>OAuth2 client key</source>
+        <translation>OAuth2 客户端证书私钥</translation>
+    </message>
+    <message>
+        <source>OAuth2 proxy URL</source>
+        <translation>OAuth2 代理 URL</translation>
+    </message>
+    <message>
+        <source>OAuth2 hosts without proxy</source>
+        <translation>OAuth2 不使用代理的主机</translation>
+    </message>
+    <message>
+        <source>OAuth2 proxy headers</source>
+        <translation>OAuth2 代理请求头</translation>
+    </message>
+    <message>
+        <source>OAuth2: use the proxy of the node</source>
+        <translation>OAuth2：使用节点的代理</translation>
+    </message>
+    <message>
+        <source>%1 integration: the setting &quot;%2&quot; is unknown and has no effect</source>
+        <translation>%1 集成：设置“%2”未知，不起作用</translation>
+    </message>
+    <message>
+        <source>expected a list, got %L1</source>
+        <translation>应为列表，实际为 %L1</translation>
+    </message>
+    <message>
+        <source>the regular expression &quot;%1&quot; is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit</source>
+        <translation>正则表达式“%1”在 Grafana 和 Alertmanager 中无效；它将由 PCRE2 执行，并受匹配上限限制</translation>
+    </message>
+    <message>
+        <source>the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted</source>
+        <translation>配置嵌套过深：最多允许 55 层策略和 110 层设置</translation>
+    </message>
+    <message>
+        <source>A matcher or mute timing could not be applied to an alert: %1</source>
+        <translation>无法将匹配条件或时间表应用于告警：%1</translation>
+    </message>
+    <message>
+        <source>Correct it. Until then it suppresses no notification.</source>
+        <translation>请更正。在此之前，它不会抑制任何通知。</translation>
+    </message>
+    <message>
+        <source>the stored matchers cannot be read</source>
+        <translation>无法读取已存储的匹配条件</translation>
+    </message>
+    <message>
+        <source>unknown field, expected times, weekdays, days_of_month, months, years or location</source>
+        <translation>未知字段，应为 times、weekdays、days_of_month、months、years 或 location</translation>
+    </message>
+    <message>
+        <source>a negative last day after a negative first day</source>
+        <translation>负数的结束日（因为起始日为负数）</translation>
+    </message>
+    <message>
+        <source>invalid object specification: time_intervals[%1]: %L2</source>
+        <translation>内容无效：time_intervals[%1]：%L2</translation>
+    </message>
+    <message>
+        <source>expected a number, got %L1</source>
+        <translation>应为数字，实际为 %L1</translation>
+    </message>
+    <message>
+        <source>upgrade or stop these nodes first: %1</source>
+        <translation>请先升级或停止这些节点：%1</translation>
+    </message>
+    <message>
+        <source>expected seconds since 1970, before the year 2262, got %1</source>
+        <translation>应为自 1970 年起的秒数（早于 2262 年），实际为 %1</translation>
+    </message>
+    <message>
+        <source>a time like &quot;%1&quot;</source>
+        <translation>形如“%1”的时间</translation>
+    </message>
+    <message>
+        <source>Base64 with the alphabet for URLs</source>
+        <translation>使用 URL 字母表的 Base64</translation>
+    </message>
+    <message>
+        <source>a URL with the parameter g0.expr</source>
+        <translation>带有参数 g0.expr 的 URL</translation>
+    </message>
+    <message>
+        <source>seconds or milliseconds since 1970</source>
+        <translation>自 1970 年起的秒数或毫秒数</translation>
+    </message>
+    <message>
+        <source>the item is not in the trash, or its uid is in use again</source>
+        <translation>该项不在回收站中，或其 uid 已被再次使用</translation>
+    </message>
+    <message>
+        <source>uid &quot;%1&quot; belongs to an item in the trash: expected another one</source>
+        <translation>uid“%1”属于回收站中的某一项：应使用其他 uid</translation>
+    </message>
+    <message>
+        <source>a string</source>
+        <translation>字符串</translation>
+    </message>
+    <message>
+        <source>a duration such as 15s</source>
+        <translation>形如 15s 的时长</translation>
+    </message>
+    <message>
+        <source>jsonData.%1 is not supported and has no effect</source>
+        <translation>不支持 jsonData.%1，该设置不起作用</translation>
+    </message>
+    <message>
+        <source>dashboard provider %1: the file %2</source>
+        <translation>仪表板提供程序 %1：文件 %2</translation>
+    </message>
+    <message>
+        <source>Correct the files. The log lists every item.</source>
+        <translation>请更正这些文件。日志中列出了每个条目。</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query: the result has no column &quot;%1&quot;</source>
+        <translation>变量的查询：结果中没有列“%1”</translation>
+    </message>
+    <message>
+        <source>Query %1: %2: expected %L3, got %L4</source>
+        <translation>查询 %1：%2：应为 %L3，实际为 %L4</translation>
+    </message>
+    <message>
+        <source>a metric such as count or avg</source>
+        <translation>count 或 avg 之类的指标</translation>
+    </message>
+    <message>
+        <source>_term, _count or the id of a metric</source>
+        <translation>_term、_count 或某个指标的 id</translation>
+    </message>
+    <message>
+        <source>a filter with one of = != &lt; &gt; =~ !~</source>
+        <translation>使用 = != &lt; &gt; =~ !~ 之一的筛选条件</translation>
+    </message>
+    <message>
+        <source>the name of a query</source>
+        <translation>查询的名称</translation>
+    </message>
+    <message>
+        <source>%1 needs two numbers</source>
+        <translation>%1 需要两个数字</translation>
+    </message>
+    <message>
+        <source>%1 needs a number</source>
+        <translation>%1 需要一个数字</translation>
+    </message>
+    <message>
+        <source>the name of a query or expression</source>
+        <translation>查询或表达式的名称</translation>
+    </message>
+    <message>
+        <source>a formula such as $A &gt; 1</source>
+        <translation>形如 $A &gt; 1 的公式</translation>
+    </message>
+    <message>
+        <source>a duration such as 10s</source>
+        <translation>形如 10s 的时长</translation>
+    </message>
+    <message>
+        <source>expected exactly one condition, got %1</source>
+        <translation>应恰好有一个条件，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected math, reduce, resample, threshold or classic_conditions</source>
+        <translation>应为 math、reduce、resample、threshold 或 classic_conditions</translation>
+    </message>
+    <message>
+        <source>SQL expressions are not supported</source>
+        <translation>不支持 SQL 表达式</translation>
+    </message>
+    <message>
+        <source>no expression command type in query: %L1</source>
+        <translation>查询未指定表达式类型：%L1</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a recognized expression type: %L2</source>
+        <translation>“%1”不是可识别的表达式类型：%L2</translation>
+    </message>
+    <message>
+        <source>%1 series were dropped: no labels on the other side match</source>
+        <translation>已丢弃 %1 个序列：另一侧没有匹配的标签</translation>
+    </message>
+    <message>
+        <source>The table would have more than 20,000,000 cells: select fewer series or columns</source>
+        <translation>表格将超过 20,000,000 个单元格：请减少所选的序列或列</translation>
+    </message>
+    <message>
+        <source>InfluxDB returned only a part of the result, because of its max-row-limit.</source>
+        <translation>受 max-row-limit 限制，InfluxDB 只返回了部分结果。</translation>
+    </message>
+    <message>
+        <source>the name of a function</source>
+        <translation>函数的名称</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: the query language SQL is not supported: expected InfluxQL or Flux</source>
+        <translation>数据源“%1”：不支持查询语言 SQL：应为 InfluxQL 或 Flux</translation>
+    </message>
+    <message>
+        <source>Only the first 5,000 lines are shown.</source>
+        <translation>仅显示前 5,000 行。</translation>
+    </message>
+    <message>
+        <source>The variable&apos;s query: expected type 0 (label names), or type 1 with a label</source>
+        <translation>变量的查询：应为 type 0（标签名称），或带有标签的 type 1</translation>
+    </message>
+    <message>
+        <source>Min step (interval) &quot;%1&quot; is not applied: expected a duration such as 1m.</source>
+        <translation>未应用最小步长 (interval)“%1”：应为形如 1m 的时长。</translation>
+    </message>
+    <message>
+        <source>connection refused, or no route to the host</source>
+        <translation>连接被拒绝，或没有到主机的路由</translation>
+    </message>
+    <message>
+        <source>TLS: the server does not offer it</source>
+        <translation>TLS：服务器不提供</translation>
+    </message>
+    <message>
+        <source>connection refused</source>
+        <translation>连接被拒绝</translation>
+    </message>
+    <message>
+        <source>unknown host: %L1</source>
+        <translation>未知主机：%L1</translation>
+    </message>
+    <message>
+        <source>CSV column &quot;%1&quot; is read as text, since its dates are ambiguous: expected dates such as 2024-05-31</source>
+        <translation>CSV 列“%1”的日期有歧义，因此按文本读取：应为形如 2024-05-31 的日期</translation>
+    </message>
+    <message>
+        <source>the first CSV row looks like a title: expected the names of the columns</source>
+        <translation>CSV 的第一行像是标题：应为各列的名称</translation>
+    </message>
+    <message>
+        <source>the CSV text has a double quote that is never closed</source>
+        <translation>CSV 文本中有未闭合的双引号</translation>
+    </message>
+    <message>
+        <source>folder &quot;%1&quot; would give more people access to &quot;%2&quot;: restore it to the top level, then move it</source>
+        <translation>文件夹“%1”会让更多人能够访问“%2”：请先将其还原到顶层，再移动</translation>
+    </message>
+    <message>
+        <source>a public link or library panel of &quot;%1&quot; was not restored: its uid or token is in use</source>
+        <translation>“%1”的某个公开链接或库面板未还原：其 uid 或令牌已被使用</translation>
+    </message>
+    <message>
+        <source>member of the organisation</source>
+        <translation>组织成员</translation>
+    </message>
+    <message>
+        <source>the mail server requires [smtp] user and password, or encryption</source>
+        <translation>邮件服务器要求提供 [smtp] 的 user 和 password，或使用加密</translation>
+    </message>
+    <message>
+        <source>the mail server refused the message</source>
+        <translation>邮件服务器拒绝了该邮件</translation>
+    </message>
+    <message>
+        <source>the mail server does not take the message now</source>
+        <translation>邮件服务器暂时不接收该邮件</translation>
+    </message>
+    <message>
+        <source>the mail server does not accept [smtp] user and password</source>
+        <translation>邮件服务器不接受 [smtp] 的 user 和 password</translation>
+    </message>
+    <message>
+        <source>no supported authentication mechanism</source>
+        <translation>没有受支持的身份验证机制</translation>
+    </message>
+    <message>
+        <source>unknown host</source>
+        <translation>未知主机</translation>
+    </message>
+    <message>
+        <source>no encrypted connection to the mail server</source>
+        <translation>无法与邮件服务器建立加密连接</translation>
+    </message>
+    <message>
+        <source>expected a URL that begins with http://, https:// or socks5://</source>
+        <translation>应为以 http://、https:// 或 socks5:// 开头的 URL</translation>
+    </message>
+    <message>
+        <source>proxy %1</source>
+        <translation>代理 %1</translation>
+    </message>
+    <message>
+        <source>regular expression: %L1</source>
+        <translation>正则表达式：%L1</translation>
+    </message>
+    <message>
+        <source>the end of the text</source>
+        <translation>文本结尾</translation>
+    </message>
+    <message>
+        <source>a comma or %1</source>
+        <translation>逗号或 %1</translation>
+    </message>
+    <message>
+        <source>a field name in double quotes</source>
+        <translation>用双引号括起的字段名</translation>
+    </message>
+    <message>
+        <source>a colon</source>
+        <translation>冒号</translation>
+    </message>
+    <message>
+        <source>a digit</source>
+        <translation>一位数字</translation>
+    </message>
+    <message>
+        <source>a number below 1.8e308</source>
+        <translation>小于 1.8e308 的数字</translation>
+    </message>
+    <message>
+        <source>a closing double quote, or an escaped control character</source>
+        <translation>闭合的双引号或经过转义的控制字符</translation>
+    </message>
+    <message>
+        <source>a valid escape sequence</source>
+        <translation>有效的转义序列</translation>
+    </message>
+    <message>
+        <source>text in UTF-8</source>
+        <translation>UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: expected %L3</source>
+        <translation>第 %1 行第 %2 列：应为 %L3</translation>
+    </message>
+    <message>
+        <source>More than %1 MiB of memory are needed ([memory] request_limit_mb): use less data</source>
+        <translation>所需内存超过 %1 MiB（[memory] request_limit_mb）：请减少数据量</translation>
+    </message>
+    <message>
+        <source>The node has no memory left for this at present ([memory] node_limit_mb): try again</source>
+        <translation>节点目前没有可用于此操作的内存（[memory] node_limit_mb）：请重试</translation>
+    </message>
+    <message>
+        <source>the regular expression &quot;%1&quot; exceeds the matching limit: simplify it</source>
+        <translation>正则表达式“%1”超出匹配上限：请将其简化</translation>
+    </message>
+    <message>
+        <source>expected a time zone such as Europe/Berlin or UTC, got &quot;%1&quot;</source>
+        <translation>应为形如 Europe/Berlin 或 UTC 的时区，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a calculation such as last, mean or max</source>
+        <translation>%1 为“%2”，应为 last、mean 或 max 之类的计算</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected one of %3</source>
+        <translation>%1 为“%2”，应为 %3 之一</translation>
+    </message>
+    <message>
+        <source>the joined strings would be longer than 64 MiB</source>
+        <translation>连接后的字符串将超过 64 MiB</translation>
+    </message>
+    <message>
+        <source>window.windowSize is %1, expected a number above 0</source>
+        <translation>window.windowSize 为 %1，应为大于 0 的数字</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a number</source>
+        <translation>%1 为“%2”，应为数字</translation>
+    </message>
+    <message>
+        <source>no series has the label %1</source>
+        <translation>没有序列带有标签 %1</translation>
+    </message>
+    <message>
+        <source>too many rows are equal in the fields that all frames have</source>
+        <translation>在所有数据帧共有的字段上，相同的行过多</translation>
+    </message>
+    <message>
+        <source>An option is ignored: %L1.</source>
+        <translation>已忽略一个选项：%L1。</translation>
+    </message>
+    <message>
+        <source>The series cannot be joined: %L1</source>
+        <translation>无法连接这些序列：%L1</translation>
+    </message>
+    <message>
+        <source>The first %1 series are shown.</source>
+        <translation>仅显示前 %1 个序列。</translation>
+    </message>
+    <message>
+        <source>The values cannot be counted: %L1</source>
+        <translation>无法统计这些值：%L1</translation>
+    </message>
+    <message>
+        <source>contact point %1: %L2</source>
+        <translation>联络点 %1：%L2</translation>
+    </message>
+    <message>
+        <source>alert rule &quot;%1&quot; was not restored: %L2</source>
+        <translation>告警规则“%1”未还原：%L2</translation>
+    </message>
+    <message>
+        <source>No notification could be created: %L1</source>
+        <translation>无法创建通知：%L1</translation>
+    </message>
+    <message>
+        <source>the template of the URL failed: %L1</source>
+        <translation>URL 的模板执行失败：%L1</translation>
+    </message>
+    <message>
+        <source>Items of the provisioning files were not applied (%1): %L2</source>
+        <translation>预配文件中有条目未应用（%1）：%L2</translation>
+    </message>
+    <message>
+        <source>OAuth2 CA certificate</source>
+        <translation>OAuth2 CA 证书</translation>
+    </message>
+    <message>
+        <source>OAuth2 parameters</source>
+        <translation>OAuth2 参数</translation>
+    </message>
+    <message>
+        <source>OAuth2 scopes</source>
+        <translation>OAuth2 权限范围</translation>
     </message>
 </context>
 <context>
@@ -19651,6 +20236,10 @@ Browser: %3</source>
         <source>On / Off</source>
         <translation>开 / 关</translation>
     </message>
+    <message>
+        <source>Centimetre (cm)</source>
+        <translation>厘米 (cm)</translation>
+    </message>
 </context>
 <context>
     <name>WholeFile</name>
@@ -20205,16 +20794,24 @@ Browser: %3</source>
         <translation>找回 %1？</translation>
     </message>
     <message>
-        <source>History and own permissions do not come back: whoever may see the folder, or the top level, sees it.</source>
-        <translation>历史和自有权限不会恢复：能查看该文件夹或顶层的人都能看到它。</translation>
-    </message>
-    <message>
         <source>Bring back</source>
         <translation>找回</translation>
     </message>
     <message>
         <source>%1 is not in the bin.</source>
         <translation>%1 不在回收站中。</translation>
+    </message>
+    <message>
+        <source>Permissions, versions, annotations and stars are restored too.</source>
+        <translation>权限、版本、标注和收藏也会一并还原。</translation>
+    </message>
+    <message>
+        <source>Public links that come back: %1.</source>
+        <translation>将还原的公开链接：%1。</translation>
+    </message>
+    <message>
+        <source>Alert rules that come back: %1.</source>
+        <translation>将还原的告警规则：%1。</translation>
     </message>
 </context>
 <context>
@@ -21481,8 +22078,8 @@ Browser: %3</source>
         <translation>将一并删除的库面板：%1。</translation>
     </message>
     <message>
-        <source>Deleted: %1. Undo brings dashboards and folders back from the bin, without history and own permissions.</source>
-        <translation>已删除：%1。撤销会从回收站找回仪表板和文件夹，但不含历史和自有权限。</translation>
+        <source>Deleted: %1. Undo restores dashboards and folders with their permissions, public links and alert rules.</source>
+        <translation>已删除：%1。撤销会还原仪表板和文件夹及其权限、公开链接和告警规则。</translation>
     </message>
 </context>
 <context>
