@@ -3,7 +3,7 @@
 # To add a part: name it in PARTS and in usage(), and write its function part_NAME.
 set -eu
 cd "$(dirname "$0")/.."
-PARTS="elasticsearch opensearch"
+PARTS="elasticsearch opensearch upgrade clients"
 export MDASH_EXTENDED="${MDASH_EXTENDED:-$PWD/build/extended}"
 
 usage() {
@@ -14,9 +14,12 @@ Runs the named parts, or all of them. Each installs what it needs; Debian packag
 
   elasticsearch   queries against Elasticsearch 8.17.0, from Maven Central
   opensearch      the same against OpenSearch 2.19.1, from Maven Central
+  upgrade         three nodes of schema release 2 upgraded, downgraded and upgraded again while alerts fire; builds that release
+  clients         Terraform's provider and other clients of Grafana (tests/clients.sh)
 
-  MDASH_SERVER    the node to test, as for the HTTP tests; build it first
-  MDASH_EXTENDED  where downloads are kept; build/extended
+  MDASH_SERVER      the node to test, as for the HTTP tests; build it first
+  MDASH_OLD_SERVER  a node of schema release 2, instead of building one
+  MDASH_EXTENDED    where downloads are kept; build/extended
 END
 }
 
@@ -33,6 +36,20 @@ search_server() {
 
 part_elasticsearch() { search_server elasticsearch org.elasticsearch 8.17.0; }
 part_opensearch() { search_server opensearch org.opensearch 2.19.1; }
+part_clients() { sh tests/clients.sh; }
+
+part_upgrade() {
+    old=$MDASH_EXTENDED/release-2
+    if [ -z "${MDASH_OLD_SERVER:-}" ] && [ ! -x "$old/$NODE" ]; then
+        mkdir -p "$old" && git archive 25fff372 | tar -x -C "$old" || return 1
+        (cd "$old" && . resources/install.sh && build_node) || return 1
+    fi
+    install_packages haproxy mariadb-server postgresql python3-pytest python3-requests
+    for database in postgres mysql; do
+        MDASH_OLD_SERVER=${MDASH_OLD_SERVER:-$old/$NODE} MD_UPGRADE_DATABASE=$database \
+            /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py || return 1
+    done
+}
 
 for part in "$@"; do
     case " $PARTS " in

@@ -14,6 +14,7 @@ Parts, all of them by default:
   unit      unit and store tests with address and undefined sanitizers, on SQLite, PostgreSQL and MariaDB
   threads   the concurrent parts with the thread sanitizer
   web       type check, lint and unit tests of the browser UI
+  reference panels of a real node against Grafana's libraries from npm
   browser   real dashboards in Chromium, with a real Prometheus
   console   the desktop console without a screen: its parts, and its pages against a real node
   install   the preset server-only, installed and packed
@@ -26,13 +27,13 @@ EOF
 PARTS=
 while [ $# -gt 0 ]; do
     case $1 in
-    unit | threads | web | http | browser | console | install | lint) PARTS="$PARTS $1" ;;
+    unit | threads | web | http | reference | browser | console | install | lint) PARTS="$PARTS $1" ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; STEP=arguments; die "unknown part \"$1\"." ;;
     esac
     shift
 done
-PARTS=${PARTS:-unit threads web http browser console install lint}
+PARTS=${PARTS:-unit threads web http reference browser console install lint}
 PYTHON=/usr/bin/python3 # Debian's, which the packages belong to, also where another one comes first
 LOGS=$PWD/build/logs
 COUNTS=$LOGS/counts
@@ -122,9 +123,13 @@ if wants web; then
     build_preset release-tests mdash_web_types
     run web count_line sh tests/web/unit.sh
 fi
-if wants browser || wants console; then
+if wants reference || wants browser || wants console; then
     step "build of the node"
     build_preset release-tests metrics-dashboard-server
+fi
+if wants reference; then
+    step "panels against Grafana's libraries"
+    run reference count_line sh tests/reference/run.sh
 fi
 if wants browser; then
     step "a real browser (goes on beside the builds)"

@@ -1,6 +1,7 @@
 #include "features/alerting/files/notificationfiles.h"
 
 #include "features/alerting/files/alertingyaml.h"
+#include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/templates/templatelibrary.h"
@@ -178,8 +179,9 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
         for (const auto &[name, draft] : wanted.integrations) {
             marks.integrations.append(draft.integration.uid);
             note(u"contact point "_s + name, m_notifications.putIntegration(caller, name, draft, file));
+            const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable;
             for (const QString &warning : integrationWarnings(draft.integration))
-                rules.tell(u"contact point %1: %2"_s.arg(name, warning));
+                (isSent ? rules.tell : rules.report)(u"contact point %1: %2"_s.arg(name, warning));
         }
         note(u"contact points"_s, addEmptyContactPoints(m_notifications, caller, wanted.contactPoints));
         if (wanted.policies && !wanted.policies->matchers.empty())

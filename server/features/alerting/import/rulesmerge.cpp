@@ -219,7 +219,7 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
     }
     if (const auto good = checkAlertRule(rule).and_then([&] { return m_means.groups.checkAlone(m_caller, rule); }); !good)
         return m_all.leaveOut(imported.place, good.error().detail);
-    if (present != m_present.end() && !m_origin.wrote(importedRuleThing(present->second)))
+    if (const auto present = m_present.find(rule.uid); present != m_present.end() && !m_origin.wrote(importedRuleThing(present->second)))
         return m_all.leaveOut(imported.place, u"the rule \"%1\" was made or changed here"_s.arg(present->second.title));
     noteRuleTemplates(m_all, imported);
     m_origin.writes(importedRuleThing(rule));

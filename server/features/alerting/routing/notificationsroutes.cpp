@@ -83,7 +83,7 @@ Result<SentContactPoint> readContactPoint(const Request &request)
 
 /// `[…]` with one call of @p write an element.
 template<class T, class Write>
-Response listAnswer(const std::vector<T> &all, Write write)
+Response listResponse(const std::vector<T> &all, Write write)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginArray();
@@ -191,7 +191,7 @@ Result<Response> NotificationsRoutes::types(const Request &, const Principal &)
                     option.standard = "true"; // forms show it as the value that applies
             }
         }
-        return listAnswer(types, writeType);
+        return listResponse(types, writeType);
     });
 }
 
@@ -201,7 +201,7 @@ Result<Response> NotificationsRoutes::listContactPoints(const Request &request, 
     return m_notifications.document(caller.orgId).map([&](NotificationDocument document) {
         std::ranges::sort(document.contactPoints, {}, &StoredContactPoint::name);
         std::erase_if(document.contactPoints, [&](const StoredContactPoint &each) { return !wanted.isEmpty() && each.name != wanted; });
-        return listAnswer(document.contactPoints, [](JsonWriter &json, const StoredContactPoint &point) {
+        return listResponse(document.contactPoints, [](JsonWriter &json, const StoredContactPoint &point) {
             for (const StoredIntegration &each : point.integrations)
                 writeContactPoint(json, point.name, each);
         });
@@ -266,7 +266,7 @@ Result<Response> NotificationsRoutes::resetPolicies(const Request &request, cons
 Result<Response> NotificationsRoutes::listMuteTimings(const Request &, const Principal &caller)
 {
     return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) {
-        return listAnswer(document.muteTimings, writeVersionedTiming);
+        return listResponse(document.muteTimings, writeVersionedTiming);
     });
 }
 
@@ -313,7 +313,7 @@ Result<Response> NotificationsRoutes::removeMuteTiming(const Request &request, c
 Result<Response> NotificationsRoutes::listTemplates(const Request &, const Principal &caller)
 {
     return m_notifications.document(caller.orgId).map([](const NotificationDocument &document) {
-        return listAnswer(document.templates, writeTemplate);
+        return listResponse(document.templates, writeTemplate);
     });
 }
 
