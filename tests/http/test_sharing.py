@@ -283,7 +283,7 @@ def test_visitors_see_what_the_owner_sees_of_series_that_are_named_by_their_quer
              (step("filterFieldsByName", exclude={"pattern": ".*'a'.*"}), [("B", "8")]),
              (step("renameByRegex", regex=".*'(.)'.*", renamePattern="Host $1"), [("Host a", "7"), ("Host b", "8")])]
     stat = {"type": "stat", "options": {"textMode": "value_and_name"}, "targets": [{"refId": "A", "expr": seven}, {"refId": "B", "expr": eight}]}
-    uid = save(api, panels=[{**stat, "id": 1 + place, "title": str(place), **look} for place, (look, _) in enumerate(looks)])
+    uid = save(api, "closed", panels=[{**stat, "id": 1 + place, "title": str(place), **look} for place, (look, _) in enumerate(looks)])
     snapshot = "/api/snapshots/" + api("POST", f"/api/dashboards/uid/{uid}/snapshots", {})["key"]
     for path in (publish(api, uid)[1], snapshot):
         shown = panels(visitor("POST", f"{path}/view", {}))
