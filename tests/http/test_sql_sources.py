@@ -10,7 +10,7 @@ import pytest
 
 from askedsources import BEGIN, MINUTE, Asked, columns_of, lines_of
 from conftest import SERVER, fresh_database
-from ports import wait_until
+from ports import free_port, wait_until
 
 pytestmark = pytest.mark.only_on("postgres", "mysql")
 POSTGRES = SERVER.startswith("postgres")
@@ -88,7 +88,7 @@ def test_macros_are_replaced_in_dollar_quotes(source):
 
 @pytest.mark.only_on("mysql")
 def test_only_a_real_file_clause_is_refused(source, tmp_path):
-    assert table(source, "SELECT /* into */ 1 AS outfile FROM DUAL WHERE 'a' NOT LIKE '%INTO OUTFILE%'") == {"outfile": [1]}
+    assert table(source, "SELECT /* into */ 1 AS `outfile` FROM DUAL WHERE 'a' NOT LIKE '%INTO OUTFILE%'") == {"outfile": [1]}
     for clause in ["INTO/**/OUTFILE", "/*! INTO OUTFILE */", "into -- x\n dumpfile"]:
         assert "read-only" in source.query(rawSql=f"SELECT 1 {clause} '{tmp_path}/rows'")["error"], clause
 
@@ -170,6 +170,11 @@ def test_health_says_what_is_wrong(make_source, tmp_path):
     assert "absent" in make_source(database="absent").health()
     assert "user is empty" in make_source(user="").health()
     assert "expected host:port" in make_source(str(tmp_path)).health()
+
+
+def test_a_closed_port_has_a_reason(node, make_source):
+    assert "could not be reached" in make_source(f"127.0.0.1:{free_port()}").health()
+    wait_until(lambda: "connection refused" in node.text(), 30, "the reason in the log")
 
 
 def test_the_allow_list_holds_for_databases(make_node, make_source):

@@ -54,6 +54,15 @@ describe('the InfluxQL builder', () => {
       `SELECT percentile("idle", 95) FROM "cpu" WHERE ("dc" = 'o\\'x') AND $timeFilter GROUP BY "host"::tag fill(none)`,
     )
   })
+
+  it('writes Is and Is Not as comparisons', () => {
+    const tags = [
+      { key: 'up', operator: 'Is', value: 'true' },
+      { key: 'code::tag', operator: 'Is Not', value: '201' },
+      { key: 'host', operator: '=', value: '/^$host$/' },
+    ]
+    expect(influxText({ measurement: 'cpu', tags })).toContain(`("up" = true AND "code"::tag != '201' AND "host" = '$host')`)
+  })
 })
 
 describe('the metrics browser', () => {
