@@ -9,7 +9,7 @@ using namespace mdash;
 
 namespace {
 
-constexpr qint64 wait = 30'000, interval = 300'000, repeat = 14'400'000;
+constexpr qint64 interval = 300'000, repeat = 14'400'000;
 constexpr qint64 begin = 1'700'000'000'000;
 
 /// One group, one contact point with one integration, as a flush finds it.
