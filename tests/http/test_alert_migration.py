@@ -51,7 +51,7 @@ receivers:
   - name: ops
     slack_configs: [{channel: "#ops", pretext: bye}]
     opsgenie_configs: [{api_key: not-to-be-shown, api_url: "http://127.0.0.1:9/"}]
-    sns_configs: [{topic_arn: topic}]
+    sns_configs: [{topic_arn: topic, http_config: {basic_auth: {password: not-to-be-shown}}}]
 time_intervals: [{name: past, time_intervals: [{years: [2020]}]}]
 inhibit_rules: [{source_match: {on call: "yes"}, target_matchers: ['path =~ "a\\\\.b"'], equal: [host]}]
 """

@@ -145,7 +145,8 @@ std::unique_ptr<Transfer> Transfer::takeRedirect()
     if (!location || m_redirects == mostRedirects)
         return nullptr;
     auto request = redirectedRequest(m_request, static_cast<int>(status), location);
-    if (!request)
+    // A GET after a body that never left would report a success for something that nobody has got.
+    if (!request || (m_request.gate && !request->gate && m_sentBody < m_request.body.size()))
         return nullptr;
     auto next = std::make_unique<Transfer>(*std::move(request), std::move(m_promise), m_policy, m_options);
     next->m_endsAt = m_endsAt;
@@ -462,14 +463,14 @@ QString Transfer::reasonOf(CURLcode code) const
 {
     if (m_isRefused || m_isTooLarge || code == CURLE_FILESIZE_EXCEEDED || code == CURLE_ABORTED_BY_CALLBACK)
         return {};
-    const QString peer = u"%1:%2"_s.arg(fromUtf8(m_proxyHost.empty() ? m_host : m_proxyHost), QString::number(m_peerPort));
-    const QString place = m_proxyHost.empty() ? peer : u"proxy "_s + peer;
+    const std::string via = m_proxyHost.empty() ? "" : " via proxy " + m_proxyHost + ':' + std::to_string(m_peerPort);
+    const QString place = fromUtf8(m_host + ':' + std::to_string(m_port) + via);
     const QString words = QString::fromUtf8(m_detail[0] ? m_detail.data() : curl_easy_strerror(code));
     long osError = 0;
     curl_easy_getinfo(handle(), CURLINFO_OS_ERRNO, &osError);
     switch (code) {
-    case CURLE_COULDNT_RESOLVE_HOST:
-    case CURLE_COULDNT_RESOLVE_PROXY: return place + u": unknown host"_s;
+    case CURLE_COULDNT_RESOLVE_HOST: return place + u": unknown host"_s;
+    case CURLE_COULDNT_RESOLVE_PROXY: return place + u": unknown host of the proxy"_s;
     case CURLE_OPERATION_TIMEDOUT: return place + u": timeout"_s;
     case CURLE_COULDNT_CONNECT:
         return place + u": "_s + (osError == 0 ? words : fromUtf8(std::generic_category().message(static_cast<int>(osError))).toLower());

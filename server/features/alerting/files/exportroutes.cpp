@@ -172,7 +172,8 @@ Result<std::string> ContactPointExportRoutes::openedSettings(OrgId orgId, const 
         const auto secret = m_configs.open(orgId, integration.uid, name, sealed);
         if (!secret)
             return tl::unexpected(secret.error());
-        settings = withSetting(settings, name, jsonBody([&](JsonWriter &json) { json.value(secret->reveal().toStdString()); }));
+        settings = withSetting(integrationTypeOf(integration.type), settings, name,
+                               jsonBody([&](JsonWriter &json) { json.value(secret->reveal().toStdString()); }));
     }
     return settings;
 }

@@ -171,8 +171,8 @@ struct MappedReceiver
         for (auto each = texts.begin(); each != texts.end(); ++each)
             all.emplace_back(each.key().toStdString(), jsonOf(each.value()));
         std::string settings = "{}";
-        for (const auto &[name, value] : all) // an unknown name stays whole, so that it is seen to be that of a secret
-            settings = type.option(name) ? withSetting(settings, name, value) : withMembersOfObject(settings, {{name, value}});
+        for (const auto &[name, value] : all)
+            settings = withSetting(type, settings, name, value);
         return settings;
     }
 };
@@ -259,7 +259,7 @@ void noteMatchRe(const ImportReading &reading, const YamlValue &tree)
         for (auto &each : point.value.integrations) {
             StoredIntegration &integration = each.value.integration;
             if (!lines.empty() && integration.uid.isEmpty() && integrationTypeOf(integration.type).option("matchRe")) // Grafana's have uids
-                integration.settings = withSetting(integration.settings, "matchRe", jsonOf(QStringList(lines.begin(), lines.end()).join(u'\n')));
+                integration.settings = withMembersOfObject(integration.settings, {{"matchRe", jsonOf(QStringList(lines.begin(), lines.end()).join(u'\n'))}});
         }
     }
 }

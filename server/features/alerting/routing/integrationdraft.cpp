@@ -116,7 +116,7 @@ std::set<std::string> addKeptSecrets(StoredIntegration &integration, const Integ
         if (const auto encrypted = stored.secrets.find(name); encrypted != stored.secrets.end())
             integration.secrets.insert(*encrypted);
         else // an earlier release stored it as an unknown setting
-            integration.settings = withSetting(integration.settings, name, leaves.at(name));
+            integration.settings = withSetting(integrationTypeOf(integration.type), integration.settings, name, leaves.at(name));
         added.insert(name);
     }
     return added;

@@ -17,6 +17,16 @@ void writeChangedSettings(JsonWriter &json, const IntegrationType &type, const J
     json.endObject();
 }
 
+std::string withNestedSetting(std::string_view settings, const std::string &name, const std::string &json)
+{
+    const std::string_view object = settings.starts_with('{') ? settings : "{}";
+    const std::size_t dot = name.find('.');
+    if (dot == name.npos || !rawMember(object, name).empty())
+        return withMembersOfObject(object, {{name, json}});
+    const std::string outer = name.substr(0, dot);
+    return withMembersOfObject(object, {{outer, withNestedSetting(rawMember(object, outer), name.substr(dot + 1), json)}});
+}
+
 } // namespace
 
 std::string changedSettings(const IntegrationType &type, const JsonValue &settings, const SettingChange &change)
@@ -43,15 +53,9 @@ std::map<std::string, std::string> settingLeaves(const IntegrationType &type, st
     return leaves;
 }
 
-std::string withSetting(std::string_view settings, const std::string &name, const std::string &json)
+std::string withSetting(const IntegrationType &type, std::string_view settings, const std::string &name, const std::string &json)
 {
-    constexpr std::ptrdiff_t deepest = 8; // names come from users
-    const std::string_view object = settings.starts_with('{') ? settings : "{}";
-    const std::size_t dot = name.find('.');
-    if (dot == name.npos || std::ranges::count(name, '.') > deepest || !rawMember(object, name).empty())
-        return withMembersOfObject(object, {{name, json}});
-    const std::string outer = name.substr(0, dot);
-    return withMembersOfObject(object, {{outer, withSetting(rawMember(object, outer), name.substr(dot + 1), json)}});
+    return type.option(name) ? withNestedSetting(settings, name, json) : withMembersOfObject(settings, {{name, json}});
 }
 
 } // namespace mdash

@@ -21,7 +21,8 @@ using SettingChange = std::function<std::optional<std::string>(const std::string
 /// The JSON of each leaf, by name.
 [[nodiscard]] std::map<std::string, std::string> settingLeaves(const IntegrationType &type, std::string_view settings);
 
-/// @p settings with the leaf @p name set to @p json, in nested objects.
-[[nodiscard]] std::string withSetting(std::string_view settings, const std::string &name, const std::string &json);
+/// @p settings with the leaf @p name set to @p json. An option goes into nested objects; an unknown name stays whole.
+[[nodiscard]] std::string withSetting(const IntegrationType &type, std::string_view settings, const std::string &name,
+                                      const std::string &json);
 
 } // namespace mdash

@@ -92,7 +92,7 @@ std::string redactedSettings(const StoredIntegration &integration, SettingsView 
 {
     std::string settings = shownSettings(integration, view);
     for (const std::string &name : secretNamesOf(integration))
-        settings = withSetting(settings, name, '"' + std::string(redacted) + '"');
+        settings = withSetting(integrationTypeOf(integration.type), settings, name, '"' + std::string(redacted) + '"');
     return settings;
 }
 

@@ -86,7 +86,7 @@ private Q_SLOTS:
         QTest::newRow("server error") << 500 << u"queued"_s << 1;
         QTest::newRow("too many requests") << 429 << u"queued"_s << 0;
         QTest::newRow("bad request") << 400 << u"dead"_s << 0;
-        QTest::newRow("redirect") << 302 << u"dead"_s << 0;
+        QTest::newRow("multiple choices") << 300 << u"dead"_s << 0;
     }
     void answers_decideWhatComesNext()
     {
@@ -99,6 +99,19 @@ private Q_SLOTS:
         node.lookUntil(state);
         QTEST(static_cast<int>(node.rows.number(u"SELECT amb FROM alert_outbox"_s)), "doubts");
         QCOMPARE(node.receiver.seen().size(), std::size_t(1));
+    }
+
+    void receiverThatMoved_getsTheBodyAtItsNewPlace()
+    {
+        TEST_DATABASE(database);
+        SendingNode node(database);
+        node.receiver.answer("/hook", "", 308, "Location: /moved\r\n");
+        node.receiver.answer("/moved", "ok");
+        node.rows.fire("x");
+        node.lookUntil(u"sent"_s);
+        const auto seen = node.receiver.seen();
+        QCOMPARE(seen.size(), std::size_t(2));
+        QVERIFY(seen[1].path == "/moved" && !seen[1].body.empty() && seen[1].body == seen[0].body);
     }
 
     void receiverThatRefuses_leavesNoDoubt()
