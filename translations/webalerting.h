@@ -639,6 +639,16 @@ qtTrId("alerting.currentValue");
 qtTrId("alerting.currentFiles");
 //% "An e-mail contact point without the setting singleEmail sends one e-mail to each address."
 qtTrId("alerting.currentEmail");
+//% "A series without a value raises an alert DatasourceNoData. Functions such as abs and round return NaN for null."
+qtTrId("alerting.currentNoData");
+//% "Alerts have no empty labels. In annotations, $labels does not contain the labels of the rule."
+qtTrId("alerting.currentLabels");
+//% "For a classic condition, $values contains only the series that match."
+qtTrId("alerting.currentClassic");
+//% "Alerts from Graphite and Flux queries have the same labels as in Grafana."
+qtTrId("alerting.currentSeries");
+//% "The query type of a Loki query overrides its setting instant. An incomplete InfluxQL result is an error."
+qtTrId("alerting.currentQueries");
 //% "Use the current behaviour"
 qtTrId("alerting.useCurrent");
 //% "Use the legacy behaviour"

@@ -31,6 +31,11 @@ export function Compatibility({ onReady }: PartProps): JSX.Element {
           <li>{t('alerting.currentValue')}</li>
           <li>{t('alerting.currentFiles')}</li>
           <li>{t('alerting.currentEmail')}</li>
+          <li>{t('alerting.currentNoData')}</li>
+          <li>{t('alerting.currentLabels')}</li>
+          <li>{t('alerting.currentClassic')}</li>
+          <li>{t('alerting.currentSeries')}</li>
+          <li>{t('alerting.currentQueries')}</li>
         </ul>
         <div class="row">
           {isBlocked ? <p>{t('alerting.olderNodes', olderNodes.join(', '))}</p> : <Button label={act} onClick={() => void change()} />}
