@@ -135,6 +135,7 @@ def test_stored_secrets_follow_no_other_token_url_proxy_or_host(node, users):
         for config in ({"oauth2": kept | {"token_url": other.url}}, {"oauth2": kept, "proxy_url": other.url},
                        {"oauth2": kept | {"proxy_config": {"proxy_url": other.url}}}):
             assert "address has changed" in tried(node.api(), stored | webhook("http://127.0.0.1:9/in", http_config=config))["error"]
+            assert edit(node.api(), stored["name"], http_config=config).status_code == 400
         assert edit(users["Editor"], stored["name"], http_config={"oauth2": kept | {"token_url": other.url}}).status_code == 400
         for url in "{{ .CommonLabels.to }}", "http://{{ .CommonLabels.to }}/in", "http://127.0.0.1{{ .CommonLabels.to }}":
             for integration in webhook(url, password="a-word"), webhook(url + "?token=a-word"), {"type": "discord", "settings": {"url": url}}:

@@ -69,16 +69,21 @@ std::map<std::string, std::string> proxySettingsOf(const StoredIntegration &inte
     return set;
 }
 
+bool usesSameProxyAndTokenUrl(const StoredIntegration &now, const StoredIntegration &stored)
+{
+    constexpr std::string_view tokenUrl = "http_config.oauth2.token_url";
+    return proxySettingsOf(now) == proxySettingsOf(stored) && settingsOfStored(now).text(tokenUrl) == settingsOfStored(stored).text(tokenUrl);
+}
+
 /// Whether requests of @p now, which @p draft becomes, go where those of @p stored went.
 bool goesToSamePlace(const IntegrationDraft &draft, const StoredIntegration &now, const StoredIntegration &stored)
 {
     constexpr std::string_view addresses[] = {"url",       "apiUrl",         "api_url",     "endpointUrl",
-                                              "brokerUrl", "kafkaRestProxy", "webhook_url", "http_config.oauth2.token_url"};
+                                              "brokerUrl", "kafkaRestProxy", "webhook_url"};
     const IntegrationSettings after = settingsOfStored(now), before = settingsOfStored(stored);
     const bool keepsSecretAddress =
         draft.kept.contains("url") || draft.integration.secrets.contains("url") || !stored.secrets.contains("url");
     return now.type == stored.type && keepsSecretAddress && !draft.secrets.contains("url") &&
-           proxySettingsOf(now) == proxySettingsOf(stored) &&
            std::ranges::all_of(addresses, [&](std::string_view name) { return after.text(name) == before.text(name); });
 }
 
@@ -137,7 +142,8 @@ Result<void> keepHiddenValues(StoredIntegration &integration, const IntegrationD
     std::set<std::string> kept = addKeptSecrets(integration, draft, *stored);
     if (!permissions.isAdministrator)
         std::ranges::copy_if(*restored, std::inserter(kept, kept.end()), std::not_fn(isProxySetting));
-    if (!kept.empty() && !permissions.mayMoveSecrets && !goesToSamePlace(draft, integration, *stored))
+    const bool mayKeep = usesSameProxyAndTokenUrl(integration, *stored) && (permissions.mayMoveSecrets || goesToSamePlace(draft, integration, *stored));
+    if (!kept.empty() && !mayKeep)
         return badIntegration(integration, u"%1: expected it anew, since the address has changed"_s.arg(fromUtf8(*kept.begin())));
     return {};
 }

@@ -20,7 +20,7 @@ struct IntegrationDraft
 struct IntegrationPermissions
 {
     bool isAdministrator = false; // may set a proxy
-    bool mayMoveSecrets = isAdministrator; // to another address, without entering them again
+    bool mayMoveSecrets = isAdministrator; // to another URL without entering them again; never to another proxy or token URL
 };
 
 /// Reads the members uid, type, settings, secureSettings, disableResolveMessage. Problems are noted in @p body. With
