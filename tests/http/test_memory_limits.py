@@ -68,6 +68,13 @@ def test_yaml_of_many_short_values_is_refused(api, values):
     assert not refused.ok and REFUSAL in refused.json()["message"]
 
 
+def test_an_import_counts_over_all_its_files(api):
+    text = "groups:\n- name: g\n  rules:\n" + "  - {alert: a, expr: up}\n" * 1_000
+    files = [{"name": f"{i}.yml", "content": text} for i in range(8)]
+    report = api("POST", "/api/alerting/import", json={"files": files, "dryRun": True}).json()
+    assert [each.get("error", "") for each in (report["files"][0], report["files"][-1])] == ["", REFUSAL]
+
+
 def test_a_greedy_rule_fails_alone(api):
     rules = [rule_on_walks("greedy", 90), rule_on_walks("modest", 1)]
     api("PUT", f"{PROVISIONING}/folder/ops/rule-groups/all", json={"interval": 10, "rules": rules}).raise_for_status()

@@ -235,7 +235,7 @@ private Q_SLOTS:
         const auto result = math("$A + $A", {{"A", set(many)}});
         QVERIFY(!result);
         QCOMPARE(result.error().code, ErrorCode::TooLarge);
-        std::vector<MathValue> long_(900, MathValue(series({}, std::vector<Maybe>(1000, Maybe(1)))));
+        std::vector<MathValue> long_(40, MathValue(series({}, std::vector<Maybe>(1000, Maybe(1)))));
         MemoryBudget::setLimits({.each = 16u << 20});
         const auto large = evaluateMath(*parseMath("$A + $A"), {{"A", set(long_)}}, MemoryBudget(MemoryBudget::Owner::Request));
         MemoryBudget::setLimits({});

@@ -183,12 +183,13 @@ int urgencyOf(const AlertOutcome::Series &series)
     return series.verdict == Verdict::NoData ? 1 : 3;
 }
 
-/// Also for the copies in the rule's state and in the rows that store it.
+/// Long texts count four times, for their copies in the rule's state and in the rows that store it.
 std::size_t sizeOfInstance(const AlertOutcome::Series &series)
 {
-    std::size_t bytes = sizeof series + sizeOf(series.labels) + 4 * textBytesOf(series.labels);
+    const auto sizeOfCopies = [](const Labels &labels) { return std::max(sizeOf(labels), 4 * textBytesOf(labels)); };
+    std::size_t bytes = sizeof series + sizeOfCopies(series.labels);
     for (const AlertValue &value : series.values)
-        bytes += sizeof value + sizeOf(value.labels) + 4 * textBytesOf(value.labels);
+        bytes += sizeof value + sizeOfCopies(value.labels);
     return bytes;
 }
 

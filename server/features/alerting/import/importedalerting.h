@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/alertimport.h"
+#include "base/memorybudget.h"
 #include "features/alerting/files/alertingyaml.h"
 
 namespace mdash {
@@ -52,6 +53,7 @@ struct ImportedAlerting
     Labels externalLabels;
     AlertImportReport report;
     Behaviour behaviour = Behaviour::Current;
+    MemoryCharge memory{MemoryBudget(MemoryBudget::Owner::Request)}; // of all files
 
     void note(const ImportPlace &place, const QString &text);
     void leaveOut(const ImportPlace &place, QString why);

@@ -73,8 +73,29 @@ Result<QString> readImportDocument(const ImportReading &reading, const YamlValue
             resource.isEmpty() ? u"none of them"_s : u"a resource of kind "_s + resource.left(100)));
 }
 
+/// Charges what will be created from @p yaml, with its aliases written out: a mapping in a list becomes a rule or a receiver.
+Result<void> chargeImported(const MemoryCharge &memory, const YamlValue &yaml)
+{
+    constexpr std::size_t bytesOfObject = 3'000, bytesOfValue = 100;
+    for (const YamlValue &element : yaml.elements()) {
+        const auto room = memory.add(element.isMapping() ? bytesOfObject : 3 * bytesOfValue);
+        if (auto done = room ? chargeImported(memory, element) : room; !done)
+            return done;
+    }
+    for (const auto &[name, value] : yaml.members()) {
+        if (auto done = chargeImported(memory, value); !done)
+            return done;
+    }
+    const bool isText = yaml.exists() && !yaml.isList() && !yaml.isMapping();
+    return memory.add(bytesOfValue + (isText ? 2 * static_cast<std::size_t>(yaml.text().value_or(QString()).size()) : 0));
+}
+
 Result<QString> readImportDocuments(const ImportReading &reading, const std::vector<YamlValue> &documents, bool isPacked)
 {
+    for (const YamlValue &document : documents) {
+        if (const auto room = chargeImported(reading.all.memory, document); !room)
+            return tl::unexpected(room.error());
+    }
     if (documents.size() == 1)
         return readImportDocument(reading, documents.front(), isPacked);
     Result<QString> kind = fail(ErrorCode::InvalidInput, u"expected a document about alerting, got none"_s);

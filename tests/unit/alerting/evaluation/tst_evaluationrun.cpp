@@ -165,7 +165,7 @@ private Q_SLOTS:
         int told = 0;
         const auto run =
             std::make_shared<EvaluationRun>(1'000, std::vector{EvaluationRun::Rule{std::make_shared<TrackedRule>(prepared), prepared}},
-                                            EvaluationRun::Limits{}, m_clock, [&](const auto &, qint64, QueryResults) { ++told; });
+                                            EvaluationRun::Limits{}, m_clock, [&](const auto &, qint64, const auto &) { ++told; });
         QueryService service(m_registry, m_backends, runAtOnce);
         run->ask(service);
         QCOMPARE(told, 1);
