@@ -192,8 +192,10 @@ private Q_SLOTS:
         QCOMPARE(*permissions.rightOn(editor, folder), Right::Admin);
         QVERIFY(permissions.grantCreator(editor, board)); // inherits it
         QVERIFY(!*permissions.hasOwnGrants(fixture.orgId, board));
-        QVERIFY(permissions.forget(fixture.orgId, folder.kind, folder.id));
+        QVERIFY(permissions.suspend(fixture.orgId, folder));
         QCOMPARE(*permissions.rightOn(editor, folder), Right::Edit);
+        QVERIFY(permissions.resume(fixture.orgId, folder));
+        QCOMPARE(*permissions.rightOn(editor, folder), Right::Admin);
     }
 
     void hasAction_knowsWhatAGrantGives()
