@@ -9,51 +9,88 @@
 namespace mdash {
 namespace {
 
-double roundCellSize(double span, double count)
+/// The greatest of 1, 1.5, 2 … 9.5 times a power of ten that is not above @p most; from 1 on, a whole number.
+double roundValueSize(double most)
 {
-    const double raw = span / std::max(count, 1.0);
-    if (!(raw > 0) || !std::isfinite(raw))
+    if (!(most > 1e-16) || !std::isfinite(most))
         return 1;
-    const double power = std::pow(10, std::floor(std::log10(raw)));
-    for (const double step : {1.0, 2.0, 2.5, 5.0, 10.0}) {
-        if (step * power >= raw)
-            return step * power;
+    const double exponent = std::floor(std::log10(most));
+    const double power = std::pow(10, std::abs(exponent));
+    const double halves = std::max(std::floor(2 * (exponent < 0 ? most * power : most / power)), 2.0);
+    return exponent < 0 ? halves / 2 / power : std::floor(halves / 2 * power);
+}
+
+/// The greatest of Grafana's round lengths of time that is not above @p most milliseconds.
+double roundTimeSize(double most)
+{
+    constexpr double day = 86'400'000;
+    static const std::vector<std::pair<double, std::vector<double>>> lengths{{1, {1, 2, 4, 5, 10, 20, 25, 40, 50, 100, 200, 250, 400, 500}},
+                                                                             {1'000, {1, 2, 4, 5, 10, 15, 20, 30}},
+                                                                             {60'000, {1, 2, 4, 5, 10, 15, 20, 30}},
+                                                                             {3'600'000, {1, 2, 4, 6, 8, 12, 18}},
+                                                                             {day, {1, 2, 3, 4, 5, 6, 7, 10, 15, 30, 45, 60, 90, 180}},
+                                                                             {365 * day, {1, 2, 3, 4, 5, 6, 7, 8, 9, 10}}};
+    double size = 1;
+    for (const auto &[unit, counts] : lengths) {
+        for (const double count : counts)
+            size = unit * count <= most ? unit * count : size;
     }
-    return raw;
+    return size;
+}
+
+/// Stretches of @p size, or wider ones where those would be more than @p mostStretches.
+Spread spreadOver(double least, double greatest, double size, std::size_t mostStretches)
+{
+    size = std::max(size, (greatest - least) / static_cast<double>(mostStretches - 1));
+    const double first = std::floor(least / size);
+    const double further = std::fmin(std::fmax(std::floor(greatest / size) - first, 0), static_cast<double>(mostStretches));
+    return {first * size, size, static_cast<std::size_t>(further) + 1};
 }
 
 Spread timeSpread(const JsonValue &buckets, double from, double to)
 {
-    const double span = std::max(to - from, 1.0);
-    const std::string_view value = buckets["value"].string();
-    double size = span / 60;
-    if (buckets["mode"].string() == "count")
-        size = span / std::clamp(numberIn(buckets["value"]).value_or(60), 1.0, 1000.0);
-    else if (const auto length = parseDuration(value); length && length->count() > 0)
-        size = static_cast<double>(length->count());
-    size = std::max(size, span / static_cast<double>(mostBucketColumns));
-    const double start = std::floor(from / size) * size;
-    return {start, size, static_cast<std::size_t>(std::ceil((from + span - start) / size)) + 1};
+    const bool counts = buckets["mode"].string() == "count";
+    double asked = numberIn(buckets["value"]).value_or(0);
+    if (const auto length = parseDuration(buckets["value"].string()); length && asked == 0 && !counts)
+        asked = static_cast<double>(length->count());
+    const double size =
+        asked > 0 && !counts ? std::max(asked, 1.0) : roundTimeSize((to - from) / std::max((asked > 0 ? asked : 20) - 1, 1.0));
+    return spreadOver(from, to, std::min(size, 1e15), mostBucketColumns);
 }
 
-Spread valueSpread(const JsonValue &buckets, double least, double greatest)
+/// On a logarithmic scale `value` is the number of buckets for each power, and values that are not above zero are left out.
+Spread valueSpread(const JsonValue &buckets, const std::vector<std::pair<double, double>> &points)
 {
-    double size = roundCellSize(greatest - least, 20);
-    const auto asked = numberIn(buckets["value"]);
-    if (asked && *asked > 0)
-        size = buckets["mode"].string() == "count" ? roundCellSize(greatest - least, *asked) : *asked;
-    size = std::max(size, (greatest - least) / static_cast<double>(mostBucketRows - 1));
-    const double start = std::floor(least / size) * size;
-    return {start, size, static_cast<std::size_t>(std::fmin(std::fmax((greatest - start) / size, 0), mostBucketRows)) + 1};
+    Spread scale;
+    if (buckets["scale"]["type"].string() == "log")
+        scale.logBase = numberIn(buckets["scale"]["log"]).value_or(2) == 2 ? 2 : 10;
+    double least = INFINITY;
+    double greatest = -least;
+    for (const auto &[time, value] : points) {
+        if (const double scaled = scale.scaled(value); std::isfinite(scaled)) {
+            least = std::min(least, scaled);
+            greatest = std::max(greatest, scaled);
+        }
+    }
+    if (least > greatest)
+        return scale;
+    const double written = numberIn(buckets["value"]).value_or(0);
+    const double asked = std::isfinite(written) ? written : 0;
+    double size = asked;
+    if (scale.logBase != 0)
+        size = asked > 0 ? 1 / asked : 1;
+    else if (asked <= 0 || buckets["mode"].string() == "count")
+        size = roundValueSize((greatest - least) / std::max((asked > 0 ? asked : 10) - 1, 1.0));
+    Spread spread = spreadOver(least, greatest, size, mostBucketRows);
+    spread.logBase = scale.logBase;
+    return spread;
 }
 
 } // namespace
 
 CellCounts countedCells(const std::vector<std::pair<double, double>> &points, const JsonValue &calculation, double from, double to)
 {
-    const auto [least, greatest] = std::ranges::minmax(points, {}, &std::pair<double, double>::second);
-    CellCounts cells{
-        timeSpread(calculation["xBuckets"], from, to), valueSpread(calculation["yBuckets"], least.second, greatest.second), {}};
+    CellCounts cells{timeSpread(calculation["xBuckets"], from, to), valueSpread(calculation["yBuckets"], points), {}};
     cells.counts.resize(cells.across.count * cells.up.count);
     for (const auto &[time, value] : points) {
         const auto column = cells.across.placeOf(time);
@@ -82,10 +119,13 @@ Result<Frames> heatmapCells(Frames frames, const TransformContext &context)
     Field y = plainField("yMin", Column(FieldType::Number));
     x.config.intervalMs = across.size;
     y.config.intervalMs = up.size;
+    if (up.logBase != 0)
+        y.config.extraJson =
+            R"({"custom":{"scaleDistribution":{"type":"log","log":)" + std::to_string(static_cast<int>(up.logBase)) + "}}}";
     for (std::size_t column = 0; column < across.count; ++column) {
         for (std::size_t row = 0; row < up.count; ++row) {
-            x.values.append(static_cast<std::int64_t>(across.start + across.size * static_cast<double>(column)));
-            y.values.append(up.start + up.size * static_cast<double>(row));
+            x.values.append(static_cast<std::int64_t>(across.boundAt(column)));
+            y.values.append(up.boundAt(row));
         }
     }
     Frame result{{}, {}, {}, {std::move(x), std::move(y), plainField("Count", Column::numbers(std::move(counts)))}};

@@ -38,6 +38,8 @@ constexpr auto stepChoices = std::to_array<OptionChoice>({
     {"groupToNestedTable", "rules.*.operation", "groupby|aggregate"},
     {"groupToNestedTable", "rules.*.aggregations.*", {}},
     {"groupingToMatrix|transpose", "emptyValue", specialValues},
+    {"heatmap", "*.mode", "size|count"},
+    {"heatmap", "yBuckets.scale.type", "linear|log"},
     {"joinByField|seriesToColumns", "mode", "outer|outerTabular|inner"},
     {"labelsToFields", "mode", "columns|rows"},
     {"organize|order", "orderByMode", "manual|auto"},

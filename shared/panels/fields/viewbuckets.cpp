@@ -107,13 +107,11 @@ BucketGrid gridOf(CellCounts counted, const ViewInput &input)
     BucketGrid grid;
     std::vector<std::int64_t> times;
     for (std::size_t i = 0; i < across.count; ++i)
-        times.push_back(static_cast<std::int64_t>(across.start + across.size * static_cast<double>(i)));
+        times.push_back(static_cast<std::int64_t>(across.boundAt(i)));
     grid.x = columnsAt(times, 1, static_cast<std::int64_t>(across.size), input.context);
     const ValueFormat format(input.options()["yAxis"]["unit"].string(), {}, input.context.format());
-    for (std::size_t j = 0; j < up.count; ++j) {
-        const double from = up.start + up.size * static_cast<double>(j);
-        grid.y.push_back({format.format(from + up.size).joined(), from, from + up.size});
-    }
+    for (std::size_t j = 0; j < up.count; ++j)
+        grid.y.push_back({format.format(up.boundAt(j + 1)).joined(), up.boundAt(j), up.boundAt(j + 1)});
     grid.cells = std::move(counted.counts);
     return grid;
 }
@@ -131,9 +129,10 @@ std::optional<CellCounts> cellsOfFrame(const PanelFrame &frame)
         ++height;
     if (frame.rows() % height != 0)
         return std::nullopt;
-    return CellCounts{{x->numberAt(0).value_or(0), *x->field.config.intervalMs, frame.rows() / height},
-                      {y->numberAt(0).value_or(0), *y->field.config.intervalMs, height},
-                      count->field.values.numbers()};
+    const auto config = JsonDocument::parse(y->field.config.extraJson);
+    Spread up{0, *y->field.config.intervalMs, height, config ? config->root()["custom"]["scaleDistribution"]["log"].number() : 0};
+    up.start = up.scaled(y->numberAt(0).value_or(0));
+    return CellCounts{{x->numberAt(0).value_or(0), *x->field.config.intervalMs, frame.rows() / height}, up, count->field.values.numbers()};
 }
 
 /// Native histograms of Prometheus have a row for each time and bucket. They become a series for each upper bound, in which the

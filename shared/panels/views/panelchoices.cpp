@@ -47,6 +47,7 @@ constexpr auto panelOptionChoices = std::to_array<OptionChoice>({
     {"heatmap", "color.mode", "scheme|opacity"},
     {"heatmap", "rowsFrame.layout", "auto|le|ge|unknown"},
     {"heatmap", "calculation.*.mode", "size|count"},
+    {"heatmap", "calculation.yBuckets.scale.type", "linear|log"},
     {"candlestick", "mode", "candles|volume|candles+volume"},
     {"candlestick", "candleStyle", "candles|ohlcbars"},
     {"candlestick", "colorStrategy", "open-close|close-close"},

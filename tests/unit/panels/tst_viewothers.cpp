@@ -190,6 +190,27 @@ private Q_SLOTS:
         QCOMPARE(body.colours.front(), std::string("#79380026"));
     }
 
+    void heatmap_choosesRoundBuckets()
+    {
+        const auto body =
+            bodyOf<view::HeatmapBody>(PanelFixture(R"({"type":"heatmap","options":{"calculate":true}})").view({series("a", {0, 340})}));
+        QCOMPARE(body.x[0].to - body.x[0].from, 120'000.0); // an hour / 19
+        QCOMPARE(body.y[0].to, 35.0); // 340 / 9
+    }
+
+    void heatmap_countsOnALogarithmicScale()
+    {
+        const std::string buckets = R"({"yBuckets":{"scale":{"type":"log","log":10}}})";
+        for (const std::string &fields : {R"("options":{"calculate":true,"calculation":)" + buckets + "}",
+                                          R"("transformations":[{"id":"heatmap","options":)" + buckets + "}]"}) {
+            const auto body =
+                bodyOf<view::HeatmapBody>(PanelFixture(R"({"type":"heatmap",)" + fields + "}").view({series("a", {2, 0, 500})}));
+            QCOMPARE(body.y.size(), std::size_t(3));
+            QCOMPARE(body.y[2].from, 100.0);
+            QCOMPARE(body.y[2].to, 1000.0);
+        }
+    }
+
     void stateTimeline_mergesEqualNeighbours()
     {
         const PanelFixture panel(R"json({"type":"state-timeline","options":{"showValue":"never","rowHeight":0.8},"fieldConfig":{"defaults":{"mappings":[{"type":"value","options":{"1":{"text":"Up","color":"green"},"0":{"text":"Down","color":"red"}}}]}}})json");
