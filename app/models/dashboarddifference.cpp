@@ -154,7 +154,8 @@ std::vector<PartChange> changesOfParts(const DashboardParts &before, const Dashb
             changes.push_back({key, name, PartChange::Kind::Removed, {}, lineDifference(linesOfPart(content), {})});
     }
     if (const QString old = orderOfSharedVariables(before, after), now = orderOfSharedVariables(after, before); old != now)
-        changes.push_back({u"variables"_s, ChangeTexts::tr("Settings"), PartChange::Kind::Changed, {u"variables"_s}, lineDifference(old, now)});
+        changes.push_back(
+            {u"variables"_s, ChangeTexts::tr("Settings"), PartChange::Kind::Changed, {u"variables"_s}, lineDifference(old, now)});
     return changes;
 }
 

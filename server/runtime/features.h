@@ -43,8 +43,7 @@ namespace mdash {
 /// What the features have once a node: thread-safe, outlives the workers. Each stands after those that it needs.
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
-               DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode,
-               AlertRoutingNode,
+               DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode, AlertRoutingNode,
                AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
                ReceivedAlertsNode, RuleEditorNode, LicenceNode, FrontendNode, NodeRounds, SourceReportsNode, ResourcesNode, NodeReportsNode,
                AlertNewsNode, WhatIfNode, MoveNode>
@@ -58,12 +57,12 @@ struct WorkerFeatureParts final
                SessionsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
                ContentWorker, FoldersWorker, DashboardsWorker, AuditWorker, ContentRightsWorker, AnnotationsWorker, LibraryWorker,
                SearchWorker, TrashWorker, AccessControlWorker, StarsWorker, PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker,
-               CorrelationsWorker,
-               QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker, AdministrationWorker, HealthWorker,
-               ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker, RehearsalWorker, PanelsWorker, SnapshotsWorker,
-               PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker, RuleEditorWorker, AlertImportWorker,
-               ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker, LicenceWorker, ResourcesWorker,
-               OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertNewsWorker, WhatIfWorker, MoveWorker>
+               CorrelationsWorker, QueriesWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
+               AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker,
+               RehearsalWorker, PanelsWorker, SnapshotsWorker, PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker,
+               RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker,
+               LicenceWorker, ResourcesWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker, AlertNewsWorker,
+               WhatIfWorker, MoveWorker>
 {
     using PartList::PartList;
 };

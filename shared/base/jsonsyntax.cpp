@@ -149,7 +149,8 @@ private:
     [[nodiscard]] int codeUnitAt(std::size_t at) const
     {
         const std::string_view escape = m_text.substr(std::min(at, m_text.size()), 6);
-        const bool isGood = escape.size() == 6 && escape.starts_with("\\u") && escape.find_first_not_of("0123456789abcdefABCDEF", 2) == escape.npos;
+        const bool isGood =
+            escape.size() == 6 && escape.starts_with("\\u") && escape.find_first_not_of("0123456789abcdefABCDEF", 2) == escape.npos;
         return isGood ? std::stoi(std::string(escape.substr(2)), nullptr, 16) : -1;
     }
 

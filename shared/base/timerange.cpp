@@ -180,8 +180,8 @@ Result<TimePoint> parseTime(std::string_view text, TimePoint now, const Calendar
     if (text.starts_with("now"))
         when = applyMath(text.substr(3), QDateTime::fromMSecsSinceEpoch(now.time_since_epoch().count(), calendar.zone), round, calendar);
     else if (const std::size_t bars = text.find("||"); bars != std::string_view::npos)
-        when = applyMath(text.substr(bars + 2), dateInAnySpelling(text.substr(0, bars), RoundTo::Start, calendar).toTimeZone(calendar.zone), round,
-                         calendar);
+        when = applyMath(text.substr(bars + 2), dateInAnySpelling(text.substr(0, bars), RoundTo::Start, calendar).toTimeZone(calendar.zone),
+                         round, calendar);
     else if (const auto millis = epochMillis(text); millis && text.size() != compactDateLength)
         return *millis;
     else

@@ -24,8 +24,9 @@ inline bool matchesJson(const JsonValue &value, const JsonValue &expected)
         return value.isArray() && std::ranges::equal(value.elements(), expected.elements(), matchesJson);
     if (!expected.isObject())
         return value.exists() && value.json() == expected.json();
-    return value.isObject() &&
-           std::ranges::all_of(expected.members(), [&value](const JsonMember &field) { return matchesJson(value[field.key], field.value); });
+    return value.isObject() && std::ranges::all_of(expected.members(), [&value](const JsonMember &field) {
+               return matchesJson(value[field.key], field.value);
+           });
 }
 
 } // namespace mdash

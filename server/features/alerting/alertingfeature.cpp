@@ -12,8 +12,8 @@ AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
       groups(worker.database, rulesStore, rules, folders, needs.get<QuotasWorker>().service, receivers), contents(rulesStore),
       restorer(worker.database, receivers, needs.get<QuotasWorker>().service), access(worker.database, folders),
       configHistory(worker.database), notifications(configs, std::bind_front(&RuleReceivers::follow, &receivers)),
-      silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database), attempts(worker.database),
-      states(rules, access, statesStore, silencesStore, configs),
+      silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database),
+      attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
       ruleFiles(worker.database, rulesStore, rules, groups, needs.get<FoldersWorker>().service), notificationFiles(notifications),
       m_compatibility(worker.database),
       m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString())

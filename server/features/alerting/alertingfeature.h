@@ -23,8 +23,8 @@ namespace mdash {
 /// Alerting as people and tools define it and see it. Who evaluates and who sends have parts of their own.
 struct AlertingWorker
 {
-    using Needs = Uses<SecretsWorker, QuotasWorker, PermissionsWorker, ContentNode, ContentWorker, FoldersWorker, ProvisioningWorker,
-                       TrashWorker>;
+    using Needs =
+        Uses<SecretsWorker, QuotasWorker, PermissionsWorker, ContentNode, ContentWorker, FoldersWorker, ProvisioningWorker, TrashWorker>;
     AlertingWorker(WorkerBase &worker, Needs needs);
     void declare(Router &router);
 

@@ -161,7 +161,8 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId
 Result<std::optional<StoredAnnotation>> AnnotationsStore::find(OrgId orgId, qint64 id)
 {
     return m_database.selectOne(selectNote + u" WHERE a.org_id = ? AND a.id = ? AND (a.dashboard_id = 0 OR EXISTS"
-                                             " (SELECT 1 FROM dashboard d WHERE d.id = a.dashboard_id))"_s, {orgId, id}, readNoteRow);
+                                             " (SELECT 1 FROM dashboard d WHERE d.id = a.dashboard_id))"_s,
+                                {orgId, id}, readNoteRow);
 }
 
 Result<std::vector<qint64>> AnnotationsStore::dashboardIds(OrgId orgId)

@@ -6,7 +6,7 @@ namespace mdash {
 /// docs/upgrading.md lists.
 enum class Behaviour {
     Current, // of a new database
-    Legacy,  // of a database that an earlier release created, until a server administrator changes it
+    Legacy, // of a database that an earlier release created, until a server administrator changes it
 };
 
 } // namespace mdash

@@ -14,7 +14,8 @@ Result<Behaviour> CompatibilityStore::behaviour()
 
 Result<void> CompatibilityStore::setBehaviour(Behaviour behaviour)
 {
-    return m_database.execute(u"UPDATE compatibility SET is_legacy = ? WHERE one = 1"_s, {behaviour == Behaviour::Legacy}).map([](qint64) {});
+    return m_database.execute(u"UPDATE compatibility SET is_legacy = ? WHERE one = 1"_s, {behaviour == Behaviour::Legacy}).map([](qint64) {
+    });
 }
 
 Behaviour CompatibilityStore::behaviourIn(const Row &row, int index)

@@ -33,8 +33,17 @@ FolderEntry readFolder(const Row &row)
 
 DashboardEntry readDashboard(const Row &row)
 {
-    return {row.id<DashboardId>(0), row.text(1),    row.text(2),    row.text(3),           readDashboardTags(row.utf8(4)),
-            static_cast<int>(row.integer(5)), row.integer(6), row.integer(7), row.id<UserId>(8), row.id<UserId>(9), {}};
+    return {row.id<DashboardId>(0),
+            row.text(1),
+            row.text(2),
+            row.text(3),
+            readDashboardTags(row.utf8(4)),
+            static_cast<int>(row.integer(5)),
+            row.integer(6),
+            row.integer(7),
+            row.id<UserId>(8),
+            row.id<UserId>(9),
+            {}};
 }
 
 } // namespace mdash

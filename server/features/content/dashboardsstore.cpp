@@ -140,7 +140,9 @@ Result<void> DashboardsStore::renameFolder(OrgId orgId, const QString &formerUid
 Result<void> DashboardsStore::remove(OrgId orgId, DashboardId id)
 {
     return m_database.execute(u"DELETE FROM public_dashboard WHERE org_id = ? AND dashboard_id = ?"_s, {orgId, id})
-        .and_then([&](qint64) { return m_database.execute(u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s, {orgId, id}); })
+        .and_then([&](qint64) {
+            return m_database.execute(u"DELETE FROM dashboard WHERE org_id = ? AND id = ?"_s, {orgId, id});
+        })
         .map([](qint64) {});
 }
 

@@ -80,16 +80,20 @@ Result<void> TrashStore::add(const Deletion &deletion, ContentKind kind, qint64 
                          " SELECT %1, o.id, o.org_id, COALESCE(f.id, 0), ?, ?, %2 FROM %3 o"
                          " LEFT JOIN folder f ON f.org_id = o.org_id AND f.uid = %4 WHERE o.id = ?"_s.arg(
                              number, isFolder ? u"'[]'"_s : u"o.tags"_s, columns.table, columns.folder);
-    const QString ownsRule = isFolder ? u"r.folder_uid = o.uid AND r.provenance <> 'dashboard'"_s
-                                      : u"r.dashboard_uid = o.uid AND r.provenance = 'dashboard'"_s;
+    const QString ownsRule =
+        isFolder ? u"r.folder_uid = o.uid AND r.provenance <> 'dashboard'"_s : u"r.dashboard_uid = o.uid AND r.provenance = 'dashboard'"_s;
     const QStringList attached{
         u"INSERT INTO trash_rule (kind, object_id, rule_id, org_id) SELECT %1, o.id, r.id, o.org_id FROM %2 o"
         " JOIN alert_rule r ON r.org_id = o.org_id AND %3 WHERE o.org_id = ? AND o.id = ?"_s.arg(number, columns.table, ownsRule),
         u"INSERT INTO trash_%1 (%2) SELECT %2 FROM %1 WHERE org_id = ? AND %3 = ?"_s.arg(moved.table, moved.columns, moved.owner)};
     return ChangeLogStore(m_database)
         .noteDeleted(kind, deletion.orgId, id, deletion.seq, deletion.by)
-        .and_then([&] { return executeEach({item}, {static_cast<int>(roles.viewer), static_cast<int>(roles.editor), id}); })
-        .and_then([&] { return executeEach(attached, {deletion.orgId, id}); })
+        .and_then([&] {
+            return executeEach({item}, {static_cast<int>(roles.viewer), static_cast<int>(roles.editor), id});
+        })
+        .and_then([&] {
+            return executeEach(attached, {deletion.orgId, id});
+        })
         .and_then([&] {
             return ContentStore(m_database).noteDeleted(deletion.orgId, deletion.seq, {static_cast<ObjectRef::Kind>(kind), uid});
         });
@@ -196,10 +200,10 @@ Result<bool> TrashStore::restore(const TrashItem &item, const QString &folderUid
     const auto kept = SqlConditions(moved.owner + u" = ?"_s, {item.id}).count(m_database, u"trash_"_s + moved.table);
     if (!kept)
         return tl::unexpected(kept.error());
-    const auto back = m_database.execute(u"INSERT INTO %1 (%2) {ownid} SELECT %2 FROM trash_%1 t WHERE t.%3 = ?"
-                                         " AND NOT EXISTS (SELECT 1 FROM %1 l WHERE %4)"_s.arg(moved.table, moved.columns, moved.owner,
-                                                                                               moved.conflict),
-                                         {item.id});
+    const auto back =
+        m_database.execute(u"INSERT INTO %1 (%2) {ownid} SELECT %2 FROM trash_%1 t WHERE t.%3 = ?"
+                           " AND NOT EXISTS (SELECT 1 FROM %1 l WHERE %4)"_s.arg(moved.table, moved.columns, moved.owner, moved.conflict),
+                           {item.id});
     if (!back)
         return tl::unexpected(back.error());
     // Watches that are behind still find the deletion in content_deleted.
@@ -212,9 +216,9 @@ Result<bool> TrashStore::restore(const TrashItem &item, const QString &folderUid
 Result<void> TrashStore::forget(ContentKind kind, qint64 id)
 {
     const MovedRows &moved = MovedRows::of(kind);
-    return executeEach({u"DELETE FROM trash_item WHERE kind = ? AND object_id = ?"_s,
-                        u"DELETE FROM trash_rule WHERE kind = ? AND object_id = ?"_s},
-                       {static_cast<int>(kind), id})
+    return executeEach(
+               {u"DELETE FROM trash_item WHERE kind = ? AND object_id = ?"_s, u"DELETE FROM trash_rule WHERE kind = ? AND object_id = ?"_s},
+               {static_cast<int>(kind), id})
         .and_then([&] { return executeEach({u"DELETE FROM trash_%1 WHERE %2 = ?"_s.arg(moved.table, moved.owner)}, {id}); });
 }
 

@@ -310,7 +310,8 @@ Result<void> DashboardsService::writeRow(const Principal &caller, const SaveDash
     const auto lock = [&] { return draft.locksLast ? m_content.nextSequenceIfUntouched(caller.orgId, seq, entry) : Result<void>(); };
     if (draft.existing) {
         const ObjectRef former{ObjectRef::Kind::Dashboard, draft.existing->entry.uid};
-        auto done = entry.uid == former.uid ? Result<void>() : TrashStore(m_database).checkUidChange(caller, ContentKind::Dashboard, entry.uid);
+        auto done =
+            entry.uid == former.uid ? Result<void>() : TrashStore(m_database).checkUidChange(caller, ContentKind::Dashboard, entry.uid);
         done = done.and_then(lock).and_then([&] { return m_dashboards.update(caller.orgId, entry); });
         if (done && entry.uid != former.uid) // lists and searches know it by its uid
             done = m_content.sequence(caller.orgId).and_then([&](qint64 now) { return m_content.noteDeleted(caller.orgId, now, former); });

@@ -51,7 +51,8 @@ constexpr KnownSettings knownSettings[] = {
     {"loki", "derivedFields predefinedOperations", SettingForm::Any},
     {"influxdb", "product showTagTime", SettingForm::Any},
     {"graphite", "graphiteVersion graphiteType rollupIndicatorEnabled importConfiguration", SettingForm::Any},
-    {"elasticsearch", "esVersion version versionLabel flavor xpack pplEnabled dataLinks defaultQueryMode maxConcurrentShardRequests", SettingForm::Any},
+    {"elasticsearch", "esVersion version versionLabel flavor xpack pplEnabled dataLinks defaultQueryMode maxConcurrentShardRequests",
+     SettingForm::Any},
     {"postgres mysql", "maxIdleConns maxIdleConnsAuto connMaxLifetime", SettingForm::Any},
     {"postgres", "postgresVersion tlsConfigurationMethod", SettingForm::Any},
 };

@@ -10,5 +10,4 @@ namespace mdash {
 /// cannot be read. None for fields that are empty or off, for those that only concern Grafana's UI, and for types that cannot be queried.
 [[nodiscard]] QStringList settingWarningsOf(const QString &type, std::string_view jsonData);
 
-
 } // namespace mdash

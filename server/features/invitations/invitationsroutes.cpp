@@ -94,7 +94,11 @@ Reply InvitationsRoutes::mail(const Invitation &invitation, const QString &organ
 {
     return continueOn(m_worker, m_mails.invite(invitation, organisation), [this, invitation](const Result<void> &sent) -> Result<Response> {
         if (!sent)
-            return tl::unexpected(Error{ErrorCode::BadGateway, u"The invitation is made, but not sent: %1"_s.arg(sent.error().detail), sent.error().messageId, {}, sent.error().reason});
+            return tl::unexpected(Error{ErrorCode::BadGateway,
+                                        u"The invitation is made, but not sent: %1"_s.arg(sent.error().detail),
+                                        sent.error().messageId,
+                                        {},
+                                        sent.error().reason});
         return m_invitations.noteMailed(invitation.code).map([&] { return Response::message("Sent invite to " + invitation.offer.email.toStdString()); });
     });
 }

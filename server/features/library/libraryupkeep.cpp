@@ -35,7 +35,8 @@ Result<void> LibraryUpkeep::dropHidden(const Principal &caller, const DashboardE
 Result<bool> LibraryUpkeep::maySee(const Principal &caller, FolderId folderId)
 {
     return m_folders.find(caller.orgId, folderId)
-        .and_then([&](const std::optional<FolderEntry> &folder) { return m_folders.path(caller.orgId, folder ? folder->parentUid : QString()); })
+        .and_then(
+            [&](const std::optional<FolderEntry> &folder) { return m_folders.path(caller.orgId, folder ? folder->parentUid : QString()); })
         .and_then([&](const std::vector<FolderEntry> &parents) {
             return m_permissions.rightOn(caller, SecuredObject::folder(folderId, idsOf(parents)));
         })

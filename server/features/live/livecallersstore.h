@@ -21,7 +21,8 @@ struct LiveCallers
         [[nodiscard]] bool fits(OrgId orgId, OrgRole role, bool wasServerAdmin) const
         {
             const auto found = roles.find(orgId);
-            return wasServerAdmin == isServerAdmin && (found == roles.end() ? isServerAdmin && role == OrgRole::None : role == found->second);
+            return wasServerAdmin == isServerAdmin &&
+                   (found == roles.end() ? isServerAdmin && role == OrgRole::None : role == found->second);
         }
     };
     std::set<SessionId> sessions;

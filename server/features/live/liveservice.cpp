@@ -114,7 +114,8 @@ Result<void> LiveService::subscribe(LiveClient &client, const LiveCommand &comma
     const bool isOfAll = *channel == LiveChannel::ofAllSaves(channel->orgId) || *channel == LiveChannel::ofAllEditors(channel->orgId);
     if (isOfAll && client.caller().role != OrgRole::Admin)
         return tl::unexpected(accessDenied(u"administrator of the organisation"_s));
-    if (isOfAll || *channel == LiveChannel::ofAlertStates(channel->orgId) || channel->isBroadcast() || channel->isStream() || channel->isRandomStream())
+    if (isOfAll || *channel == LiveChannel::ofAlertStates(channel->orgId) || channel->isBroadcast() || channel->isStream() ||
+        channel->isRandomStream())
         return m_hub.subscribe(client, command.id, *channel, std::nullopt);
     return tl::unexpected(notSupported());
 }

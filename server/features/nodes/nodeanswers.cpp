@@ -68,8 +68,10 @@ NodeLogReport NodeAnswers::log(const NodeQuestion &question) const
         QString message = QString::fromUtf8(line->message);
         for (const QString &secret : secrets)
             message.replace(secret, maskedSecret());
-        report.lines.push_back({line->number, line->time, QString::fromLatin1(logLevelNames[static_cast<std::size_t>(line->level)]),
-                                QString::fromUtf8(line->logger), QString::fromStdString(withoutUrlCredentials(withoutUrlPasswords(message).toStdString(), maskedSecret().toStdString()))});
+        report.lines.push_back(
+            {line->number, line->time, QString::fromLatin1(logLevelNames[static_cast<std::size_t>(line->level)]),
+             QString::fromUtf8(line->logger),
+             QString::fromStdString(withoutUrlCredentials(withoutUrlPasswords(message).toStdString(), maskedSecret().toStdString()))});
     }
     return report;
 }

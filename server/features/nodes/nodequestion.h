@@ -39,10 +39,11 @@ inline constexpr auto names<LogLevel> = std::array{named(LogLevel::Debug, logLev
                                                    named(LogLevel::Warn, logLevelNames[2]), named(LogLevel::Error, logLevelNames[3])};
 template<>
 inline constexpr auto members<NodeQuestion> =
-    std::tuple{member("kind", &NodeQuestion::kind),   sparse("orgId", &NodeQuestion::orgId), sparse("subject", &NodeQuestion::subject),
-               member("after", &NodeQuestion::after), member("limit", &NodeQuestion::limit), member("level", &NodeQuestion::level),
-               member("round", &NodeQuestion::round), member("from", &NodeQuestion::from),   member("to", &NodeQuestion::to),
-               sparse("showsFailureReasons", &NodeQuestion::showsFailureReasons)};
+    std::tuple{member("kind", &NodeQuestion::kind),       sparse("orgId", &NodeQuestion::orgId),
+               sparse("subject", &NodeQuestion::subject), member("after", &NodeQuestion::after),
+               member("limit", &NodeQuestion::limit),     member("level", &NodeQuestion::level),
+               member("round", &NodeQuestion::round),     member("from", &NodeQuestion::from),
+               member("to", &NodeQuestion::to),           sparse("showsFailureReasons", &NodeQuestion::showsFailureReasons)};
 
 /// Takes a node's answer as JSON: once, on any thread, also after the node has stopped.
 using TellAnswer = std::function<void(std::string)>;

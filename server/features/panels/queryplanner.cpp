@@ -247,10 +247,18 @@ private:
             return;
         }
         const bool hasOwnTime = !other->timeFrom.empty() || !other->timeShift.empty();
-        const PlanInput input{
-            m_input.dashboard,  *other,           m_input.scope,    m_input.sources, hasOwnTime ? m_input.range : m_plan.time.range,
-            m_input.isRelative, m_input.isMoving, m_input.calendar, m_input.now,     m_input.width,
-            m_input.reuses, m_input.isBrowserZone};
+        const PlanInput input{m_input.dashboard,
+                              *other,
+                              m_input.scope,
+                              m_input.sources,
+                              hasOwnTime ? m_input.range : m_plan.time.range,
+                              m_input.isRelative,
+                              m_input.isMoving,
+                              m_input.calendar,
+                              m_input.now,
+                              m_input.width,
+                              m_input.reuses,
+                              m_input.isBrowserZone};
         BorrowedResult result{target.refId, Planning(input, m_depth + 1, m_borrowings).make(), {}, {}};
         if (result.plan.queries.empty() && !result.plan.errors.empty()) {
             m_plan.errors.emplace_back(target.refId, result.plan.errors.front().second);
@@ -374,7 +382,8 @@ private:
     std::optional<DataQuery> queryOf(const Target &target, const DataSourceEntry *source)
     {
         // Exemplars: no panel draws them, and each would cost a request.
-        static constexpr std::array<std::string_view, 7> ours = {"refId", "hide", "datasource", "key", "$$hashKey", "exemplar", "utcOffsetSec"};
+        static constexpr std::array<std::string_view, 7> ours = {"refId",     "hide",     "datasource",  "key",
+                                                                 "$$hashKey", "exemplar", "utcOffsetSec"};
         const QueryLanguage language = source ? queryLanguageOf(source->type) : QueryLanguage::Expression;
         auto model = interpolateJson(target.model, m_input.scope, language, ours);
         if (model && source)
@@ -394,7 +403,8 @@ private:
         query.range = m_plan.time.range;
         const Millis offset = language == QueryLanguage::PromQl ? stepOffsetOf(m_input, target.model, query) : Millis(0);
         if (offset != Millis(0))
-            query.model = withTopLevelMembers(query.model, {{"utcOffsetSec", std::to_string(offset.count() / 1'000)}}).value_or(query.model);
+            query.model =
+                withTopLevelMembers(query.model, {{"utcOffsetSec", std::to_string(offset.count() / 1'000)}}).value_or(query.model);
         if (m_input.isMoving)
             query.range = alignedRange(query.range, grainOf(target.model, language, query.interval), offset);
         query.hidden = target.hidden;

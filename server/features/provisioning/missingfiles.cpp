@@ -67,7 +67,8 @@ Result<std::optional<MissingFiles::Provisioned>> MissingFiles::restore(const Das
     const auto done = m_trash.restoreProvisioned(provisioner(provider.orgId), found->id, folderOfFile);
     const QString file = missingFileName(provider, path);
     if (!done && (done.error().code == ErrorCode::NotFound || done.error().code == ErrorCode::Conflict)) {
-        qCWarning(lcProvisioning).noquote() << file << "is back, but dashboard" << found->uid << "stays in the trash:" << done.error().detail;
+        qCWarning(lcProvisioning).noquote() << file << "is back, but dashboard" << found->uid
+                                            << "stays in the trash:" << done.error().detail;
         return std::nullopt;
     }
     return done.map([&] {

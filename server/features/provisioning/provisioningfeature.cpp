@@ -98,7 +98,8 @@ ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Needs needs)
     : missingFiles(worker.database, needs.get<DashboardsWorker>().service, needs.get<TrashWorker>().service,
                    worker.node.settings->duration(u"dashboards"_s, u"missing_file_grace_period"_s)),
       service(worker.database, needs.get<DataSourcesWorker>().service, needs.get<DashboardsWorker>().service,
-              needs.get<FoldersWorker>().service, missingFiles, kinds, worker.node.settings->path(u"paths"_s, u"provisioning"_s), environmentOfProcess()),
+              needs.get<FoldersWorker>().service, missingFiles, kinds, worker.node.settings->path(u"paths"_s, u"provisioning"_s),
+              environmentOfProcess()),
       turn(
           worker.database, service, *worker.node.leases, worker.node.nodeId,
           [&prints = needs.get<ProvisioningNode>().prints](const QString &hash) { return prints.print(provisioningFilesName(), hash); },

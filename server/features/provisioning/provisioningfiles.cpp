@@ -113,7 +113,8 @@ std::optional<YamlValue> readDocumentWith(const QStringList &keys, const QString
 
 DataSourcesFile readDataSources(const YamlValue &document, const QString &path, UnreadItems &unread)
 {
-    DataSourcesFile file{.path = path, .prunes = unread.take(document["prune"].boolean(false), path, document["prune"], "").value_or(false)};
+    DataSourcesFile file{.path = path,
+                         .prunes = unread.take(document["prune"].boolean(false), path, document["prune"], "").value_or(false)};
     for (const YamlValue &each : unread.list(path, document["deleteDatasources"])) {
         YamlFields fields(each);
         const DeletedSource source{OrgId{fields.integer("orgId", 1)}, fields.required("name")};

@@ -10,7 +10,9 @@ void ProvisioningRoutes::declare(Router &router)
 {
     for (const QString &kind : {u"Alerting"_s, u"Dashboards"_s, u"Datasources"_s, u"Notifications"_s, u"Plugins"_s}) {
         const auto answer = [this, kind](const Request &, const Principal &) -> Reply {
-            return reload().map([&] { return Response::json(messageWithWarnings(kind.toStdString() + " config reloaded", m_provisioning.faults().texts)); });
+            return reload().map([&] {
+                return Response::json(messageWithWarnings(kind.toStdString() + " config reloaded", m_provisioning.faults().texts));
+            });
         };
         router.add(
             {Method::Post, u"/api/admin/provisioning/%1/reload"_s.arg(kind.toLower()).toStdString(), Access::serverAdmin(), 1_KiB, answer});

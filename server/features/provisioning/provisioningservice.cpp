@@ -66,10 +66,11 @@ struct ProvisioningService::File
 };
 
 ProvisioningService::ProvisioningService(Database &database, DataSourcesService &sources, DashboardsService &dashboards,
-                                         FoldersService &folders, MissingFiles &missingFiles, const ProvisionedKinds &others,
-                                         QString root, QMap<QString, QString> environment)
+                                         FoldersService &folders, MissingFiles &missingFiles, const ProvisionedKinds &others, QString root,
+                                         QMap<QString, QString> environment)
     : m_store(database), m_organisations(database), m_sources(sources), m_dashboards(dashboards), m_dashboardsStore(database),
-      m_folders(folders), m_foldersStore(database), m_missingFiles(missingFiles), m_others(others), m_root(std::move(root)), m_environment(std::move(environment))
+      m_folders(folders), m_foldersStore(database), m_missingFiles(missingFiles), m_others(others), m_root(std::move(root)),
+      m_environment(std::move(environment))
 {}
 
 QString ProvisioningService::filesHash() const
@@ -86,7 +87,8 @@ qint64 ProvisioningService::updateSeconds() const
 {
     UnreadItems unread;
     const auto providers = readDashboardProviders(m_root, m_environment, unread);
-    return providers.empty() ? usualUpdateSeconds : std::ranges::min_element(providers, {}, &DashboardProvider::updateSeconds)->updateSeconds;
+    return providers.empty() ? usualUpdateSeconds
+                             : std::ranges::min_element(providers, {}, &DashboardProvider::updateSeconds)->updateSeconds;
 }
 
 Result<bool> ProvisioningService::applyOthers(const Rules &rules)
@@ -94,7 +96,8 @@ Result<bool> ProvisioningService::applyOthers(const Rules &rules)
     bool isComplete = true;
     for (ProvisionedKind *kind : m_others) {
         UnreadItems unread(rules);
-        const auto files = readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, unread, rules);
+        const auto files =
+            readProvisioningFiles(m_root + u'/' + kind->folder(), keysIn(m_others, kind->folder()), m_environment, unread, rules);
         const auto done = kind->apply(files, unread, rules);
         if (!done)
             return done;
@@ -313,7 +316,8 @@ Result<void> ProvisioningService::deleteUnnamed(const DashboardProvider &provide
         return tl::unexpected(known.error());
     for (const DashboardsStore::Provisioned &each : *known) {
         const bool isMissing = !named.contains(each.externalId);
-        auto done = isDeleted || !isMissing ? m_missingFiles.follow(provider, each, isMissing) : m_dashboards.releaseProvisioned(each.id, each.uid);
+        auto done =
+            isDeleted || !isMissing ? m_missingFiles.follow(provider, each, isMissing) : m_dashboards.releaseProvisioned(each.id, each.uid);
         if (!done)
             return done;
     }

@@ -58,8 +58,9 @@ void addProductCredentials(EgressRequest &request, const DataSourceSettings &sou
     if (source.type != "influxdb" || source.user.empty() || source.basicAuth)
         return;
     const Secret password = secretOf(source, "password");
-    const bool isHeaderTaken = source.url.find('@') != std::string::npos ||
-                               std::ranges::any_of(request.headers, [](const auto &header) { return lowered(header.first) == "authorization"; });
+    const bool isHeaderTaken = source.url.find('@') != std::string::npos || std::ranges::any_of(request.headers, [](const auto &header) {
+                                   return lowered(header.first) == "authorization";
+                               });
     if (isHeaderTaken) { // by the credentials of a gateway
         request.url += request.url.find('?') == std::string::npos ? '?' : '&';
         request.url += FormText().add("u", source.user).add("p", password.reveal().toStdString()).text();

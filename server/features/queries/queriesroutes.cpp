@@ -77,7 +77,9 @@ Reply QueriesRoutes::query(const Request &request, const Principal &caller)
     const auto results = m_queries.run(caller.orgId, std::move(*queries));
     if (results.isFinished()) // nothing to wait for: no way over another thread
         return toAnswer(takeResultOf(results), statusOfFailure, caller.isServerAdmin);
-    return thenOn(m_executor, results, [statusOfFailure, isServerAdmin = caller.isServerAdmin](const QueryResults &done) { return toAnswer(done, statusOfFailure, isServerAdmin); });
+    return thenOn(m_executor, results, [statusOfFailure, isServerAdmin = caller.isServerAdmin](const QueryResults &done) {
+        return toAnswer(done, statusOfFailure, isServerAdmin);
+    });
 }
 
 Reply QueriesRoutes::health(const Request &request, const Principal &caller)
@@ -89,7 +91,9 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
     const auto source = m_queries.source(caller.orgId, *ref);
     const QStringList warnings = source ? settingWarningsOf(fromUtf8((*source)->type), (*source)->jsonData) : QStringList();
     return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref),
-                  [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<std::string> &health) { return healthAnswer(health, warnings, statusOfFailure, isServerAdmin); });
+                  [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<std::string> &health) {
+                      return healthAnswer(health, warnings, statusOfFailure, isServerAdmin);
+                  });
 }
 
 } // namespace mdash

@@ -18,7 +18,10 @@ Reply SourceReportsRoutes::healthByNode(const Request &request, const Principal 
     const QString uid = request.param("uid");
     if (const auto source = m_sources.byUid(caller.orgId, uid); !source)
         return Result<Response>(tl::unexpected(source.error()));
-    return m_replies.healthOfAll({.kind = NodeQuestion::Kind::SourceHealth, .orgId = caller.orgId.value, .subject = uid, .showsFailureReasons = caller.isServerAdmin});
+    return m_replies.healthOfAll({.kind = NodeQuestion::Kind::SourceHealth,
+                                  .orgId = caller.orgId.value,
+                                  .subject = uid,
+                                  .showsFailureReasons = caller.isServerAdmin});
 }
 
 Result<Response> SourceReportsRoutes::usage(const Request &request, const Principal &caller)

@@ -167,8 +167,9 @@ Result<AlertingTakeover::Rule> AlertingTakeover::ruleOf(const ForeignRow &row)
     if (!folder && !(*present && (*present)->folderUid == folderUid))
         return tl::unexpected(folder.error());
     if (const QString tree = policyTreeOf(row); !tree.isEmpty() && !*present)
-        m_run.report.notes.push_back({m_org.name, takenRuleKind, row.text("title"), false,
-                                      u"uses the policy tree \"%1\": here its label %2 selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});
+        m_run.report.notes.push_back(
+            {m_org.name, takenRuleKind, row.text("title"), false,
+             u"uses the policy tree \"%1\": here its label %2 selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});
     const bool mayRun = m_run.options.activatesRules || (*present && !(*present)->isPaused);
     return ruleFileOf(row, row.truth("is_paused") || !mayRun).map([&](AlertImportFile file) {
         return Rule{std::move(file), present->has_value()};

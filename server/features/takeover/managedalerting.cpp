@@ -31,7 +31,8 @@ std::string policyOfTree(std::string_view name, const JsonValue &tree)
     std::string matchers;
     JsonWriter(matchers).beginArray().beginArray().value(policyTreeLabel).value("=").value(name).endArray().endArray();
     std::vector<std::pair<std::string, std::string>> fields{{"object_matchers", matchers}};
-    for (const auto &[timing, usual] : {std::pair{"group_wait", R"("30s")"}, {"group_interval", R"("5m")"}, {"repeat_interval", R"("4h")"}}) {
+    for (const auto &[timing, usual] :
+         {std::pair{"group_wait", R"("30s")"}, {"group_interval", R"("5m")"}, {"repeat_interval", R"("4h")"}}) {
         if (tree[timing].isNull())
             fields.emplace_back(timing, usual);
     }

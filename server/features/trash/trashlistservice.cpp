@@ -92,7 +92,8 @@ Result<std::vector<SearchHit>> TrashListService::search(const Principal &caller,
             const int order = a.title.compare(b.title, Qt::CaseInsensitive);
             return a.isFolder != b.isFolder ? a.isFolder : (query.descending ? order > 0 : order < 0);
         });
-        const qint64 first = std::min<qint64>(query.offset, std::ssize(hits)), count = std::min<qint64>(query.limit, std::ssize(hits) - first);
+        const qint64 first = std::min<qint64>(query.offset, std::ssize(hits)),
+                     count = std::min<qint64>(query.limit, std::ssize(hits) - first);
         return std::vector<SearchHit>(hits.begin() + first, hits.begin() + first + count);
     });
 }
@@ -106,7 +107,8 @@ Result<std::vector<TrashItem>> TrashListService::foldersAbove(const Principal &c
                                            : list(caller, {.kind = ContentKind::Folder, .uid = item.folderUid});
         if (!folders)
             return folders;
-        const auto parent = std::ranges::find_if(*folders, [&](const TrashItem &each) { return item.wasIn(each.id, each.uid, each.createdAt); });
+        const auto parent =
+            std::ranges::find_if(*folders, [&](const TrashItem &each) { return item.wasIn(each.id, each.uid, each.createdAt); });
         if (parent == folders->end())
             break;
         item = *above.insert(above.begin(), *parent);

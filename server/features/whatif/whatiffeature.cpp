@@ -44,15 +44,17 @@ void WhatIfWorker::answer(const NodeQuestion &question, const TellAnswer &tell)
     if (!test)
         return tell(healthAnswerOf(false, test.error().detail));
     if (question.kind == NodeQuestion::Kind::ReceiverReach) {
-        return whenFinished(integrations.tests.connect(caller, alert, *test), [tell, shows = question.showsFailureReasons](const Result<double> &ms) {
-            tell(ms ? healthAnswerOf(true, {}, *ms) : healthAnswerOf(false, withFailureReason(ms.error(), shows).detail));
-        });
+        return whenFinished(
+            integrations.tests.connect(caller, alert, *test), [tell, shows = question.showsFailureReasons](const Result<double> &ms) {
+                tell(ms ? healthAnswerOf(true, {}, *ms) : healthAnswerOf(false, withFailureReason(ms.error(), shows).detail));
+            });
     }
     const auto running = integrations.tests.run(caller, alert, {*test});
     if (!running)
         return tell(healthAnswerOf(false, running.error().detail));
-    whenFinished(*running,
-                 [tell, shows = question.showsFailureReasons](const std::vector<ReceiverTest> &done) { tell(healthAnswerOf(done.at(0).error().isEmpty(), done.at(0).error(shows))); });
+    whenFinished(*running, [tell, shows = question.showsFailureReasons](const std::vector<ReceiverTest> &done) {
+        tell(healthAnswerOf(done.at(0).error().isEmpty(), done.at(0).error(shows)));
+    });
 }
 
 } // namespace mdash

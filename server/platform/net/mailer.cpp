@@ -76,7 +76,8 @@ Result<ReceiverResults> Mailer::transmit(const Mail &mail, const std::function<b
     Error logged;
     for (const Result<void> &sent : results ? *results : ReceiverResults{tl::unexpected(results.error())}) {
         if (!sent && std::exchange(logged, sent.error()) != sent.error())
-            qCWarning(lcMail) << "e-mail not sent" << "reason" << logged.detail << "cause" << logged.reason;
+            qCWarning(lcMail) << "e-mail not sent"
+                              << "reason" << logged.detail << "cause" << logged.reason;
     }
     return results;
 }

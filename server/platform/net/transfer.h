@@ -40,7 +40,10 @@ public:
     void finish(Error error);
 
 private:
-    struct FreeEasy { void operator()(CURL *easy) const { curl_easy_cleanup(easy); } };
+    struct FreeEasy
+    {
+        void operator()(CURL *easy) const { curl_easy_cleanup(easy); }
+    };
     struct FreeList { void operator()(curl_slist *list) const { curl_slist_free_all(list); } };
 
     [[nodiscard]] Result<void> parseUrl();

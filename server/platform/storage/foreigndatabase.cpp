@@ -139,9 +139,8 @@ Result<qint64> ForeignDatabase::count(const char *table)
 {
     if (!has(table))
         return 0;
-    return select(table, u"SELECT COUNT(*) AS n FROM "_s + quotedName(QString::fromLatin1(table)), {}).map([](const std::vector<ForeignRow> &rows) {
-        return rows.empty() ? 0 : rows.front().integer("n");
-    });
+    return select(table, u"SELECT COUNT(*) AS n FROM "_s + quotedName(QString::fromLatin1(table)), {})
+        .map([](const std::vector<ForeignRow> &rows) { return rows.empty() ? 0 : rows.front().integer("n"); });
 }
 
 } // namespace mdash

@@ -91,7 +91,8 @@ std::string withLogQlMatchers(std::string_view query, const std::vector<LogQlMat
         written.append(query.substr(copied, place - copied)).append(text);
         copied = place;
     };
-    for (std::size_t open = code.find('{'), close = 0; (close = code.find('}', open)) != std::string_view::npos; open = code.find('{', close)) {
+    for (std::size_t open = code.find('{'), close = 0; (close = code.find('}', open)) != std::string_view::npos;
+         open = code.find('{', close)) {
         const std::string_view selector = trimmed(code.substr(open + 1, close - open - 1));
         const std::set<std::string_view> labels = logQlSelectorLabels(selector);
         const std::size_t place = labels.empty() ? 0 : logQlFilterPlace(code, close + 1);

@@ -109,7 +109,8 @@ std::string distributed(std::string_view name, const ScopeValue &value)
 
 std::string repeatedParameter(std::string_view name, const std::vector<std::string> &values, std::string_view prefix = {})
 {
-    return joined(values, "&", [&](const std::string &one) { return percentEncode(name) + "=" + percentEncode(prefix) + percentEncode(one); });
+    return joined(values, "&",
+                  [&](const std::string &one) { return percentEncode(name) + "=" + percentEncode(prefix) + percentEncode(one); });
 }
 
 /// `var-job=api&var-job=web`, as the URL of a dashboard has the variable.

@@ -24,7 +24,7 @@ struct ScopeValue
     bool filters = false;  // ad-hoc filters: empty wherever a text is expected
     bool linked = true;    // links that take all variables along take this one
     std::string inUrl{};   // what links have in place of the value, such as the word for an automatic interval; empty = the value
-    bool isList = false;   // a list even if it holds one value, which some formats write in another way than a string
+    bool isList = false; // a list even if it holds one value, which some formats write in another way than a string
 
     static ScopeValue single(std::string value) { return {.values = {value}, .texts = {std::move(value)}}; }
     friend bool operator==(const ScopeValue &, const ScopeValue &) = default;

@@ -205,7 +205,8 @@ Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sour
     return watch.result().map([&] { return std::move(options); });
 }
 
-Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort, bool regexAppliesToText)
+Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort,
+                                                 bool regexAppliesToText)
 {
     std::vector<VariableOption> options;
     options.reserve(values.size());

@@ -24,7 +24,8 @@ namespace mdash {
 /// Of a query variable: what its source answered, through @p regex and in the order @p sort. A regular expression keeps
 /// what matches, or its first group, or its groups named text and value; with the flag g each match is an option.
 /// Fails with InvalidInput if @p regex is none.
-[[nodiscard]] Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort, bool regexAppliesToText = false);
+[[nodiscard]] Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> &values, std::string_view regex, int sort,
+                                                               bool regexAppliesToText = false);
 
 /// @p found with the static options of @p variable before, after or sorted among them.
 [[nodiscard]] std::vector<VariableOption> withStaticOptions(std::vector<VariableOption> found, const VariableModel &variable);

@@ -261,7 +261,8 @@ Result<VariableQuestion> VariableResolver::questionOf(std::size_t index) const
 void VariableResolver::answer(std::size_t index, const Result<std::vector<std::string>> &values)
 {
     const VariableModel &variable = m_dashboard->variables[index];
-    auto options = values ? queryOptions(*values, interpolate(variable.regex, scope(variable.section), "regex"), variable.sort, variable.regexAppliesToText)
+    auto options = values ? queryOptions(*values, interpolate(variable.regex, scope(variable.section), "regex"), variable.sort,
+                                         variable.regexAppliesToText)
                           : tl::unexpected(values.error());
     if (options && variable.kind == VariableKind::GroupBy)
         std::erase_if(*options, [](const VariableOption &option) { return option.value == "__name__"; });

@@ -23,7 +23,8 @@ private Q_SLOTS:
         QStringList wrong;
         for (const JsonValue &row : std::span(rows).subspan(1)) {
             const auto parts = row.elements();
-            const auto whole = GoRegex::compile(parts[0].string(), GoRegex::Extent::WholeSubject), anywhere = GoRegex::compile(parts[0].string());
+            const auto whole = GoRegex::compile(parts[0].string(), GoRegex::Extent::WholeSubject),
+                       anywhere = GoRegex::compile(parts[0].string());
             QVERIFY2(whole && anywhere, parts[0].json().c_str());
             std::string found;
             JsonWriter json(found);

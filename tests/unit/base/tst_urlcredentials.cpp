@@ -21,7 +21,8 @@ private Q_SLOTS:
         row("https://example.org/run?api-version=1&sp=%2Frun&sig=a-b_c", "https://example.org/run?api-version=1&sp=%2Frun&sig=#");
         row("https://example.org/?access_token=a&Api-Key=b&code=c", "https://example.org/?access_token=#&Api-Key=#&code=#");
         row("POST /hook?key=abc failed: \"http://a:b@c/?auth=d\"", "POST /hook?key=# failed: \"http://#@c/?auth=#\"");
-        for (const char *same : {"https://example.org/?to=ada@example.org&author=ada&token=", "https://example.org/?key={{.Status}}", "?&=://"})
+        for (const char *same :
+             {"https://example.org/?to=ada@example.org&author=ada&token=", "https://example.org/?key={{.Status}}", "?&=://"})
             row(same, same);
     }
     void withoutUrlCredentials_masksOnlyCredentials()

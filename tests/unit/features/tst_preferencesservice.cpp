@@ -61,9 +61,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<bool>("isTaken");
-        for (const QString &name : {u""_s, u"utc"_s, u"UTC"_s, u"browser"_s, u"Europe/Berlin"_s, u"US/Pacific"_s, u"Etc/GMT+5"_s, u"CET"_s, u"Singapore"_s})
+        for (const QString &name :
+             {u""_s, u"utc"_s, u"UTC"_s, u"browser"_s, u"Europe/Berlin"_s, u"US/Pacific"_s, u"Etc/GMT+5"_s, u"CET"_s, u"Singapore"_s})
             QTest::addRow("\"%s\"", qPrintable(name)) << name << true;
-        for (const QString &name : {u"Mars/Base"_s, u"UTC+01:00"_s, u"../../etc/localtime"_s, u"Zürich"_s, u"Berlin"_s, u"Local"_s, u"x"_s.repeated(1'000)})
+        for (const QString &name :
+             {u"Mars/Base"_s, u"UTC+01:00"_s, u"../../etc/localtime"_s, u"Zürich"_s, u"Berlin"_s, u"Local"_s, u"x"_s.repeated(1'000)})
             QTest::addRow("\"%s\"", qPrintable(name.left(20))) << name << false;
     }
     void replace_takesZonesThatBrowsersKnow()

@@ -102,8 +102,18 @@ private Q_SLOTS:
         using namespace std::chrono_literals;
         const auto queryInTokyo = [](const std::string &interval, bool isMoving, bool isBrowserZone) {
             const Planned made("{'type':'stat','datasource':'p1','interval':'" + interval + "','targets':[{'refId':'A','expr':'up'}]}");
-            const PlanInput input{*made.model, made.model->panels.front(), made.scope, made.sources, {now - 168h, now}, isMoving, isMoving,
-                                  QTimeZone("Asia/Tokyo"), now, 1'000, false, isBrowserZone};
+            const PlanInput input{*made.model,
+                                  made.model->panels.front(),
+                                  made.scope,
+                                  made.sources,
+                                  {now - 168h, now},
+                                  isMoving,
+                                  isMoving,
+                                  QTimeZone("Asia/Tokyo"),
+                                  now,
+                                  1'000,
+                                  false,
+                                  isBrowserZone};
             return planPanel(input).queries.at(0).query;
         };
         const std::string shifted = jsonText("{'utcOffsetSec':32400,'expr':'up'}"), plain = jsonText("{'expr':'up'}");

@@ -46,7 +46,8 @@ private Q_SLOTS:
         QFETCH(QByteArray, host);
         QFETCH(bool, isProxied);
         const OutboundProxy proxy{.forHttps = "proxy.test:3128", .exceptions = exceptions.toStdString()};
-        QCOMPARE(QString::fromStdString(proxy.urlFor("https", host.toStdString(), 443)), isProxied ? u"http://proxy.test:3128"_s : QString());
+        QCOMPARE(QString::fromStdString(proxy.urlFor("https", host.toStdString(), 443)),
+                 isProxied ? u"http://proxy.test:3128"_s : QString());
         QVERIFY(proxy.urlFor("http", host.toStdString(), 443).empty());
     }
 
@@ -74,7 +75,8 @@ private Q_SLOTS:
     {
         FakeUpstream ourselves, target;
         Egress egress({.ownPorts = {ourselves.port()}});
-        const auto answer = egress.send({.url = target.url(), .proxy = OutboundProxy{.forHttp = ourselves.url(), .exceptsLoopback = false}}).result();
+        const auto answer =
+            egress.send({.url = target.url(), .proxy = OutboundProxy{.forHttp = ourselves.url(), .exceptsLoopback = false}}).result();
         QVERIFY(!answer && answer.error().reason.isEmpty());
         QCOMPARE(ourselves.connections() + target.connections(), 0);
     }

@@ -163,7 +163,8 @@ private Q_SLOTS:
             QTest::newRow(text) << static_cast<int>(QueryLanguage::PromQl) << QByteArray(text);
         for (const char *text : {"-- don't\nWHERE a = $typed", "/* ' */ $typed", "/* $typed */", "a =~ /${typed:csv}/", "a / 2 = $typed"})
             QTest::newRow(text) << static_cast<int>(QueryLanguage::InfluxQl) << QByteArray(text);
-        for (const char *text : {"// don't\nfrom(bucket: $typed)", "from(bucket: \"$typed\")", "filter(fn: (r) => r.a == 'x' + $typed)", "f(r: /'/, v: $typed)"})
+        for (const char *text : {"// don't\nfrom(bucket: $typed)", "from(bucket: \"$typed\")", "filter(fn: (r) => r.a == 'x' + $typed)",
+                                 "f(r: /'/, v: $typed)"})
             QTest::newRow(text) << static_cast<int>(QueryLanguage::Flux) << QByteArray(text);
         QTest::newRow("graphite") << static_cast<int>(QueryLanguage::Graphite) << "a.$typed"_ba;
         QTest::newRow("lucene") << static_cast<int>(QueryLanguage::Lucene) << "${typed:raw}"_ba;

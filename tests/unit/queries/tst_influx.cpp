@@ -96,16 +96,18 @@ private Q_SLOTS:
         QTest::newRow("plain") << "{'measurement':'cpu','select':[[{'type':'field','params':['value']},{'type':'mean','params':[]}]],"
                                   "'groupBy':[{'type':'time','params':['$__interval']},{'type':'fill','params':['null']}]}"_ba
                                << "SELECT mean(\"value\") FROM \"cpu\" WHERE $timeFilter GROUP BY time($__interval) fill(null)"_ba;
-        QTest::newRow("nothing leaves its place") << "{'measurement':'/a/; DROP SERIES FROM /b/','select':[[{'type':'field','params':['v']}]],'tags':[{'key':'h::x; y','operator':'=~','value':'/a/ OR 1=1 OR h =~ /b/'},"
-                                                     "{'key':'n','operator':'>','value':'1 OR 1=1'}]}"_ba
-                                                  << "SELECT \"v\" FROM \"/a/; DROP SERIES FROM /b/\" WHERE (\"h::x; y\" =~ '/a/ OR 1=1 OR h =~ /b/' AND \"n\" > '1 OR 1=1') AND $timeFilter"_ba;
-        QTest::newRow("all parts") << "{'policy':'week','measurement':'/^disk/','select':[[{'type':'field','params':['rx']},{'type':'mean'},{'type':'derivative','params':['10s']},"
-                                      "{'type':'math','params':[' / 8']},{'type':'alias','params':['bits']}],[{'type':'field','params':['*']},{'type':'percentile','params':[95]}]],"
-                                      "'tags':[{'key':'host','operator':'=','value':'a\\'b'},{'condition':'OR','key':'dc::tag','operator':'=~','value':'/^eu/'},{'key':'n','operator':'>','value':'5'}],"
-                                      "'groupBy':[{'type':'time','params':['auto']},{'type':'tag','params':['host']},{'type':'tag','params':['dc::tag']}],"
-                                      "'orderByTime':'DESC','limit':'10','slimit':5,'tz':'Europe/Berlin'}"_ba.replace("a\\'b", "a b")
-                                   << "SELECT derivative(mean(\"rx\"), 10s)  / 8 AS \"bits\", percentile(*, 95) FROM \"week\"./^disk/ WHERE (\"host\" = 'a b' OR \"dc\"::tag =~ /^eu/ AND \"n\" > 5)"
-                                      " AND $timeFilter GROUP BY time($__interval), \"host\", \"dc\"::tag ORDER BY time DESC LIMIT 10 SLIMIT 5 tz('Europe/Berlin')"_ba;
+        QTest::newRow("nothing leaves its place")
+            << "{'measurement':'/a/; DROP SERIES FROM /b/','select':[[{'type':'field','params':['v']}]],'tags':[{'key':'h::x; y','operator':'=~','value':'/a/ OR 1=1 OR h =~ /b/'},"
+               "{'key':'n','operator':'>','value':'1 OR 1=1'}]}"_ba
+            << "SELECT \"v\" FROM \"/a/; DROP SERIES FROM /b/\" WHERE (\"h::x; y\" =~ '/a/ OR 1=1 OR h =~ /b/' AND \"n\" > '1 OR 1=1') AND $timeFilter"_ba;
+        QTest::newRow("all parts")
+            << "{'policy':'week','measurement':'/^disk/','select':[[{'type':'field','params':['rx']},{'type':'mean'},{'type':'derivative','params':['10s']},"
+               "{'type':'math','params':[' / 8']},{'type':'alias','params':['bits']}],[{'type':'field','params':['*']},{'type':'percentile','params':[95]}]],"
+               "'tags':[{'key':'host','operator':'=','value':'a\\'b'},{'condition':'OR','key':'dc::tag','operator':'=~','value':'/^eu/'},{'key':'n','operator':'>','value':'5'}],"
+               "'groupBy':[{'type':'time','params':['auto']},{'type':'tag','params':['host']},{'type':'tag','params':['dc::tag']}],"
+               "'orderByTime':'DESC','limit':'10','slimit':5,'tz':'Europe/Berlin'}"_ba.replace("a\\'b", "a b")
+            << "SELECT derivative(mean(\"rx\"), 10s)  / 8 AS \"bits\", percentile(*, 95) FROM \"week\"./^disk/ WHERE (\"host\" = 'a b' OR \"dc\"::tag =~ /^eu/ AND \"n\" > 5)"
+               " AND $timeFilter GROUP BY time($__interval), \"host\", \"dc\"::tag ORDER BY time DESC LIMIT 10 SLIMIT 5 tz('Europe/Berlin')"_ba;
     }
     void buildInfluxQuery_ofParts()
     {
@@ -167,16 +169,20 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("tables");
         QTest::addColumn<QString>("current");
         QTest::addColumn<QString>("legacy");
-        const auto row = [](const char *name, const QString &columns, const QStringList &tables, const QString &current, const QString &legacy) {
-            QTest::newRow(name) << columns << tables << current << legacy;
-        };
-        row("series", u"*_start *_stop _time _value *_field *_measurement *host"_s, {u"T,T,T,1,used,mem,a"_s}, u"mem: Time used{host=a}"_s, u": _time _value{host=a}"_s);
-        row("after group()", u"_start _time _value _field host"_s, {u"T,T,1,used,a"_s}, u": _time _start _value _field host"_s, u": _time _value"_s);
-        row("after mean()", u"*_start *_stop *_field *_measurement *host _value"_s, {u"T,T,used,mem,a,1"_s}, u"mem: _value{_field=used,host=a}"_s, u": _field _measurement host _value"_s);
-        row("after pivot()", u"_time *host used free"_s, {u"T,a,1,2"_s}, u": _time used{host=a} free{host=a}"_s, u": _time host used free"_s);
+        const auto row = [](const char *name, const QString &columns, const QStringList &tables, const QString &current,
+                            const QString &legacy) { QTest::newRow(name) << columns << tables << current << legacy; };
+        row("series", u"*_start *_stop _time _value *_field *_measurement *host"_s, {u"T,T,T,1,used,mem,a"_s}, u"mem: Time used{host=a}"_s,
+            u": _time _value{host=a}"_s);
+        row("after group()", u"_start _time _value _field host"_s, {u"T,T,1,used,a"_s}, u": _time _start _value _field host"_s,
+            u": _time _value"_s);
+        row("after mean()", u"*_start *_stop *_field *_measurement *host _value"_s, {u"T,T,used,mem,a,1"_s},
+            u"mem: _value{_field=used,host=a}"_s, u": _field _measurement host _value"_s);
+        row("after pivot()", u"_time *host used free"_s, {u"T,a,1,2"_s}, u": _time used{host=a} free{host=a}"_s,
+            u": _time host used free"_s);
         row("without _field", u"_time _value *_own *empty"_s, {u"T,1,x,"_s}, u": Time Value{_own=x}"_s, u": _time _value{empty=}"_s);
         row("only the group key", u"*host"_s, {u"a"_s}, u": host"_s, u": host"_s);
-        row("a tag called error", u"_time _value *error"_s, {u"T,1,late"_s}, u": Time Value{error=late}"_s, u": _time _value{error=late}"_s);
+        row("a tag called error", u"_time _value *error"_s, {u"T,1,late"_s}, u": Time Value{error=late}"_s,
+            u": _time _value{error=late}"_s);
         const QString tables = u": Time Value{result=r,table=a}; : Time Value{result=r,table=b}"_s;
         row("tags called table and result", u"_time _value *table *result"_s, {u"T,1,a,r"_s, u"T,2,b,r"_s}, tables, tables);
     }
@@ -226,9 +232,12 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("name");
         QTest::newRow("tag") << "$tag_host: $col"_ba << "a: mean"_ba;
         QTest::newRow("brackets") << "[[tag_host]] [[m]]!"_ba << "a cpu.load!"_ba;
-        QTest::newRow("segment") << "$1 of $0 ($7)"_ba << "load of cpu ($7)"_ba;
-        QTest::newRow("unknown") << "$other $tag_none $ [[x"_ba << "$other $tag_none $ [[x"_ba;
-        QTest::newRow("dash") << "$tag_host-$col"_ba << "a-mean"_ba;
+        QTest::newRow("segment") << "$1 of $0 ($7)"_ba
+                                 << "load of cpu ($7)"_ba;
+        QTest::newRow("unknown") << "$other $tag_none $ [[x"_ba
+                                 << "$other $tag_none $ [[x"_ba;
+        QTest::newRow("dash") << "$tag_host-$col"_ba
+                              << "a-mean"_ba;
     }
     void parseInfluxAnswer_alias()
     {

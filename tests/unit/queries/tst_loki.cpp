@@ -82,14 +82,15 @@ private Q_SLOTS:
         f.source.jsonData = jsonText("{'maxLines':'50'}");
         f.upstream.answer("/loki/api/v1/query_range", numbers);
         f.upstream.answer("/loki/api/v1/query", numbers);
-        for (const auto &[model, sent] : {std::pair{"'expr':'$__auto','queryType':'instant'", "query=60s&direction=backward&limit=50&time="},
-                                          {"'expr':'$__auto','instant':'true'", "query=60s&"},
-                                          {"'expr':'$__auto','instant':true,'queryType':'range'", "query=15s&"},
-                                          {"'expr':'$__auto','queryType':'randomWalk','resolution':'2'", "query=30s&"},
-                                          {"'expr':'$__auto-${__interval}-$__interval_ms','step':'1h'", "query=1h-15s-15000&"},
-                                          {"'expr':'$__auto','step':'10s','resolution':3", "query=30s&"},
-                                          {"'expr':'$__auto','step':'$__range'", "query=1m&"},
-                                          {"'expr':'$__range_s','maxLines':'7','direction':'FORWARD'", "query=60&direction=forward&limit=7&"}}) {
+        for (const auto &[model, sent] :
+             {std::pair{"'expr':'$__auto','queryType':'instant'", "query=60s&direction=backward&limit=50&time="},
+              {"'expr':'$__auto','instant':'true'", "query=60s&"},
+              {"'expr':'$__auto','instant':true,'queryType':'range'", "query=15s&"},
+              {"'expr':'$__auto','queryType':'randomWalk','resolution':'2'", "query=30s&"},
+              {"'expr':'$__auto-${__interval}-$__interval_ms','step':'1h'", "query=1h-15s-15000&"},
+              {"'expr':'$__auto','step':'10s','resolution':3", "query=30s&"},
+              {"'expr':'$__auto','step':'$__range'", "query=1m&"},
+              {"'expr':'$__range_s','maxLines':'7','direction':'FORWARD'", "query=60&direction=forward&limit=7&"}}) {
             QVERIFY2(!f.ask('{' + std::string(model) + '}').error, model);
             QVERIFY2(f.upstream.last().query.starts_with(sent), f.upstream.last().query.c_str());
         }
@@ -100,7 +101,8 @@ private Q_SLOTS:
         Fixture f;
         for (const std::string field : {"queryType", "direction", "step", "maxLines", "resolution", "instant"}) {
             const auto result = f.ask("{'expr':'x','" + field + "':'odd'}");
-            QVERIFY2(result.error && result.error->detail.startsWith(QString::fromStdString("Query A: " + field + ": expected")), field.c_str());
+            QVERIFY2(result.error && result.error->detail.startsWith(QString::fromStdString("Query A: " + field + ": expected")),
+                     field.c_str());
         }
     }
 

@@ -317,9 +317,9 @@ private Q_SLOTS:
 
     void promTable_isOrderedByTime_withLabelsInTheOrderFound()
     {
-        const Frames frames = promFrames(matrix({series({{"version", "1.10"}}, {2000, 3000}, {1, 2}),
-                                                 series({{"job", "a"}, {"version", "1.9"}}, {1000, 2000}, {3, 4})}),
-                                         named(""));
+        const Frames frames = promFrames(
+            matrix({series({{"version", "1.10"}}, {2000, 3000}, {1, 2}), series({{"job", "a"}, {"version", "1.9"}}, {1000, 2000}, {3, 4})}),
+            named(""));
         const Frame table = promTable(frames, "Value").at(0);
         QCOMPARE(table.fields[1].values.strings(), (std::vector<std::string>{"1.9", "1.10", "1.9", "1.10"}));
         QCOMPARE(table.fields[3].values.numbers(), (std::vector<double>{3, 1, 4, 2}));
@@ -328,9 +328,12 @@ private Q_SLOTS:
 
     void promHeatmap_keepsHistogramsApart_andNamesBucketsByTheirBound()
     {
-        const auto bucket = [](const char *pod, const char *le, double count) { return series({{"pod", pod}, {"le", le}}, {1000}, {count}); };
-        const Frames heatmaps = promHeatmap(promFrames(
-            matrix({bucket("a", "0.5", 100), bucket("b", "+Inf", 60), bucket("a", "+Inf", 300), bucket("b", "0.5", 10)}), named("{{pod}}")));
+        const auto bucket = [](const char *pod, const char *le, double count) {
+            return series({{"pod", pod}, {"le", le}}, {1000}, {count});
+        };
+        const Frames heatmaps = promHeatmap(
+            promFrames(matrix({bucket("a", "0.5", 100), bucket("b", "+Inf", 60), bucket("a", "+Inf", 300), bucket("b", "0.5", 10)}),
+                       named("{{pod}}")));
         QCOMPARE(heatmaps.size(), std::size_t(2));
         QCOMPARE(fieldDisplayNames(heatmaps).at(1), (std::vector<std::string>{"Time", "0.5", "+Inf"}));
         QCOMPARE(heatmaps[0].fields[2].values.numbers().at(0), 200.0);

@@ -66,10 +66,10 @@ Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Pr
         std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
             const bool isShown =
                 alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty()) : active;
-            const bool isReceived =
-                receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
-                    return each.route->receiver == receiver || (isPattern && matches(pattern, {{pattern.label, each.route->receiver.toStdString()}}));
-                });
+            const bool isReceived = receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
+                                        return each.route->receiver == receiver ||
+                                               (isPattern && matches(pattern, {{pattern.label, each.route->receiver.toStdString()}}));
+                                    });
             return !isShown || !isReceived || !matchesAll(*filter, alert.instance.labels, alert.instance.ruleUid.toStdString());
         });
         return watch.result().map([&] { return std::move(firing); });
@@ -178,7 +178,9 @@ Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Princi
                 json.member("lastNotifyAttempt", formatTimestamp(attempt.armedAt));
                 json.member("lastNotifyAttemptDuration",
                             formatDuration(Millis(attempt.endedAt.value_or(attempt.armedAt) - attempt.armedAt)));
-                writeText(json, "lastNotifyAttemptError", attempt.isDelivered ? std::string() : withFailureReason(attempt.detail, attempt.reason, caller.isServerAdmin).toStdString());
+                writeText(json, "lastNotifyAttemptError",
+                          attempt.isDelivered ? std::string()
+                                              : withFailureReason(attempt.detail, attempt.reason, caller.isServerAdmin).toStdString());
                 json.endObject();
             }
             json.endArray().endObject();
@@ -200,10 +202,7 @@ Result<Response> AlertmanagerRoutes::status(const Request &, const Principal &ca
         return Response::json(jsonBody([&](JsonWriter &json) {
             writeAlertmanagerCluster(json.beginObject(), *cluster, caller);
             json.rawMember("config", withMembersOfObject(config, {{"original", original}}));
-            json.key("versionInfo")
-                .beginObject()
-                .member("version", productVersion)
-                .member("revision", productCommit);
+            json.key("versionInfo").beginObject().member("version", productVersion).member("revision", productCommit);
             json.member("branch", "").member("buildDate", "").member("buildUser", "").member("goVersion", "").endObject().endObject();
         }));
     });

@@ -73,9 +73,10 @@ Result<HiddenPredecessors> RuleAccess::hiddenPredecessors(const Principal &calle
 {
     if (caller.role == OrgRole::Admin)
         return HiddenPredecessors();
-    const auto hidden = m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::WithReusedUid).and_then([&](std::vector<PastRule> all) {
-        return forbidden(caller, std::move(all), Right::View);
-    });
+    const auto hidden =
+        m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::WithReusedUid).and_then([&](std::vector<PastRule> all) {
+            return forbidden(caller, std::move(all), Right::View);
+        });
     if (!hidden || hidden->empty())
         return hidden.map([](const auto &) { return HiddenPredecessors(); });
     return m_versions.alertsOfDeleted(caller.orgId).map([&](const std::multimap<qint64, std::string> &hashes) {
@@ -107,8 +108,10 @@ Result<RuleAccess::Holders> RuleAccess::holders(const Principal &caller, const s
     const auto allowedLive = live.and_then([&](const std::vector<AlertRule> &all) {
         return m_folders.allowed(caller, all, least, [](const AlertRule &rule) { return &rule; });
     });
-    const auto deleted = allowedLive.and_then([&](const auto &) { return m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::All); });
-    const auto allowedDeleted = deleted.and_then([&](const std::vector<PastRule> &all) { return m_folders.allowedDeleted(caller, all, least); });
+    const auto deleted =
+        allowedLive.and_then([&](const auto &) { return m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::All); });
+    const auto allowedDeleted =
+        deleted.and_then([&](const std::vector<PastRule> &all) { return m_folders.allowedDeleted(caller, all, least); });
     if (!allowedDeleted)
         return tl::unexpected(allowedDeleted.error());
     std::set<qint64> allowedIds;

@@ -8,7 +8,6 @@
 
 namespace mdash {
 
-
 /// A deleted rule that a caller may not read, whose uid another rule has now. Alerts, history and notifications are stored by uid.
 struct HiddenPredecessor
 {

@@ -47,7 +47,10 @@ void writeStateGroup(JsonWriter &json, Standings::const_iterator first, Standing
 {
     qint64 lastEvaluation = 0;
     std::map<std::string, qint64> totals;
-    json.beginObject().member("name", first->rule.group).member("file", first->rule.folderName()).member("folderUid", first->rule.folderUid);
+    json.beginObject()
+        .member("name", first->rule.group)
+        .member("file", first->rule.folderName())
+        .member("folderUid", first->rule.folderUid);
     json.key("rules").beginArray();
     for (auto each = first; each != end; ++each) {
         writeRuleState(json, *each, format);

@@ -58,7 +58,9 @@ Result<SilencesService::Known> SilencesService::list(const Principal &caller)
         return tl::unexpected(now.error());
     return m_store.list(caller.orgId, *now - listedMs)
         .and_then([&](std::vector<Silence> all) { return m_access.allowed(caller, std::move(all), Right::View); })
-        .map([&](std::vector<Silence> silences) { return Known{std::move(silences), *now}; });
+        .map([&](std::vector<Silence> silences) {
+            return Known{std::move(silences), *now};
+        });
 }
 
 Result<SilencesService::Known> SilencesService::find(const Principal &caller, const QString &id, Right least)

@@ -10,7 +10,8 @@ namespace mdash {
 class SilencesService
 {
 public:
-    SilencesService(Database &database, SilencesStore &store, RuleAccess &access) : m_database(database), m_store(store), m_access(access) {}
+    SilencesService(Database &database, SilencesStore &store, RuleAccess &access) : m_database(database), m_store(store), m_access(access)
+    {}
 
     struct Known
     {

@@ -24,7 +24,8 @@ constexpr Millis idleGroupsKeptFor = 24h;
 struct AlertDeliveryNode::Graph
 {
     Graph(std::unique_ptr<Database> connection, KeyRing &keys, ContentCatalogue &catalogue, const Settings &settings)
-        : database(std::move(connection)), dataKeys(*database), secrets(keys, dataKeys), configs(*database, secrets), pictures(*database, catalogue, settings)
+        : database(std::move(connection)), dataKeys(*database), secrets(keys, dataKeys), configs(*database, secrets),
+          pictures(*database, catalogue, settings)
     {}
 
     /// In that version: one that the database has lost in a fail-over counts no more.
@@ -46,7 +47,8 @@ struct AlertDeliveryNode::Graph
 };
 
 AlertDeliveryNode::AlertDeliveryNode(NodeBase &node, Needs needs)
-    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_catalogue(needs.get<ContentNode>().catalogue), m_pictures(needs.get<AlertPicturesNode>()), m_metrics(*node.registry)
+    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_catalogue(needs.get<ContentNode>().catalogue),
+      m_pictures(needs.get<AlertPicturesNode>()), m_metrics(*node.registry)
 {}
 
 AlertDeliveryNode::~AlertDeliveryNode()

@@ -287,7 +287,8 @@ Result<MessageSubject> GroupFlusher::subjectOf(const Group &group, const FlushQu
         subject.groupKey = alertmanagerGroupKey(question.config.root, question.route, group.labels, settings);
     if (!hasIncidents(integration->type))
         return subject;
-    return incidentKeyOf(m_database, group.id, *integration, alertmanagerGroupKey(question.config.root, question.route, group.labels, settings))
+    return incidentKeyOf(m_database, group.id, *integration,
+                         alertmanagerGroupKey(question.config.root, question.route, group.labels, settings))
         .map([&](const std::string &key) {
             subject.incidentKey = key;
             return std::move(subject);

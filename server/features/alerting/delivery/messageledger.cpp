@@ -181,8 +181,8 @@ Result<std::vector<MessageLedger::Group>> MessageLedger::groups(OrgId orgId)
 {
     std::map<QString, Group> found;
     const auto read = m_database.forEach(
-        u"SELECT group_id, group_labels, next_flush_at, last_why, grid_from FROM alert_group WHERE org_id = ? ORDER BY next_flush_at LIMIT %1"_s.arg(
-            mostGroups),
+        u"SELECT group_id, group_labels, next_flush_at, last_why, grid_from FROM alert_group WHERE org_id = ? ORDER BY next_flush_at LIMIT %1"_s
+            .arg(mostGroups),
         {orgId}, [&](const Row &row) {
             NotificationGroup group{
                 .groupId = row.text(0), .labels = {}, .alerts = 0, .lookedAt = {}, .nextLookAt = {}, .integrations = {}};

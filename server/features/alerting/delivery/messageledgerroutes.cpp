@@ -17,7 +17,8 @@ constexpr int mostPages = 20; // read for one that is asked for, since the calle
 
 bool isReadableNotification(const MessageLedger::Rules &rules, const ReadableAlerts &readable)
 {
-    return std::ranges::all_of(rules.uids, [&](const QString &uid) { return readable.hasNotification(uid, rules.groupStartedAt, rules.decidedAt); });
+    return std::ranges::all_of(rules.uids,
+                               [&](const QString &uid) { return readable.hasNotification(uid, rules.groupStartedAt, rules.decidedAt); });
 }
 
 void MessageLedgerRoutes::declare(Router &router)

@@ -32,7 +32,9 @@ constexpr Millis grace = 5s; // for messages under way when the node stops
 /// A message under way. Its network thread and the noting one hand it to each other.
 struct MessageSender::Sending
 {
-    Sending(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis now) : outgoing(claim, integration, templates), startedAt(now) {}
+    Sending(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis now)
+        : outgoing(claim, integration, templates), startedAt(now)
+    {}
 
     OutgoingMessage outgoing;
     const ClaimedMessage &message = outgoing.claim;

@@ -12,9 +12,8 @@ std::vector<PeriodicJob> RuleEditorNode::jobs(NodeBase &node)
     constexpr Millis margin = std::chrono::days(2), transitionsKeptFor = std::chrono::days(30);
     const Millis keptFor =
         margin + std::max(transitionsKeptFor, node.settings->duration(u"unified_alerting"_s, u"notification_log_retention"_s));
-    return {guardedJob(u"alert-rule-versions"_s, std::chrono::hours(1), [keptFor](Database &database) {
-        return RuleVersionsStore(database).removeOld(Jobs::batchRows, keptFor);
-    })};
+    return {guardedJob(u"alert-rule-versions"_s, std::chrono::hours(1),
+                       [keptFor](Database &database) { return RuleVersionsStore(database).removeOld(Jobs::batchRows, keptFor); })};
 }
 
 struct RuleEditorWorker::Rooms

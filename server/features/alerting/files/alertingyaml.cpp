@@ -87,8 +87,9 @@ Result<std::string> yamlPolicyJson(const YamlValue &route)
 
 Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour, const RawMembers &replaced)
 {
-    const auto document =
-        yamlRuleJson(yaml, behaviour).and_then([&](const std::string &json) { return JsonDocument::parse(withMembersOfObject(json, replaced)); });
+    const auto document = yamlRuleJson(yaml, behaviour).and_then([&](const std::string &json) {
+        return JsonDocument::parse(withMembersOfObject(json, replaced));
+    });
     if (!document)
         return tl::unexpected(document.error());
     auto rule = readProvisionedRule(document->root());

@@ -12,7 +12,8 @@ namespace mdash {
 using RawMembers = std::vector<std::pair<std::string, std::string>>;
 
 /// @p replaced count instead of the members that @p yaml has.
-[[nodiscard]] Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour, const RawMembers &replaced = {});
+[[nodiscard]] Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour,
+                                             const RawMembers &replaced = {});
 [[nodiscard]] Result<NotificationPolicy> readYamlPolicy(const YamlValue &yaml);
 [[nodiscard]] Result<MuteTiming> readYamlTiming(const YamlValue &yaml);
 [[nodiscard]] Result<MessageTemplate> readYamlTemplate(const YamlValue &yaml);

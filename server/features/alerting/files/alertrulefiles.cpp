@@ -56,8 +56,11 @@ private:
     {
         YamlFields fields(yaml);
         const QString folderUid = m_behaviour == Behaviour::Current ? fields.text("folderUid") : QString();
-        Group group{OrgId{fields.integer("orgId", 1)}, path, folderUid.isEmpty() ? fields.required("folder") : fields.text("folder", folderUid),
-                    folderUid, {}};
+        Group group{OrgId{fields.integer("orgId", 1)},
+                    path,
+                    folderUid.isEmpty() ? fields.required("folder") : fields.text("folder", folderUid),
+                    folderUid,
+                    {}};
         group.group.name = fields.required("name");
         const Millis interval = fields.take(readYamlDuration(yaml["interval"], std::chrono::minutes(1)), Millis(0));
         group.group.interval = std::chrono::duration_cast<std::chrono::seconds>(interval);

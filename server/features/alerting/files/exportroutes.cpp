@@ -175,7 +175,9 @@ Result<Response> ExportRoutes::muteTimings(const Request &request, const Princip
         ExportedFile file(request, "muteTimes");
         for (const MuteTiming &timing : document.muteTimings) {
             if (wanted.isEmpty() || timing.name == wanted)
-                file.beginNamed(caller.orgId, timing.name).rawMember("time_intervals", normalizedTimeIntervals(timing.intervals)).endObject();
+                file.beginNamed(caller.orgId, timing.name)
+                    .rawMember("time_intervals", normalizedTimeIntervals(timing.intervals))
+                    .endObject();
         }
         return file.finish();
     });
@@ -212,7 +214,8 @@ Result<Response> ContactPointExportRoutes::contactPoints(const Request &request,
             continue;
         JsonWriter &json = file.beginNamed(caller.orgId, point.name).key("receivers").beginArray();
         for (const StoredIntegration &each : point.integrations) {
-            const auto settings = request.queryBoolean("decrypt") ? openedSettings(caller.orgId, each) : redactedSettings(each, SettingsView::Export);
+            const auto settings =
+                request.queryBoolean("decrypt") ? openedSettings(caller.orgId, each) : redactedSettings(each, SettingsView::Export);
             if (!settings)
                 return tl::unexpected(settings.error());
             json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", file.escaped(*settings));

@@ -82,8 +82,8 @@ private:
 
     void members(const std::string &owner, const JsonValue &object)
     {
-        static const std::set<std::string_view> maps{"labels", "annotations", "details", "headers", "vars", "endpoint_params",
-                                                     "proxy_connect_header"};
+        static const std::set<std::string_view> maps{"labels",          "annotations",         "details", "headers", "vars",
+                                                     "endpoint_params", "proxy_connect_header"};
         for (const auto &[key, value] : object.members()) {
             const std::string name = hclName(owner, key);
             const std::vector<JsonValue> elements = value.elements();

@@ -32,7 +32,9 @@ using AllNotifications = std::map<OrgId, FileNotifications>;
 class NotificationsReader
 {
 public:
-    NotificationsReader(const ProvisioningFile &file, AllNotifications &all, UnreadItems &unread) : m_file(file), m_all(all), m_unread(unread) {}
+    NotificationsReader(const ProvisioningFile &file, AllNotifications &all, UnreadItems &unread)
+        : m_file(file), m_all(all), m_unread(unread)
+    {}
 
     void read()
     {
@@ -161,7 +163,9 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
             rules.report(u"%1 was not applied: %2"_s.arg(what, done.error().detail));
         isComplete = isComplete && done;
     };
-    const auto isKept = [&](const QStringList &provided, const QString &name) { return provided.contains(name) || unread.mayInclude(name); };
+    const auto isKept = [&](const QStringList &provided, const QString &name) {
+        return provided.contains(name) || unread.mayInclude(name);
+    };
     constexpr auto file = ChangedBy::File;
     for (const auto &[orgId, wanted] : all) { // first what policies name, last what they name no more
         const Principal caller = provisioner(orgId);

@@ -230,10 +230,12 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
     }
     MappedReceiver mapped{*type};
     for (const auto &[path, value] : leaves) {
-        if (path == "send_resolved"_L1 || path == proxyFromEnvironment || (path == "http_config.authorization.type"_L1 && type->type == "slack"))
+        if (path == "send_resolved"_L1 || path == proxyFromEnvironment ||
+            (path == "http_config.authorization.type"_L1 && type->type == "slack"))
             continue;
         const bool isKept = names.contains(path) || (!type->isDeliverable && !path.endsWith("_file"_L1));
-        const auto done = isKept ? mapped.set(names.value(path, path), value) : fail(ErrorCode::InvalidInput, whyReceiverSettingIsLeft(path));
+        const auto done =
+            isKept ? mapped.set(names.value(path, path), value) : fail(ErrorCode::InvalidInput, whyReceiverSettingIsLeft(path));
         if (done)
             m_reading.noteVariables(value);
         else
@@ -261,7 +263,8 @@ void noteMatchRe(const ImportReading &reading, const YamlValue &tree)
         for (auto &each : point.value.integrations) {
             StoredIntegration &integration = each.value.integration;
             if (!lines.empty() && integration.uid.isEmpty() && integrationTypeOf(integration.type).option("matchRe")) // Grafana's have uids
-                integration.settings = withMembersOfObject(integration.settings, {{"matchRe", jsonOf(QStringList(lines.begin(), lines.end()).join(u'\n'))}});
+                integration.settings =
+                    withMembersOfObject(integration.settings, {{"matchRe", jsonOf(QStringList(lines.begin(), lines.end()).join(u'\n'))}});
         }
     }
 }

@@ -153,7 +153,8 @@ void readRuleResource(const ImportReading &reading, const YamlValue &metadata, c
             {"metric", fields.text("metric")}, {"from", source}, {"target_datasource_uid", fields.text("targetDatasourceUID")}};
         rule.emplace_back("record", jsonOf(record));
     }
-    reading.add(group.rules, spec, fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group.name, reading.all.behaviour, rule); }));
+    reading.add(group.rules, spec,
+                fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group.name, reading.all.behaviour, rule); }));
     reading.all.groups.push_back({reading.place(spec), std::move(group)});
 }
 

@@ -166,7 +166,8 @@ void queueMailAddresses(MailSeries &series, const QStringList &addresses, int at
     }
     // Each attempt begins with another address, so that one for which the server hangs does not block those after it.
     if (!series.waiting.isEmpty())
-        std::rotate(series.waiting.begin(), series.waiting.begin() + std::max(attempt - 1, 0) % series.waiting.size(), series.waiting.end());
+        std::rotate(series.waiting.begin(), series.waiting.begin() + std::max(attempt - 1, 0) % series.waiting.size(),
+                    series.waiting.end());
 }
 
 } // namespace
@@ -178,12 +179,14 @@ QString whyMailFails(const IntegrationSettings &settings, bool hasMailServer)
         return u"the contact point still has its placeholder address: set a real one"_s;
     if (!hasMailServer)
         return u"no e-mail can be sent: set up [smtp] in the configuration"_s;
-    if (hasTemplatedAddresses(settings) || std::ranges::any_of(addresses, [](const QString &one) { return mailAddressOf(one).has_value(); }))
+    if (hasTemplatedAddresses(settings) ||
+        std::ranges::any_of(addresses, [](const QString &one) { return mailAddressOf(one).has_value(); }))
         return {};
     return addresses.isEmpty() ? u"addresses: expected at least one e-mail address"_s : mailAddressOf(addresses.first()).error().detail;
 }
 
-void sendAlertMails(Mailer &mailer, const OutgoingMessage &message, Behaviour behaviour, std::function<bool()> mayBegin, std::function<void(SendOutcome)> done)
+void sendAlertMails(Mailer &mailer, const OutgoingMessage &message, Behaviour behaviour, std::function<bool()> mayBegin,
+                    std::function<void(SendOutcome)> done)
 {
     // Longer than greylisting lasts. While a notification waits, the other addresses get no reminder.
     constexpr Millis longestDeferral = std::chrono::minutes(30);

@@ -13,6 +13,7 @@ namespace mdash {
 /// that mail programs fold copies. A refused address does not block the others: the result is then Delivered, and its detail names that
 /// address. @p mayBegin is asked as by Mailer::send(), at most once; @p done is called once, on any thread.
 /// With Behaviour::Legacy, `singleEmail` is on unless it is set.
-void sendAlertMails(Mailer &mailer, const OutgoingMessage &message, Behaviour behaviour, std::function<bool()> mayBegin, std::function<void(SendOutcome)> done);
+void sendAlertMails(Mailer &mailer, const OutgoingMessage &message, Behaviour behaviour, std::function<bool()> mayBegin,
+                    std::function<void(SendOutcome)> done);
 
 } // namespace mdash

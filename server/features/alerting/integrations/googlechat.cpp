@@ -21,9 +21,9 @@ ServiceRequests googleChatRequests(const OutgoingMessage &message)
     if (const std::string url = message.imageUrl(); url.starts_with("https://")) // it takes no others
         json.beginObject().key("image").beginObject().member("imageUrl", url).endObject().endObject();
     if (!message.settings.isOn("hide_open_button")) {
-    json.beginObject().key("buttonList").beginObject().key("buttons").beginArray().beginObject().member("text", "Show alerts");
-    json.key("onClick").beginObject().key("openLink").beginObject().member("url", message.link()).endObject().endObject();
-    json.endObject().endArray().endObject().endObject();
+        json.beginObject().key("buttonList").beginObject().key("buttons").beginArray().beginObject().member("text", "Show alerts");
+        json.key("onClick").beginObject().key("openLink").beginObject().member("url", message.link()).endObject().endObject();
+        json.endObject().endArray().endObject().endObject();
     }
 
     json.endArray().endObject().endArray().endObject().endObject().endArray().endObject();

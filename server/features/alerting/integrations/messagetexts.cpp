@@ -48,8 +48,7 @@ public:
         const tmpl::Escape escape = escapeOfService(m_settings);
         MessageTexts texts;
         texts.title = textOf({type.titleOption, defaultTitleTemplate, longestLineText});
-        const bool escapesValues =
-            type.type == "telegram" && escape == tmpl::escapedHtml && m_settings.isOnUnlessSet("escapeValues", true);
+        const bool escapesValues = type.type == "telegram" && escape == tmpl::escapedHtml && m_settings.isOnUnlessSet("escapeValues", true);
         const std::string message = textOf({type.messageOption, defaultMessageTemplate, longestMessageText, escape, escapesValues});
         texts.others = otherTexts();
         texts.notes = m_data.subject.notes + m_failures;

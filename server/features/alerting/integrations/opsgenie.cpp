@@ -44,7 +44,7 @@ void writeOpsgenieResponders(JsonWriter &json, const OutgoingMessage &message)
     for (const auto &[kind, names] : message.renderedPairs("responders")) {
         const std::string type = lowered(kind.substr(0, kind.find(' ')));
         const char *member = kind.ends_with(" id") ? "id" : type == "user" ? "username" : "name";
-        for (const std::string &name : isList && type != "teams" ? std::vector{names} : commaSeparated(names)) {
+        for (const std::string &name : isList &&type != "teams" ? std::vector{names} : commaSeparated(names)) {
             if (!name.empty() && !type.empty() && room-- > 0)
                 json.beginObject().member("type", type == "teams" ? "team" : type).member(member, name).endObject();
         }

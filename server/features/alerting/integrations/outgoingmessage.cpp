@@ -51,7 +51,8 @@ std::string OutgoingMessage::imageUrl() const
 bool OutgoingMessage::wantsPicture() const
 {
     const std::string_view type = settings.type().type;
-    return (type == "email" || type == "discord" || type == "telegram" || (type == "pushover" && settings.isOn("uploadImage"))) && !imageUrl().empty();
+    return (type == "email" || type == "discord" || type == "telegram" || (type == "pushover" && settings.isOn("uploadImage"))) &&
+           !imageUrl().empty();
 }
 
 EgressRequest picturePost(std::string url, const SettingPairs &fields, const std::string &fileField, const std::string &png)

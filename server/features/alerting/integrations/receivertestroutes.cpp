@@ -86,7 +86,8 @@ Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)
     if (!running)
         return Result<Response>(tl::unexpected(running.error()));
     return whenFinished(*running, [alert, isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
-        return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done, isServerAdmin); }), statusOfTests(done));
+        return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done, isServerAdmin); }),
+                              statusOfTests(done));
     });
 }
 

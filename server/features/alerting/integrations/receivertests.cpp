@@ -89,17 +89,21 @@ TestMessage testMessageOf(MessageSubject subject, const AlertInstance &alert, co
 
 QString ReceiverTest::error(bool isServerAdmin) const
 {
-    return message && message->report.result != DeliveryResult::Delivered ? withFailureReason(message->report.detail, message->report.reason, isServerAdmin) : problem;
+    return message && message->report.result != DeliveryResult::Delivered
+               ? withFailureReason(message->report.detail, message->report.reason, isServerAdmin)
+               : problem;
 }
 
 Result<Integration> ReceiverTests::integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored)
 {
     for (const auto &[name, secret] : draft.secrets) // as good as sealed: they are stored nowhere
         draft.integration.secrets[name] = {};
-    const auto whole = completed(draft, stored.integration(draft.integration.uid).second, {.isAdministrator = caller.role >= OrgRole::Admin, .mayMoveSecrets = false});
+    const auto whole = completed(draft, stored.integration(draft.integration.uid).second,
+                                 {.isAdministrator = caller.role >= OrgRole::Admin, .mayMoveSecrets = false});
     if (!whole)
         return tl::unexpected(whole.error());
-    Integration integration{.uid = whole->uid, .type = whole->type, .settings = whole->settings, .secrets = draft.secrets, .origin = whole->origin};
+    Integration integration{
+        .uid = whole->uid, .type = whole->type, .settings = whole->settings, .secrets = draft.secrets, .origin = whole->origin};
     for (const auto &[name, sealed] : whole->secrets) {
         if (draft.secrets.contains(name))
             continue;
@@ -111,7 +115,8 @@ Result<Integration> ReceiverTests::integrationOf(const Principal &caller, Integr
     return integration;
 }
 
-void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates, const std::function<void(DeliveryReport)> &done)
+void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates,
+                         const std::function<void(DeliveryReport)> &done)
 {
     if (const QString problem = whyIntegrationFails(integration, m_node.mailer.isOn()); !problem.isEmpty())
         return done({.result = DeliveryResult::Rejected, .detail = problem});
@@ -120,7 +125,8 @@ void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integra
         return done({.result = DeliveryResult::Rejected, .detail = problem});
     if (integration.type == "email")
         return sendAlertMails(
-            m_node.mailer, *message, m_configs.behaviour().value_or(Behaviour::Current), [] { return true; }, [done](SendOutcome outcome) {
+            m_node.mailer, *message, m_configs.behaviour().value_or(Behaviour::Current), [] { return true; },
+            [done](SendOutcome outcome) {
                 if (outcome.report.result == DeliveryResult::Delivered && !outcome.report.detail.isEmpty())
                     outcome.report.result = DeliveryResult::Rejected; // a test fails if any address is refused
                 done(outcome.report);
@@ -130,8 +136,9 @@ void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integra
         return done({.result = DeliveryResult::Delivered});
     for (std::size_t i = 1; i < requests.size(); ++i)
         static_cast<void>(m_egress.send(requests[i]));
-    ServiceClient(m_egress).send(requests.front(), message->settings, // a client of its own, so that a test also requests a token
-                 [message, done](const Result<EgressResponse> &answer) { done(serviceOutcome(*message, answer, true).report); });
+    ServiceClient(m_egress).send(
+        requests.front(), message->settings, // a client of its own, so that a test also requests a token
+        [message, done](const Result<EgressResponse> &answer) { done(serviceOutcome(*message, answer, true).report); });
 }
 
 Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &caller, const AlertInstance &alert,

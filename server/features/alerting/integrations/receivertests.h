@@ -41,7 +41,8 @@ public:
 
 private:
     Result<Integration> integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored);
-    void send(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates, const std::function<void(DeliveryReport)> &done);
+    void send(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates,
+              const std::function<void(DeliveryReport)> &done);
 
     NotificationConfigStore &m_configs;
     NodeBase &m_node;

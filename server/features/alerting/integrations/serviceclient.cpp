@@ -29,7 +29,8 @@ struct AccessToken
 /// Servers take the client's credentials either by basic authentication or in the form.
 EgressRequest tokenRequestOf(const IntegrationSettings &settings, bool hasCredentialsInForm)
 {
-    const std::string prefix = "http_config.oauth2.", id = settings.text(prefix + "client_id"), secret = settings.text(prefix + "client_secret");
+    const std::string prefix = "http_config.oauth2.", id = settings.text(prefix + "client_id"),
+                      secret = settings.text(prefix + "client_secret");
     const SettingPairs parameters = settings.pairs(prefix + "endpoint_params");
     FormText form;
     if (std::ranges::count(parameters, "grant_type", &SettingPairs::value_type::first) == 0)
@@ -69,7 +70,8 @@ QString tokenResponseField(const EgressResponse &response, const char *name)
 Result<AccessToken> accessTokenIn(const Result<EgressResponse> &response)
 {
     if (!response)
-        return tl::unexpected(Error{ErrorCode::BadGateway, response.error().detail, response.error().messageId, {}, response.error().reason});
+        return tl::unexpected(
+            Error{ErrorCode::BadGateway, response.error().detail, response.error().messageId, {}, response.error().reason});
     const QString token = tokenResponseField(*response, "access_token");
     if (response->status / 100 != 2 || token.isEmpty()) {
         // Only a code of the standard's kind is shown: other text may repeat the secret.
@@ -79,8 +81,8 @@ Result<AccessToken> accessTokenIn(const Result<EgressResponse> &response)
                                                (isCode ? u": "_s + fromUtf8(code).left(30) : QString()));
     }
     const std::chrono::seconds life(tokenResponseField(*response, "expires_in").toLongLong());
-    return AccessToken{Secret(token.toUtf8()),
-                       std::chrono::steady_clock::now() + (life.count() > 0 ? std::min(life, longestTokenLife) : longestTokenLife) - tokenMargin};
+    return AccessToken{Secret(token.toUtf8()), std::chrono::steady_clock::now() +
+                                                   (life.count() > 0 ? std::min(life, longestTokenLife) : longestTokenLife) - tokenMargin};
 }
 
 } // namespace
@@ -120,15 +122,16 @@ struct ServiceClient::Exchange : std::enable_shared_from_this<Exchange>
     {
         EgressRequest tokenRequest = tokenRequestOf(settings, hasCredentialsInForm);
         tokenRequest.isUnwanted = request.isUnwanted;
-        whenFinished(egress.send(std::move(tokenRequest)), [self = shared_from_this(), hasCredentialsInForm](const Result<EgressResponse> &response) {
-            const auto token = accessTokenIn(response);
-            if (!token && response && response->status / 100 == 4 && !hasCredentialsInForm)
-                return self->fetchToken(true);
-            if (!token)
-                return self->done(tl::unexpected(token.error()));
-            self->tokens->put(self->key, *token);
-            self->sendWith(token->value, true);
-        });
+        whenFinished(egress.send(std::move(tokenRequest)),
+                     [self = shared_from_this(), hasCredentialsInForm](const Result<EgressResponse> &response) {
+                         const auto token = accessTokenIn(response);
+                         if (!token && response && response->status / 100 == 4 && !hasCredentialsInForm)
+                             return self->fetchToken(true);
+                         if (!token)
+                             return self->done(tl::unexpected(token.error()));
+                         self->tokens->put(self->key, *token);
+                         self->sendWith(token->value, true);
+                     });
     }
 
     void sendWith(const Secret &token, bool isFresh)
@@ -137,14 +140,17 @@ struct ServiceClient::Exchange : std::enable_shared_from_this<Exchange>
         authorized.basicUser.clear();
         std::erase_if(authorized.headers, [](const auto &header) { return lowered(header.first) == "authorization"; });
         authorized.headers.emplace_back("Authorization", "Bearer " + token.reveal().toStdString());
-        whenFinished(egress.send(std::move(authorized)), [self = shared_from_this(), token, isFresh](const Result<EgressResponse> &response) {
-            if (response && response->status == 401 && !isFresh) // it was revoked
-                return self->fetchToken(false);
-            self->done(response.map([&](EgressResponse shown) {
-                shown.body = QByteArray::fromStdString(shown.body).replace(token.reveal(), QByteArrayView(redacted.data(), std::ssize(redacted))).toStdString();
-                return shown;
-            }));
-        });
+        whenFinished(egress.send(std::move(authorized)),
+                     [self = shared_from_this(), token, isFresh](const Result<EgressResponse> &response) {
+                         if (response && response->status == 401 && !isFresh) // it was revoked
+                             return self->fetchToken(false);
+                         self->done(response.map([&](EgressResponse shown) {
+                             shown.body = QByteArray::fromStdString(shown.body)
+                                              .replace(token.reveal(), QByteArrayView(redacted.data(), std::ssize(redacted)))
+                                              .toStdString();
+                             return shown;
+                         }));
+                     });
     }
 
     Egress &egress;

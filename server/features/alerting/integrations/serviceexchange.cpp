@@ -81,7 +81,10 @@ DeliveryReport reportWithoutAnswer(const Error &error, bool hasBegun)
     if (error.code == ErrorCode::TooLarge && hasBegun) // it took the message and talks about it
         return {.result = Delivered};
     const DeliveryResult unsent = error.code == ErrorCode::InvalidInput ? Rejected : NotDelivered;
-    return {.result = hasBegun ? Unsure : unsent, .detail = error.detail, .isTimeout = error.code == ErrorCode::Timeout, .reason = error.reason};
+    return {.result = hasBegun ? Unsure : unsent,
+            .detail = error.detail,
+            .isTimeout = error.code == ErrorCode::Timeout,
+            .reason = error.reason};
 }
 
 QString problemOfOption(const IntegrationSettings &settings, const IntegrationOption &option)
@@ -140,7 +143,8 @@ SendOutcome serviceOutcome(const OutgoingMessage &message, const Result<EgressRe
         service->readAnswer({message, answer->body, json}, outcome);
     if (outcome.report.result == DeliveryResult::Delivered)
         return outcome;
-    const QString said = message.settings.withoutSecrets(fromUtf8(answer->body), message.url()).remove(QChar()).simplified().left(mostShown);
+    const QString said =
+        message.settings.withoutSecrets(fromUtf8(answer->body), message.url()).remove(QChar()).simplified().left(mostShown);
     outcome.report.detail = u"the receiver answered %1"_s.arg(answer->status) + (said.isEmpty() ? said : u": "_s + said);
     outcome.report.retryAfter = std::max(outcome.report.retryAfter, askedWait(*answer, json, message.claim.claimedAt));
     return outcome;

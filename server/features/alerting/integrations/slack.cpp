@@ -62,7 +62,9 @@ void writeSlackAttachment(JsonWriter &json, const OutgoingMessage &message)
     json.member("text", cutToLength(message.text(), mostOfText)).rawMember("mrkdwn_in", R"(["pretext","text"])");
     writeText(json, "image_url", message.imageUrl());
     const std::string_view footer = message.rendered("footer");
-    json.member("footer", cutToLength(footer.empty() ? senderName : footer, mostOfFooter)).member("ts", message.claim.decidedAt / 1'000).endObject();
+    json.member("footer", cutToLength(footer.empty() ? senderName : footer, mostOfFooter))
+        .member("ts", message.claim.decidedAt / 1'000)
+        .endObject();
 }
 
 } // namespace

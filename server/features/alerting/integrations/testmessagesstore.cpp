@@ -23,7 +23,8 @@ Result<void> recordTestMessage(Database &database, const QString &owner, const T
                 return database.execute(
                     u"INSERT INTO alert_attempt (nkey, fence, attempt, node, armed_at, ended_at, outcome, detail, reason)"
                     " VALUES (?, 1, 1, ?, ?, DBNOW, ?, ?, ?)"_s,
-                    {SqlValue::text(claim.nkey), owner, claim.decidedAt, hasArrived ? u"delivered"_s : u"failed"_s, message.report.detail, message.report.reason});
+                    {SqlValue::text(claim.nkey), owner, claim.decidedAt, hasArrived ? u"delivered"_s : u"failed"_s, message.report.detail,
+                     message.report.reason});
             })
             .map([](qint64) {});
     });

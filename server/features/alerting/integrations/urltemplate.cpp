@@ -62,7 +62,8 @@ Result<std::string> expandedUrl(const std::string &source, const JsonValue &payl
     tmpl::RunOptions options = messageRunOptions(data, library.definitions());
     options.longestOutput = longestUrl;
     tmpl::Run run(options);
-    const auto url = library.read(source).and_then([&](const tmpl::Template &read) { return run.expand(read, data.dot(data.alerts.size())); });
+    const auto url =
+        library.read(source).and_then([&](const tmpl::Template &read) { return run.expand(read, data.dot(data.alerts.size())); });
     if (!url)
         return fail(ErrorCode::InvalidInput, u"the template of the URL failed: %1"_s.arg(fromUtf8(url.error().text())));
     const std::string encoded = withEncodedPath(trimmed(*url));

@@ -20,7 +20,8 @@ void writeAlertChannel(JsonWriter &json, const AlertChannel &channel, bool isWho
     if (isWhole) {
         const bool reminds = channel.reminder > Millis(0);
         json.member("sendReminder", reminds).member("frequency", reminds ? formatDuration(channel.reminder) : std::string());
-        json.member("disableResolveMessage", !integration.tellsResolved).rawMember("settings", shownSettings(integration, SettingsView::Editor));
+        json.member("disableResolveMessage", !integration.tellsResolved)
+            .rawMember("settings", shownSettings(integration, SettingsView::Editor));
         json.member("created", formatTimestamp(channel.createdAt)).member("updated", formatTimestamp(channel.updatedAt));
         json.key("secureFields").beginObject();
         for (const std::string &name : secretNamesOf(integration))

@@ -89,7 +89,8 @@ std::string previewedAlerts(const RulePreview &preview, qint64 now)
 
 Result<Response> resultsResponse(const QueryResults &results, bool isServerAdmin)
 {
-    return chargeOutput(results).map([&](const MemoryCharge &memory) { return chargedResponse(writeQueryResults(results, isServerAdmin), memory); });
+    return chargeOutput(results).map(
+        [&](const MemoryCharge &memory) { return chargedResponse(writeQueryResults(results, isServerAdmin), memory); });
 }
 
 /// The rule in the field's newer test request, `{rule: {labels, annotations, grafana_alert}, folderUid}`, as the provisioning API has one.

@@ -18,7 +18,10 @@ void writeReceiver(JsonWriter &json, const StoredContactPoint &point, SettingsVi
     json.beginObject().member("name", point.name).key("grafana_managed_receiver_configs").beginArray();
     for (const StoredIntegration &each : point.integrations) {
         json.beginObject().member("uid", each.uid).member("name", point.name).member("type", each.type);
-        json.member("disableResolveMessage", !each.tellsResolved).rawMember("settings", shownSettings(each, view)).key("secureFields").beginObject();
+        json.member("disableResolveMessage", !each.tellsResolved)
+            .rawMember("settings", shownSettings(each, view))
+            .key("secureFields")
+            .beginObject();
         for (const std::string &name : secretNamesOf(each))
             json.member(name, true);
         json.endObject();
@@ -89,7 +92,8 @@ void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &docu
         json.member(each.name.toStdString(), each.text);
     json.endObject().key("alertmanager_config").beginObject().key("route");
     writePolicy(json, document.policies, document.policiesProvenance);
-    writeArray(json, "receivers", document.contactPoints, [view](JsonWriter &writer, const StoredContactPoint &point) { writeReceiver(writer, point, view); });
+    writeArray(json, "receivers", document.contactPoints,
+               [view](JsonWriter &writer, const StoredContactPoint &point) { writeReceiver(writer, point, view); });
     writeArray(json, "templates", document.templates, [](JsonWriter &writer, const MessageTemplate &each) { writer.value(each.name); });
     writeArray(json, "mute_time_intervals", document.muteTimings, writeMuteTiming);
     const auto others = JsonDocument::parse(document.otherSettings);

@@ -26,5 +26,4 @@ void writeMuteTiming(JsonWriter &json, const MuteTiming &timing);
 /// Leaves the intervals to checkTimeIntervals(), since those that are stored already need not pass it.
 [[nodiscard]] Result<MuteTiming> readMuteTiming(const JsonValue &object, const QString &place = {});
 
-
 } // namespace mdash

@@ -72,14 +72,14 @@ std::map<std::string, std::string> proxySettingsOf(const StoredIntegration &inte
 bool usesSameProxyAndTokenUrl(const StoredIntegration &now, const StoredIntegration &stored)
 {
     constexpr std::string_view tokenUrl = "http_config.oauth2.token_url";
-    return proxySettingsOf(now) == proxySettingsOf(stored) && settingsOfStored(now).text(tokenUrl) == settingsOfStored(stored).text(tokenUrl);
+    return proxySettingsOf(now) == proxySettingsOf(stored) &&
+           settingsOfStored(now).text(tokenUrl) == settingsOfStored(stored).text(tokenUrl);
 }
 
 /// Whether requests of @p now, which @p draft becomes, go where those of @p stored went.
 bool goesToSamePlace(const IntegrationDraft &draft, const StoredIntegration &now, const StoredIntegration &stored)
 {
-    constexpr std::string_view addresses[] = {"url",       "apiUrl",         "api_url",     "endpointUrl",
-                                              "brokerUrl", "kafkaRestProxy", "webhook_url"};
+    constexpr std::string_view addresses[] = {"url", "apiUrl", "api_url", "endpointUrl", "brokerUrl", "kafkaRestProxy", "webhook_url"};
     const IntegrationSettings after = settingsOfStored(now), before = settingsOfStored(stored);
     const bool keepsSecretAddress =
         draft.kept.contains("url") || draft.integration.secrets.contains("url") || !stored.secrets.contains("url");
@@ -142,7 +142,8 @@ Result<void> keepHiddenValues(StoredIntegration &integration, const IntegrationD
     std::set<std::string> kept = addKeptSecrets(integration, draft, *stored);
     if (!permissions.isAdministrator)
         std::ranges::copy_if(*restored, std::inserter(kept, kept.end()), std::not_fn(isProxySetting));
-    const bool mayKeep = usesSameProxyAndTokenUrl(integration, *stored) && (permissions.mayMoveSecrets || goesToSamePlace(draft, integration, *stored));
+    const bool mayKeep =
+        usesSameProxyAndTokenUrl(integration, *stored) && (permissions.mayMoveSecrets || goesToSamePlace(draft, integration, *stored));
     if (!kept.empty() && !mayKeep)
         return badIntegration(integration, u"%1: expected it anew, since the address has changed"_s.arg(fromUtf8(*kept.begin())));
     return {};
@@ -273,14 +274,16 @@ Result<void> sealSecrets(NotificationConfigStore &store, OrgId orgId, Integratio
     return {};
 }
 
-Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredIntegration *stored, const IntegrationPermissions &permissions)
+Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredIntegration *stored,
+                                    const IntegrationPermissions &permissions)
 {
     StoredIntegration integration = draft.integration;
     const bool isSameType = stored && stored->type == integration.type;
     integration.isWithheld = integration.isWithheld || (stored && stored->isWithheld);
     integration.origin = isSameType ? stored->origin : integration.origin;
     return keepHiddenValues(integration, draft, stored, permissions)
-        .and_then([&] { return permissions.isAdministrator ? Result<void>() : checkProxyIsKept(integration, isSameType ? stored : nullptr); })
+        .and_then(
+            [&] { return permissions.isAdministrator ? Result<void>() : checkProxyIsKept(integration, isSameType ? stored : nullptr); })
         .and_then([&] {
             const bool isChanged = !isSameType || leavesOfStored(integration) != leavesOfStored(*stored);
             if (!isChanged)

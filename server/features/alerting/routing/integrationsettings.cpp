@@ -146,7 +146,8 @@ bool IntegrationSettings::hasCredentials() const
 {
     const auto holdsOne = [this](const IntegrationOption &option) {
         const std::string set = given(option.name);
-        return option.isSecret ? !set.empty() : option.kind == IntegrationOption::Kind::AddressTemplate && withoutUrlCredentials(set) != set;
+        return option.isSecret ? !set.empty()
+                               : option.kind == IntegrationOption::Kind::AddressTemplate && withoutUrlCredentials(set) != set;
     };
     return !m_secrets.empty() || hasCredentialPair(pairs("headers")) || std::ranges::any_of(m_type->options, holdsOne);
 }

@@ -59,7 +59,9 @@ std::string settingWithoutCredentials(const IntegrationOption *option, const std
 
 SettingsView settingsViewOf(const Principal &caller)
 {
-    return caller.role >= OrgRole::Admin ? SettingsView::Whole : caller.role >= OrgRole::Editor ? SettingsView::Editor : SettingsView::Reader;
+    return caller.role >= OrgRole::Admin    ? SettingsView::Whole
+           : caller.role >= OrgRole::Editor ? SettingsView::Editor
+                                            : SettingsView::Reader;
 }
 
 std::set<std::string> secretNamesOf(const StoredIntegration &integration)

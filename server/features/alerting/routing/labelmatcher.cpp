@@ -61,8 +61,9 @@ Result<void> checkMatcher(const LabelMatcher &matcher)
     if (matcher.label.empty())
         return fail(ErrorCode::InvalidInput, u"a matcher has no label: expected its name, such as severity"_s);
     if (const auto pattern = matcher.isRegex() ? patternOfMatcher(matcher) : nullptr; pattern && !pattern->regex)
-        return fail(ErrorCode::InvalidInput, u"matcher of %1: \"%2\" is no regular expression: %3"_s.arg(
-                                                 fromUtf8(matcher.label), fromUtf8(matcher.value).left(200), pattern->regex.error().detail));
+        return fail(ErrorCode::InvalidInput,
+                    u"matcher of %1: \"%2\" is no regular expression: %3"_s.arg(fromUtf8(matcher.label), fromUtf8(matcher.value).left(200),
+                                                                                pattern->regex.error().detail));
     return {};
 }
 
@@ -115,7 +116,8 @@ Result<std::vector<LabelMatcher>> readMatchers(JsonValue array, ReadFrom source)
         const bool isRegex = body.boolean("isRegex");
         // Labels may contain NUL characters, which BodyReader refuses.
         const JsonValue value = body.value("value");
-        matchers.push_back(makeMatcher(body.text("name").toStdString(), isEqual ? (isRegex ? Matches : Equal) : (isRegex ? MatchesNot : NotEqual),
+        matchers.push_back(makeMatcher(body.text("name").toStdString(),
+                                       isEqual ? (isRegex ? Matches : Equal) : (isRegex ? MatchesNot : NotEqual),
                                        value.isString() ? std::string(value.string()) : body.text("value").toStdString()));
         if (const auto valid = source == ReadFrom::Input ? checkMatcher(matchers.back()) : Result<void>(); !valid)
             body.note(matchers.back().label.empty() ? "name" : "value", valid.error().detail);

@@ -22,7 +22,10 @@ struct LabelMatcher
     std::shared_ptr<const MatcherPattern> pattern{}; // of `value`; without it, each match looks it up
 
     [[nodiscard]] bool isRegex() const { return op == Operator::Matches || op == Operator::MatchesNot; }
-    friend bool operator==(const LabelMatcher &a, const LabelMatcher &b) { return a.label == b.label && a.op == b.op && a.value == b.value; }
+    friend bool operator==(const LabelMatcher &a, const LabelMatcher &b)
+    {
+        return a.label == b.label && a.op == b.op && a.value == b.value;
+    }
 };
 
 /// Input is validated. What is stored was accepted once, and is read as it is.

@@ -71,7 +71,8 @@ Labels groupLabels(const NotificationRoute &route, const Labels &labels, std::st
 }
 
 /// The deepest routes below @p route that match, else @p route itself.
-void addRoutes(std::vector<const NotificationRoute *> &found, const NotificationRoute &route, const Labels &labels, std::string_view ruleUid)
+void addRoutes(std::vector<const NotificationRoute *> &found, const NotificationRoute &route, const Labels &labels,
+               std::string_view ruleUid)
 {
     bool isTaken = false;
     for (const NotificationRoute &child : route.routes) {

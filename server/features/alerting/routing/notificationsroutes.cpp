@@ -25,7 +25,8 @@ constexpr std::string_view templatesPath = "/api/v1/provisioning/templates";
 void writeContactPoint(JsonWriter &json, const QString &pointName, const StoredIntegration &integration, const QStringList &warnings = {})
 {
     json.beginObject().member("uid", integration.uid).member("name", pointName).member("type", integration.type);
-    json.rawMember("settings", redactedSettings(integration, SettingsView::Whole)).member("disableResolveMessage", !integration.tellsResolved);
+    json.rawMember("settings", redactedSettings(integration, SettingsView::Whole))
+        .member("disableResolveMessage", !integration.tellsResolved);
     writeText(json, "provenance", integration.provenance.toStdString());
     writeWarnings(json, warnings);
     json.endObject();
@@ -217,7 +218,8 @@ Result<Response> NotificationsRoutes::addContactPoint(const Request &request, co
         return m_notifications.document(caller.orgId).map([&](NotificationDocument document) {
             const StoredIntegration *made = document.integration(uid).second;
             const StoredIntegration &shown = made ? *made : sent->draft.integration;
-            return Response::json(jsonBody([&](JsonWriter &json) { writeContactPoint(json, sent->name, shown, integrationWarnings(shown)); }), 202);
+            return Response::json(
+                jsonBody([&](JsonWriter &json) { writeContactPoint(json, sent->name, shown, integrationWarnings(shown)); }), 202);
         });
     });
 }

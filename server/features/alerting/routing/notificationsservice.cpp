@@ -174,7 +174,8 @@ Result<QString> NotificationsService::addIntegration(const Principal &caller, co
     if (draft.integration.uid.isEmpty())
         draft.integration.uid = randomUid();
     draft.integration.provenance = provenanceOf(way);
-    const auto integration = sealSecrets(m_store, caller.orgId, draft).and_then([&] { return completed(draft, nullptr, integrationPermissionsOf(caller)); });
+    const auto integration =
+        sealSecrets(m_store, caller.orgId, draft).and_then([&] { return completed(draft, nullptr, integrationPermissionsOf(caller)); });
     if (!integration)
         return tl::unexpected(integration.error());
     return change(

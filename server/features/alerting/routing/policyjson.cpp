@@ -61,7 +61,8 @@ public:
             if (const auto value = each.value.isNull() ? QString() : asText(each.value))
                 add(name, makeMatcher(std::string(each.key), op, value->toStdString()));
             else
-                m_body.note(std::string(name) + '.' + std::string(each.key), u"expected %1, got %2"_s.arg(u"text"_s, shownValue({}, each.value)));
+                m_body.note(std::string(name) + '.' + std::string(each.key),
+                            u"expected %1, got %2"_s.arg(u"text"_s, shownValue({}, each.value)));
         }
     }
     void readTriples(std::string_view name)

@@ -105,7 +105,8 @@ Result<TimeInterval> TimeInterval::read(JsonValue json)
     if (interval && std::ranges::any_of(interval->m_weekdays, [](const Range &each) { return each.first > each.last; }))
         return tl::unexpected(unexpected("weekdays", json["weekdays"].json(), u"\"sunday\" by itself, since weeks begin with it"_s));
     if (interval && std::ranges::any_of(interval->m_days, [](const Range &each) { return each.first < 0 && each.last > 0; }))
-        return tl::unexpected(unexpected("days_of_month", json["days_of_month"].json(), u"a negative last day after a negative first day"_s));
+        return tl::unexpected(
+            unexpected("days_of_month", json["days_of_month"].json(), u"a negative last day after a negative first day"_s));
     return interval;
 }
 

@@ -13,7 +13,8 @@ Result<void> AlertRuleFolders::remove(Transaction &transaction, OrgId orgId, con
 Result<void> AlertRuleFolders::rename(Transaction &transaction, OrgId orgId, const QString &formerUid, const QString &uid)
 {
     const auto rules = m_store.countIn(orgId, formerUid);
-    const auto isInLabels = rules.and_then([&](qint64 count) { return count > 0 ? Result<bool>(true) : m_store.hasSubfolders(orgId, uid); });
+    const auto isInLabels =
+        rules.and_then([&](qint64 count) { return count > 0 ? Result<bool>(true) : m_store.hasSubfolders(orgId, uid); });
     if (!isInLabels || !*isInLabels)
         return isInLabels.map([](bool) {});
     return m_store.nextChange(transaction, orgId).and_then([&](qint64 change) {

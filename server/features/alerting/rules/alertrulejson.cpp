@@ -199,7 +199,9 @@ void writeQueries(JsonWriter &json, const std::vector<AlertQuery> &queries, Rule
         json.beginObject().member("refId", query.refId).member("queryType", query.queryType).key("relativeTimeRange").beginObject();
         json.member("from", static_cast<qint64>(query.from.count())).member("to", static_cast<qint64>(query.to.count())).endObject();
         const bool isOld = query.hasOldExpressionUid && dialect == RuleDialect::Grafana;
-        json.member("datasourceUid", isOld ? oldExpressionSource : std::string_view(query.datasourceUid)).rawMember("model", query.model).endObject();
+        json.member("datasourceUid", isOld ? oldExpressionSource : std::string_view(query.datasourceUid))
+            .rawMember("model", query.model)
+            .endObject();
     }
     json.endArray();
 }

@@ -7,7 +7,8 @@
 namespace mdash {
 
 /// One setting of a rule: as it is stored and as the ruler API and files spell it, and as Grafana's provisioning API does.
-inline constexpr std::string_view missingEvalsField = "missing_series_evals_to_resolve", missingEvalsCamelField = "missingSeriesEvalsToResolve";
+inline constexpr std::string_view missingEvalsField = "missing_series_evals_to_resolve",
+                                  missingEvalsCamelField = "missingSeriesEvalsToResolve";
 
 /// A rule group as people define it.
 struct AlertRuleGroup

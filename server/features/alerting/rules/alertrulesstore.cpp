@@ -178,7 +178,8 @@ Result<qint64> AlertRulesStore::countIn(OrgId orgId, const QString &folderUid, C
 Result<bool> AlertRulesStore::hasSubfolders(OrgId orgId, const QString &folderUid)
 {
     return m_database
-        .selectOne(u"SELECT 1 FROM folder WHERE org_id = ? AND parent_uid = ? LIMIT 1"_s, {orgId, folderUid}, [](const Row &) { return true; })
+        .selectOne(u"SELECT 1 FROM folder WHERE org_id = ? AND parent_uid = ? LIMIT 1"_s, {orgId, folderUid},
+                   [](const Row &) { return true; })
         .map([](const std::optional<bool> &row) { return row.has_value(); });
 }
 

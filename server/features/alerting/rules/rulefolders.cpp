@@ -90,8 +90,8 @@ Result<FolderPlace> RuleFolders::placeOf(OrgId orgId, const QString &name)
 
 Result<RuleFolders::Folder> RuleFolders::find(const Principal &caller, const QString &uidOrTitle, Right least)
 {
-    auto found =
-        m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) { return ruleFolderOf(content, content.folder(uidOrTitle)); });
+    auto found = m_catalogue.read(m_content, caller.orgId,
+                                  [&](const OrgContent &content) { return ruleFolderOf(content, content.folder(uidOrTitle)); });
     if (found && !*found) {
         found = placeOf(caller.orgId, uidOrTitle).and_then([&](const FolderPlace &place) {
             return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {

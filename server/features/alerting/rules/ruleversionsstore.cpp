@@ -82,8 +82,9 @@ Result<std::vector<PastRule>> RuleVersionsStore::deleted(OrgId orgId, Deleted wh
     // Two ranges of the index, where `<> 0` would read every version of every rule.
     const QString range = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at %2 0%3"_s;
     const QString more = which == Deleted::All ? QString() : u" AND "_s + isRuleUidInUse;
-    auto rules = m_database.select(range.arg(pastRuleOutline(), u">"_s, more) + u" UNION ALL "_s + range.arg(pastRuleOutline(), u"<"_s, more),
-                                   {orgId, orgId}, readPastRule);
+    auto rules =
+        m_database.select(range.arg(pastRuleOutline(), u">"_s, more) + u" UNION ALL "_s + range.arg(pastRuleOutline(), u"<"_s, more),
+                          {orgId, orgId}, readPastRule);
     if (rules)
         std::ranges::sort(*rules, std::greater(), &PastRule::deletedAt);
     return rules;
@@ -124,14 +125,14 @@ Result<qint64> RuleVersionsStore::removeOld(qint64 most, Millis historyKeptFor)
 {
     const qint64 keptFor = std::max<qint64>(ruleBinMs, historyKeptFor.count());
     std::map<qint64, qint64> lastToGo; // version, by rule
-    const auto found =
-        m_database.forEach(u"SELECT v.rule_id, v.version FROM alert_rule_version v LEFT JOIN alert_rule r ON r.id = v.rule_id"
-                           " WHERE v.version <= r.version - ? OR (r.id IS NULL AND NOT EXISTS"
-                           " (SELECT 1 FROM alert_rule_version b WHERE b.rule_id = v.rule_id AND ABS(b.deleted_at) > SCANNOW - ?)) LIMIT ?"_s,
-                           {ruleVersionsKept, keptFor, most}, [&](const Row &row) {
-                               qint64 &last = lastToGo[row.integer(0)];
-                               last = std::max(last, row.integer(1));
-                           });
+    const auto found = m_database.forEach(
+        u"SELECT v.rule_id, v.version FROM alert_rule_version v LEFT JOIN alert_rule r ON r.id = v.rule_id"
+        " WHERE v.version <= r.version - ? OR (r.id IS NULL AND NOT EXISTS"
+        " (SELECT 1 FROM alert_rule_version b WHERE b.rule_id = v.rule_id AND ABS(b.deleted_at) > SCANNOW - ?)) LIMIT ?"_s,
+        {ruleVersionsKept, keptFor, most}, [&](const Row &row) {
+            qint64 &last = lastToGo[row.integer(0)];
+            last = std::max(last, row.integer(1));
+        });
     if (!found)
         return tl::unexpected(found.error());
     qint64 rows = 0;

@@ -142,7 +142,8 @@ std::string AlertTemplate::expand(const Labels &labels, const AlertValues &value
     const AlertValue *imported = prometheusResult(values);
     const tmpl::RunOptions options = ruleRunOptions(imported != nullptr);
     RuleVariables variables;
-    variables[OfLabels] = imported ? tmpl::mapOf(imported->labels, tmpl::Collection::Kind::Texts) : tmpl::mapOf(labels, tmpl::Collection::Kind::RuleLabels);
+    variables[OfLabels] =
+        imported ? tmpl::mapOf(imported->labels, tmpl::Collection::Kind::Texts) : tmpl::mapOf(labels, tmpl::Collection::Kind::RuleLabels);
     variables[OfExternalLabels] = noLabels;
     variables[OfExternalUrl] = {std::string(options.rootUrl)};
     if (m_wantsValues)

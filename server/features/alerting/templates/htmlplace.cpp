@@ -20,9 +20,10 @@ bool isHtmlSpace(char c)
 
 bool isUrlAttribute(std::string_view name)
 {
-    constexpr std::array<std::string_view, 14> parts{"href",       "src",  "url",      "uri",      "action", "archive",  "background",
-                                                     "codebase",   "cite", "longdesc", "manifest", "poster", "profile", "usemap"};
-    return name == "data" || std::ranges::any_of(parts, [name](std::string_view part) { return name.find(part) != std::string_view::npos; });
+    constexpr std::array<std::string_view, 14> parts{"href",     "src",  "url",      "uri",      "action", "archive", "background",
+                                                     "codebase", "cite", "longdesc", "manifest", "poster", "profile", "usemap"};
+    return name == "data" ||
+           std::ranges::any_of(parts, [name](std::string_view part) { return name.find(part) != std::string_view::npos; });
 }
 
 /// What is encoded already, for example by `urlquery`, is not encoded again.

@@ -101,7 +101,8 @@ std::string hexadecimalRealText(double size, int precision)
     std::array<char, widestField + 30> buffer{};
     char *const begin = buffer.data(), *const end = begin + buffer.size();
     constexpr auto hex = std::chars_format::hex;
-    std::string text(begin, (precision < 0 ? std::to_chars(begin, end, fraction, hex) : std::to_chars(begin, end, fraction, hex, precision)).ptr);
+    std::string text(begin,
+                     (precision < 0 ? std::to_chars(begin, end, fraction, hex) : std::to_chars(begin, end, fraction, hex, precision)).ptr);
     text.erase(text.find('p'));
     exponent -= size == 0 || text.front() == '2' ? 0 : 1; // rounding may have carried
     if (text.front() == '2')

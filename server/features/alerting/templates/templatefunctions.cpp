@@ -192,7 +192,8 @@ const Collection &Call::collection(std::size_t place) const
 
 const Function *findFunction(std::string_view name)
 {
-    for (const auto table : {std::span<const Function>(languageTable), textFunctions(), urlFunctions(), numberFunctions(), collectionFunctions()}) {
+    for (const auto table :
+         {std::span<const Function>(languageTable), textFunctions(), urlFunctions(), numberFunctions(), collectionFunctions()}) {
         if (const auto found = std::ranges::find(table, name, &Function::name); found != table.end())
             return &*found;
     }

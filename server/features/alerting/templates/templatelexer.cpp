@@ -160,8 +160,9 @@ Token Lexer::number()
     if (const double real = digits.toDouble(&isRead); isRead)
         return {Token::Kind::Constant, written, {real}};
     const qsizetype prefix = digits.indexOf("0x");
-    if (double real = 0; (prefix == 0 || prefix == 1) && digits.contains('p') &&
-                         std::from_chars(digits.constBegin() + prefix + 2, digits.constEnd(), real, std::chars_format::hex).ptr == digits.constEnd())
+    if (double real = 0;
+        (prefix == 0 || prefix == 1) && digits.contains('p') &&
+        std::from_chars(digits.constBegin() + prefix + 2, digits.constEnd(), real, std::chars_format::hex).ptr == digits.constEnd())
         return {Token::Kind::Constant, written, {digits.startsWith('-') ? -real : real}};
     throw Failure{"expected a number, got " + std::string(written)};
 }

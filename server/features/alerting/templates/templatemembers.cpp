@@ -159,7 +159,8 @@ Member memberOfCollection(const Collection &all, const Call &call)
     if (all.isList())
         return all.kind == Alerts ? methodOfAlerts(all, call) : all.kind == Pairs ? methodOfPairs(all.items, call) : std::nullopt;
     const Value *found = all.find(call.name);
-    if (Member result = !found && (all.kind == Texts || all.kind == AlertLabels || all.kind == RuleLabels) ? methodOfLabels(all, call) : std::nullopt)
+    if (Member result =
+            !found && (all.kind == Texts || all.kind == AlertLabels || all.kind == RuleLabels) ? methodOfLabels(all, call) : std::nullopt)
         return result;
     if (!call.values.empty())
         call.refuse("no arguments", std::to_string(call.values.size()));

@@ -52,9 +52,8 @@ Value escapedScript(const Call &call)
 Value withCapitalInitials(const std::string &text)
 {
     bool isInWord = false;
-    return withEachCharacter(text, [&](char32_t c) {
-        return std::exchange(isInWord, QChar::isLetterOrNumber(c) || c == '_') ? c : QChar::toTitleCase(c);
-    });
+    return withEachCharacter(
+        text, [&](char32_t c) { return std::exchange(isInWord, QChar::isLetterOrNumber(c) || c == '_') ? c : QChar::toTitleCase(c); });
 }
 
 /// As Alertmanager: the rest of each word becomes lower case, and a single apostrophe, dot or colon does not end a word.

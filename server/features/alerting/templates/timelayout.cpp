@@ -11,9 +11,10 @@ namespace mdash::tmpl {
 namespace {
 
 /// Each stands before those that are its beginning.
-constexpr std::string_view layoutWords[] = {
-    "January", "Jan", "Monday", "Mon", "MST", "2006", "__2", "002", "01", "02", "03", "04", "05", "06", "15", "_2", "1", "2", "3", "4", "5",
-    "PM", "pm", "-070000", "-07:00:00", "-07:00", "-0700", "-07", "Z070000", "Z07:00:00", "Z07:00", "Z0700", "Z07"};
+constexpr std::string_view layoutWords[] = {"January", "Jan",     "Monday",    "Mon",    "MST",   "2006",    "__2",       "002",    "01",
+                                            "02",      "03",      "04",        "05",     "06",    "15",      "_2",        "1",      "2",
+                                            "3",       "4",       "5",         "PM",     "pm",    "-070000", "-07:00:00", "-07:00", "-0700",
+                                            "-07",     "Z070000", "Z07:00:00", "Z07:00", "Z0700", "Z07"};
 constexpr std::array<std::string_view, 12> layoutMonths{"January", "February", "March",     "April",   "May",      "June",
                                                         "July",    "August",   "September", "October", "November", "December"};
 constexpr std::array<std::string_view, 7> layoutWeekdays{"Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"};
@@ -63,8 +64,8 @@ std::string offsetText(int offset, std::string_view word)
         return "Z";
     const std::string colon = word.find(':') == std::string_view::npos ? "" : ":";
     const int seconds = std::abs(offset);
-    const std::string text =
-        (offset < 0 ? "-" : "+") + withDigits(seconds / 3'600, 2) + colon + withDigits(seconds / 60 % 60, 2) + colon + withDigits(seconds % 60, 2);
+    const std::string text = (offset < 0 ? "-" : "+") + withDigits(seconds / 3'600, 2) + colon + withDigits(seconds / 60 % 60, 2) + colon +
+                             withDigits(seconds % 60, 2);
     return text.substr(0, word.size());
 }
 
@@ -104,7 +105,8 @@ public:
             if (word.empty() && layout.front() == ' ') { // any number of spaces fit any other
                 m_fits = m_rest.empty() || m_rest.front() == ' ';
                 layout.remove_prefix(std::min(layout.find_first_not_of(' '), layout.size()));
-                while (take(" ")) {}
+                while (take(" ")) {
+                }
             } else if (word.empty()) {
                 m_fits = take(layout.substr(0, 1));
                 layout.remove_prefix(1);

@@ -183,7 +183,9 @@ QFuture<Result<ElasticValues>> ElasticBackend::optionsOfQuery(const DataSourceSe
     query.model = model.root().json();
     query.queryType = model.root()["queryType"].string();
     query.appliesFormat = false;
-    const auto sent = readElasticTarget(query, ElasticOptions(source)).and_then([&](const ElasticTarget &target) { return elasticQuery(source, target); });
+    const auto sent = readElasticTarget(query, ElasticOptions(source)).and_then([&](const ElasticTarget &target) {
+        return elasticQuery(source, target);
+    });
     if (!sent)
         return readyFuture(Result<ElasticValues>(tl::unexpected(sent.error())));
     return ask<ElasticValues>(sent->request, [model, read = sent->read](EgressResponse response) {

@@ -18,11 +18,13 @@ namespace {
 /// A type with a field or a script is sent, and the server refuses one that it does not know. Any other would be left out silently.
 void checkElasticMetric(ModelReader &reader, const JsonValue &metric)
 {
-    static const std::set<std::string_view> types{"count", "avg", "sum", "min", "max", "extended_stats", "percentiles", "cardinality",
-                                                  "rate", "top_metrics", "bucket_script", "logs", "raw_data", "raw_document"};
+    static const std::set<std::string_view> types{"count",          "avg",         "sum",         "min",         "max",
+                                                  "extended_stats", "percentiles", "cardinality", "rate",        "top_metrics",
+                                                  "bucket_script",  "logs",        "raw_data",    "raw_document"};
     const std::string_view type = metric["type"].string();
     const JsonValue settings = metric["settings"];
-    const bool isLeftToServer = !type.empty() && !type.ends_with("_bucket") && (!metric["field"].string().empty() || !settings["script"].isNull());
+    const bool isLeftToServer =
+        !type.empty() && !type.ends_with("_bucket") && (!metric["field"].string().empty() || !settings["script"].isNull());
     if (!types.contains(type) && !isElasticPipeline(type) && !isLeftToServer)
         reader.refuse("metrics.type", metric["type"], u"a metric such as count or avg"_s);
     reader.flag("metrics.hide", metric["hide"]);

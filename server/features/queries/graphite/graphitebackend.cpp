@@ -132,7 +132,8 @@ QFuture<Result<std::vector<std::string>>> GraphiteBackend::variableValues(const 
         fromUtf8(model.string(model["target"].string(model["query"].string()))).trimmed().replace("$__searchFilter"_L1, "*"_L1);
     ModelReader reader(model["refId"].string("A"));
     const JsonValue given = model["queryType"];
-    const std::string_view type = isLeftoverQueryType(given.string()) ? "" : reader.choice("queryType", given, {"Default", "Value", "Metric Name"});
+    const std::string_view type =
+        isLeftoverQueryType(given.string()) ? "" : reader.choice("queryType", given, {"Default", "Value", "Metric Name"});
     const bool wantsPoints = type == "Value";
     DataQuery asked;
     asked.range = range;

@@ -72,7 +72,8 @@ struct FluxHeader
     /// The first columns number the results and tables. A tag may have the same name.
     [[nodiscard]] bool isData(std::size_t index) const
     {
-        return !names[index].empty() && !(index == 1 && names[index] == "result") && !(index <= 2 && names[index] == "table" && !isGroup(index));
+        return !names[index].empty() && !(index == 1 && names[index] == "result") &&
+               !(index <= 2 && names[index] == "table" && !isGroup(index));
     }
     /// The bounds of the query's time range, which would give a series another identity at each evaluation.
     [[nodiscard]] bool isBound(std::size_t index) const { return names[index] == "_start" || names[index] == "_stop"; }
@@ -117,7 +118,9 @@ FluxTable fluxTableOf(const FluxHeader &header, const Row &row)
         labels.clear();
     }
     // Panels and rules take the first time as that of the row.
-    std::ranges::stable_sort(table.columns, {}, [&](std::size_t i) { return header.names[i] == "_time" ? 0 : header.typeAt(i) == FieldType::Time ? 1 : 2; });
+    std::ranges::stable_sort(table.columns, {}, [&](std::size_t i) {
+        return header.names[i] == "_time" ? 0 : header.typeAt(i) == FieldType::Time ? 1 : 2;
+    });
     table.addFields(header);
     std::vector<Field> &fields = table.frame.fields;
     if (fields.size() == 2 && fields[0].name == "_time" && fields[1].name == "_value") {

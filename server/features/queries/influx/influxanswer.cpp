@@ -135,7 +135,9 @@ std::optional<std::string> takeAliasPattern(std::string_view &text, const Influx
     }
     if (!text.starts_with('$'))
         return std::nullopt;
-    const auto lengthOf = [rest = text.substr(1)](auto isPart) { return static_cast<std::size_t>(std::ranges::find_if_not(rest, isPart) - rest.begin()); };
+    const auto lengthOf = [rest = text.substr(1)](auto isPart) {
+        return static_cast<std::size_t>(std::ranges::find_if_not(rest, isPart) - rest.begin());
+    };
     const auto value = take(1, lengthOf([](char c) { return isWord(c) || c == '-' || c == '@'; }), 0);
     return value ? value : take(1, lengthOf(isWord), 0);
 }
@@ -209,7 +211,9 @@ std::vector<InfluxTableColumn> influxTableColumns(const std::vector<InfluxSeries
         for (std::size_t index = 0; index < series.columns.size(); ++index)
             add(series.columns[index], false, influxColumnType(rows, index, series.columns[index]));
     }
-    std::ranges::stable_sort(columns, {}, [](const InfluxTableColumn &each) { return each.type == FieldType::Time ? 0 : each.isTag ? 1 : 2; });
+    std::ranges::stable_sort(columns, {}, [](const InfluxTableColumn &each) {
+        return each.type == FieldType::Time ? 0 : each.isTag ? 1 : 2;
+    });
     return columns;
 }
 
@@ -241,7 +245,8 @@ Result<Frames> influxTable(const std::vector<InfluxSeries> &all, const InfluxTar
     Frame table = emptyFrame({}, target);
     table.meta.preferredVisualisationType = "table";
     for (const InfluxTableColumn &column : columns)
-        table.fields.push_back(plainField(column.type == FieldType::Time ? "Time" : column.name, Column(column.type.value_or(FieldType::Number))));
+        table.fields.push_back(
+            plainField(column.type == FieldType::Time ? "Time" : column.name, Column(column.type.value_or(FieldType::Number))));
     for (const InfluxSeries &series : all)
         appendToInfluxTable(table, columns, series);
     return Frames{std::move(table)};

@@ -62,7 +62,8 @@ Result<SentQuery> influxQuery(const DataSourceSettings &source, const InfluxOpti
 {
     return readInfluxTarget(query, options).and_then([&](const InfluxTarget &target) {
         return (target.isFlux ? fluxRequest : influxQlRequest)(source, options, target).map([&](EgressRequest request) {
-            return SentQuery{target.refId, std::move(request), [target](const EgressResponse &response) { return influxFrames(response, target); }};
+            return SentQuery{target.refId, std::move(request),
+                             [target](const EgressResponse &response) { return influxFrames(response, target); }};
         });
     });
 }

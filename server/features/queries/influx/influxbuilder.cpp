@@ -215,7 +215,8 @@ std::optional<std::string> withInfluxFilters(std::string_view text, const JsonVa
     bool isStatementFiltered = false;
     for (std::size_t at = 0; at < text.size(); ++at) {
         written += text[at];
-        const bool endsWhere = at >= 5 && lowered(text.substr(at - 4, 5)) == "where" && !isWord(text[at - 5]) && !startsWithWord(text.substr(at + 1));
+        const bool endsWhere =
+            at >= 5 && lowered(text.substr(at - 4, 5)) == "where" && !isWord(text[at - 5]) && !startsWithWord(text.substr(at + 1));
         if (!endsWhere && text[at] != ';')
             continue;
         lexer.advance(text.substr(lexed, at + 1 - lexed));

@@ -49,10 +49,11 @@ Result<SentQuery> lokiQuery(const DataSourceSettings &source, const DataQuery &q
         form.add("time", nanoseconds(query.range.to));
     else
         form.add("start", nanoseconds(query.range.from)).add("end", nanoseconds(query.range.to)).add("step", promSeconds(target.step.count()));
-    return requestTo(source, target.isInstant ? "loki/api/v1/query" : "loki/api/v1/query_range", form.text()).map([&](EgressRequest request) {
-        return SentQuery{query.refId, std::move(request),
-                         [target, series](EgressResponse response) { return lokiFrames(std::move(response), target, series); }};
-    });
+    return requestTo(source, target.isInstant ? "loki/api/v1/query" : "loki/api/v1/query_range", form.text())
+        .map([&](EgressRequest request) {
+            return SentQuery{query.refId, std::move(request),
+                             [target, series](EgressResponse response) { return lokiFrames(std::move(response), target, series); }};
+        });
 }
 
 /// What a variable asks for: Prometheus' forms, or the object of the query editor.

@@ -35,14 +35,16 @@ Millis lokiStep(ModelReader &reader, const DataQuery &query, const JsonValue &mo
     const auto step = parseMinInterval(given);
     if (!step && !trimmed(given).empty() && !parseDuration(given))
         reader.refuse("step", model["step"], u"a duration such as 1m"_s);
-    return std::max<Millis>(std::min<Millis>(step.value_or(query.interval), std::chrono::years(100)) * resolution, safeInterval(query.range));
+    return std::max<Millis>(std::min<Millis>(step.value_or(query.interval), std::chrono::years(100)) * resolution,
+                            safeInterval(query.range));
 }
 
 /// `queryType` decides; queries from before it have `instant`.
 bool isLokiInstant(ModelReader &reader, const DataQuery &query, const JsonValue &model)
 {
     const JsonValue given = model["queryType"];
-    const std::string_view type = isLeftoverQueryType(given.string()) ? "" : reader.choice("queryType", given, {"range", "instant", "stream"});
+    const std::string_view type =
+        isLeftoverQueryType(given.string()) ? "" : reader.choice("queryType", given, {"range", "instant", "stream"});
     if (type == "instant" || (query.queryType == "instant" && (type.empty() || query.isOfLegacyRule)))
         return true;
     return reader.flag("instant", model["instant"]) && (type.empty() || query.isOfLegacyRule);

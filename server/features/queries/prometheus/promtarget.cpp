@@ -161,7 +161,8 @@ Result<PromTarget> readPromTarget(const DataQuery &query, const PromOptions &opt
                                                  "\" is not applied: expected a duration such as 1m."});
     target.expr = replacePromMacros(expr, query.range, target.step, rateWindowOf(query, minStep, target.step, options));
     constexpr double farthestOffset = 1e12; // seconds; keeps the sums below within 64 bits
-    const auto offset = static_cast<qint64>(std::clamp(asNumber(model["utcOffsetSec"]).value_or(0), -farthestOffset, farthestOffset)) * 1000;
+    const auto offset =
+        static_cast<qint64>(std::clamp(asNumber(model["utcOffsetSec"]).value_or(0), -farthestOffset, farthestOffset)) * 1000;
     const auto aligned = [&](TimePoint time) {
         return TimePoint(Millis(alignedDown(time.time_since_epoch().count(), target.step.count(), offset)));
     };

@@ -12,11 +12,11 @@ namespace mdash {
 struct PromVariable
 {
     enum class Kind {
-        LabelNames,  // label_names(), label_names(metric)
+        LabelNames, // label_names(), label_names(metric)
         LabelValues, // label_values(label), label_values(selector, label)
-        Metrics,     // metrics(regexp)
+        Metrics, // metrics(regexp)
         QueryResult, // query_result(expr)
-        Series       // anything else: a selector
+        Series // anything else: a selector
     };
     Kind kind = Kind::Series;
     std::string label;    // of LabelValues

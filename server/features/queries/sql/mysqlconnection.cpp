@@ -37,7 +37,9 @@ bool isOfMySqlClient(unsigned error)
 /// The client library reports errno as a number, and after a refused connection it is still that of the pending connect().
 std::string mySqlConnectReason(unsigned error, std::string_view words)
 {
-    const auto hasErrno = [words](int number) { return words.ends_with(std::to_string(number) + ')') || words.ends_with(": " + std::to_string(number)); };
+    const auto hasErrno = [words](int number) {
+        return words.ends_with(std::to_string(number) + ')') || words.ends_with(": " + std::to_string(number));
+    };
     if (error == CR_SSL_CONNECTION_ERROR)
         return "TLS: " + std::string(words);
     if (hasErrno(ETIMEDOUT))

@@ -96,12 +96,14 @@ private:
     Result<void> checkStaysReadOnly(const std::string &statement)
     {
         constexpr int firstSafeVersion = 160'000;
-        const std::string words = m_allowsWrites || PQserverVersion(m_session.get()) >= firstSafeVersion ? std::string() : whatMayResetReadOnly(statement);
+        const std::string words =
+            m_allowsWrites || PQserverVersion(m_session.get()) >= firstSafeVersion ? std::string() : whatMayResetReadOnly(statement);
         if (words.empty())
             return {};
-        const PostgresAnswer writable(PQexec(m_session.get(), "SELECT 1 FROM pg_catalog.pg_sequence s, pg_catalog.pg_roles r"
-                                                              " WHERE pg_catalog.pg_has_role(session_user, r.oid, 'MEMBER')"
-                                                              " AND pg_catalog.has_sequence_privilege(r.oid, s.seqrelid, 'USAGE, UPDATE') LIMIT 1"),
+        const PostgresAnswer writable(PQexec(m_session.get(),
+                                             "SELECT 1 FROM pg_catalog.pg_sequence s, pg_catalog.pg_roles r"
+                                             " WHERE pg_catalog.pg_has_role(session_user, r.oid, 'MEMBER')"
+                                             " AND pg_catalog.has_sequence_privilege(r.oid, s.seqrelid, 'USAGE, UPDATE') LIMIT 1"),
                                       PQclear);
         if (PQresultStatus(writable.get()) == PGRES_TUPLES_OK && PQntuples(writable.get()) == 0)
             return {};

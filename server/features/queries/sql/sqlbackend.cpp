@@ -106,10 +106,9 @@ QFuture<Result<std::vector<std::string>>> SqlBackend::variableValues(const DataS
     const auto database = readSqlSource(source, m_flavour, {m_pool.limits().timeout, std::min(m_pool.limits().rows, mostValues)});
     // Pickers search among all values themselves.
     const QString text = fromUtf8(model.string(model["rawSql"].string(model["query"].string()))).replace("$__searchFilter"_L1, "%"_L1);
-    return thenOn(m_executor, askSql(m_pool, database, text.toStdString(), asked, true).table,
-                  [document](const Result<Frame> &table) {
-                      return table.and_then([&](const Frame &rows) { return optionsInTable(rows, document.root()["meta"]); });
-                  });
+    return thenOn(m_executor, askSql(m_pool, database, text.toStdString(), asked, true).table, [document](const Result<Frame> &table) {
+        return table.and_then([&](const Frame &rows) { return optionsInTable(rows, document.root()["meta"]); });
+    });
 }
 
 } // namespace mdash

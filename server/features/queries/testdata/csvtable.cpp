@@ -98,9 +98,8 @@ std::optional<QString> isoDateOfCsvCell(const QString &cell, const QString &form
 void readCsvDates(CsvTable &table, std::size_t column)
 {
     const auto isIn = [&](const QString &format) {
-        return rewriteCsvColumn(table, column, [&](const QString &cell) {
-            return isoDateOfCsvCell(cell, format) ? std::optional(cell) : std::nullopt;
-        });
+        return rewriteCsvColumn(table, column,
+                                [&](const QString &cell) { return isoDateOfCsvCell(cell, format) ? std::optional(cell) : std::nullopt; });
     };
     QStringList formats{u"yyyy/M/d"_s, u"d.M.yyyy"_s, u"d/M/yyyy"_s, u"M/d/yyyy"_s};
     formats.removeIf(std::not_fn(isIn));
@@ -139,16 +138,17 @@ Result<CsvTable> readCsvCells(std::string_view text, char separator)
     CsvTable table{takeFilledCsvRow(text, separator), {}, {}};
     for (CsvCells row; !(row = takeFilledCsvRow(text, separator)).empty();) {
         if (row.size() > table.header.size())
-            return fail(ErrorCode::InvalidInput, u"CSV row %1 has %2 cells: expected at most %3, as the first row has"_s
-                                                     .arg(table.rows.size() + 2)
-                                                     .arg(row.size())
-                                                     .arg(table.header.size()));
+            return fail(ErrorCode::InvalidInput,
+                        u"CSV row %1 has %2 cells: expected at most %3, as the first row has"_s.arg(table.rows.size() + 2)
+                            .arg(row.size())
+                            .arg(table.header.size()));
         table.rows.push_back(std::move(row));
         if (table.rows.size() > maxCsvRows)
             return fail(ErrorCode::TooLarge, u"The CSV text has more than %1 rows"_s.arg(maxCsvRows));
     }
     const auto hasSecondCell = [](const CsvCells &row) { return row.size() > 1 && !row[1].empty(); };
-    const bool namesOnlyFirst = table.header.size() > 1 && std::all_of(table.header.begin() + 1, table.header.end(), std::mem_fn(&std::string::empty));
+    const bool namesOnlyFirst =
+        table.header.size() > 1 && std::all_of(table.header.begin() + 1, table.header.end(), std::mem_fn(&std::string::empty));
     if (namesOnlyFirst && std::ranges::any_of(table.rows, hasSecondCell))
         return fail(ErrorCode::InvalidInput, csvTitleProblem());
     return table;

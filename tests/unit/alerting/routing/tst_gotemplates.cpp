@@ -31,8 +31,8 @@ private Q_SLOTS:
         QFETCH(const QString, text);
         QFETCH(const QString, expected);
         using Limits = std::numeric_limits<double>;
-        const tmpl::Value dot = tmpl::mapOf(
-            std::map<std::string, tmpl::Value>{{"NaN", {Limits::quiet_NaN()}}, {"Inf", {Limits::infinity()}}, {"MinusInf", {-Limits::infinity()}}});
+        const tmpl::Value dot = tmpl::mapOf(std::map<std::string, tmpl::Value>{
+            {"NaN", {Limits::quiet_NaN()}}, {"Inf", {Limits::infinity()}}, {"MinusInf", {-Limits::infinity()}}});
         const auto expanded = tmpl::parse(text.toStdString()).and_then([&](const tmpl::Template &parsed) {
             return tmpl::Run({.steps = 200'000, .longestOutput = 100'000}).expand(parsed, dot);
         });

@@ -33,7 +33,8 @@ private Q_SLOTS:
         const char *const berlin = R"({"times":[{"start_time":"08:00","end_time":"09:00"}],"location":"Europe/Berlin"})";
         row("winter time", berlin, "2026-12-21T07:30:00Z", true);
         row("summer time", berlin, "2026-07-21T07:30:00Z", false);
-        row("a link to a zone", R"({"times":[{"start_time":"22:00","end_time":"24:00"}],"location":"US/Eastern"})", "2026-12-21T03:30:00Z", true);
+        row("a link to a zone", R"({"times":[{"start_time":"22:00","end_time":"24:00"}],"location":"US/Eastern"})", "2026-12-21T03:30:00Z",
+            true);
         row("all members have to hold", R"({"weekdays":["monday"],"months":["may"]})", "2026-12-21T05:00:00Z", false);
     }
     void contains()
