@@ -7,10 +7,19 @@ import re
 import subprocess
 import sys
 
-from changes import BASE, ROOT, TIDIED, Change, changes, has_history
+from changes import BASE, ROOT, TIDIED, Change, changes, git, has_history
 from tidy import clang_tidy
 
 NODE_TOOLS = ROOT / "server/web/node_modules/.bin"
+MAY_USE_JSON_DEFAULTS = (
+    # documents that a node has written
+    "delivery/", "routing/notificationdocument.cpp", "rules/alertruledefinition.cpp", "integrations/urltemplate.cpp",
+    # responses of notification services
+    "integrations/pushover.cpp", "integrations/serviceexchange.cpp", "integrations/slack.cpp", "integrations/telegram.cpp",
+    # accessors of the same name that return an error (YAML) or nothing (templates)
+    "files/", "import/", "templates/templateprint.cpp",
+    # checked by a BodyReader before
+    "rehearsal/rehearsalfeature.cpp")
 
 
 def complaints(*commands: list) -> list[str]:
@@ -48,7 +57,15 @@ def tidy(_: bool) -> list[str]:
     return clang_tidy(changes(".cpp", ".h", since=BASE if reads_all else TIDIED))
 
 
+def json_defaults(_: bool) -> list[str]:
+    """`value["x"].integer()` is 0 for "90" and for "soon". In alerting, only what no user has written may be read that way."""
+    lines = git("grep", "--untracked", "-nE", r"\]\.(number|integer|boolean)\(", "--", "server/features/alerting").splitlines()
+    return [f"{line}\nRead it with BodyReader, asNumber() or asBoolean()." for line in lines
+            if not line.removeprefix("server/features/alerting/").startswith(MAY_USE_JSON_DEFAULTS)]
+
+
 CHECKS = {
+    "json-defaults": json_defaults,
     "clang-format": clang_format,
     "prettier": prettier,
     "ruff": lambda _: on_changed_lines(

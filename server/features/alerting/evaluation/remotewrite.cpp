@@ -1,5 +1,6 @@
 #include "features/alerting/evaluation/remotewrite.h"
 
+#include "api/bodyreader.h"
 #include "base/json.h"
 #include "base/utf8.h"
 
@@ -71,7 +72,7 @@ Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const
     if (target.type != "prometheus" && target.type != "victoriametrics-metrics-datasource")
         return fail(ErrorCode::InvalidInput,
                     u"target_datasource_uid names one of type %1, expected a Prometheus"_s.arg(fromUtf8(target.type)));
-    if (!options["allowAsRecordingRulesTarget"].boolean(true))
+    if (!asBoolean(options["allowAsRecordingRulesTarget"]).value_or(true))
         return fail(ErrorCode::InvalidInput, u"the data source has allowAsRecordingRulesTarget switched off"_s);
     const std::string_view kind = options["prometheusType"].string();
     auto request = requestTo(target, kind == "Mimir" || kind == "Cortex" ? "api/v1/push" : "api/v1/write");

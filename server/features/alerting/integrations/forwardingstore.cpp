@@ -1,5 +1,6 @@
 #include "features/alerting/integrations/forwardingstore.h"
 
+#include "api/bodyreader.h"
 #include "base/json.h"
 #include "features/alerting/outbox/flush.h"
 #include "features/alerting/states/alertstatesstore.h"
@@ -28,7 +29,7 @@ Result<std::vector<AlertmanagerSource>> ForwardingStore::sources()
     std::vector<AlertmanagerSource> found;
     const auto add = [&](const Row &row) {
         const auto settings = JsonDocument::parse(row.utf8(3));
-        if (!settings || !settings->root()["handleGrafanaManagedAlerts"].boolean())
+        if (!settings || !asBoolean(settings->root()["handleGrafanaManagedAlerts"]).value_or(false))
             return;
         const std::string url = row.utf8(2);
         const std::string_view kind = settings->root()["implementation"].string();

@@ -1,5 +1,6 @@
 #include "features/alerting/legacy/channelrouting.h"
 
+#include "api/bodyreader.h"
 #include "features/alerting/routing/policyroutes.h"
 
 #include <set>
@@ -14,7 +15,7 @@ void routeToChannels(AlertRule &rule, const JsonValue &alert, const std::vector<
     std::set<qint64> ids;
     for (const JsonValue &each : alert["notifications"].elements()) {
         if (each["uid"].string().empty())
-            ids.insert(each["id"].integer());
+            ids.insert(asText(each["id"]).value_or(QString()).toLongLong());
         else
             uids.insert(each["uid"].text());
     }

@@ -1,5 +1,6 @@
 #include "features/alerting/legacy/panelalert.h"
 
+#include "api/bodyreader.h"
 #include "base/duration.h"
 #include "base/utf8.h"
 #include "features/datasources/builtinsources.h"
@@ -178,7 +179,7 @@ Result<void> readPanelAlert(AlertRule &rule, const PanelModel &panel, const std:
 void gatherPanelsWithAlerts(const std::vector<PanelModel> &panels, std::vector<const PanelModel *> &found)
 {
     for (const PanelModel &panel : panels) {
-        const bool hasAlert = panel.alert.isObject() && panel.alert.size() > 0 && panel.alert["enabled"].boolean(true);
+        const bool hasAlert = panel.alert.isObject() && panel.alert.size() > 0 && asBoolean(panel.alert["enabled"]).value_or(true);
         if (hasAlert && found.size() < mostPanelAlerts)
             found.push_back(&panel);
         gatherPanelsWithAlerts(panel.panels, found);

@@ -1,5 +1,6 @@
 #include "features/alerting/rehearsal/pastanswers.h"
 
+#include "api/bodyreader.h"
 #include "base/json.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
@@ -79,7 +80,7 @@ void PastAnswers::planLoki()
     const auto document = JsonDocument::parse(m_query.model);
     const JsonValue model = document ? document->root() : JsonValue();
     const Millis step = std::max(parseMinInterval(model["step"].string()).value_or(m_query.interval), safeInterval(m_query.range));
-    m_isInstant = m_query.queryType == "instant" || model["instant"].boolean();
+    m_isInstant = m_query.queryType == "instant" || asBoolean(model["instant"]).value_or(false);
     m_step = m_isInstant ? m_grid.interval : step.count();
     m_stretched.queryType.clear();
     m_stretched.model.clear();
