@@ -175,7 +175,9 @@ Result<Response> ExportRoutes::muteTimings(const Request &request, const Princip
         ExportedFile file(request, "muteTimes");
         for (const MuteTiming &timing : document.muteTimings) {
             if (wanted.isEmpty() || timing.name == wanted)
-                file.beginNamed(caller.orgId, timing.name).rawMember("time_intervals", normalizedTimeIntervals(timing.intervals)).endObject();
+                file.beginNamed(caller.orgId, timing.name)
+                    .rawMember("time_intervals", normalizedTimeIntervals(timing.intervals))
+                    .endObject();
         }
         return file.finish();
     });
@@ -194,7 +196,8 @@ Result<std::string> ContactPointExportRoutes::openedSettings(OrgId orgId, const 
         const auto secret = m_configs.open(orgId, integration.uid, name, sealed);
         if (!secret)
             return tl::unexpected(secret.error());
-        settings = withSetting(settings, name, jsonBody([&](JsonWriter &json) { json.value(secret->reveal().toStdString()); }));
+        settings = withSetting(integrationTypeOf(integration.type), settings, name,
+                               jsonBody([&](JsonWriter &json) { json.value(secret->reveal().toStdString()); }));
     }
     return settings;
 }
@@ -211,7 +214,8 @@ Result<Response> ContactPointExportRoutes::contactPoints(const Request &request,
             continue;
         JsonWriter &json = file.beginNamed(caller.orgId, point.name).key("receivers").beginArray();
         for (const StoredIntegration &each : point.integrations) {
-            const auto settings = request.queryBoolean("decrypt") ? openedSettings(caller.orgId, each) : redactedSettings(each, SettingsView::Export);
+            const auto settings =
+                request.queryBoolean("decrypt") ? openedSettings(caller.orgId, each) : redactedSettings(each, SettingsView::Export);
             if (!settings)
                 return tl::unexpected(settings.error());
             json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", file.escaped(*settings));

@@ -1,6 +1,7 @@
 #include "features/alerting/files/notificationfiles.h"
 
 #include "features/alerting/files/alertingyaml.h"
+#include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/templates/templatelibrary.h"
@@ -31,7 +32,9 @@ using AllNotifications = std::map<OrgId, FileNotifications>;
 class NotificationsReader
 {
 public:
-    NotificationsReader(const ProvisioningFile &file, AllNotifications &all, UnreadItems &unread) : m_file(file), m_all(all), m_unread(unread) {}
+    NotificationsReader(const ProvisioningFile &file, AllNotifications &all, UnreadItems &unread)
+        : m_file(file), m_all(all), m_unread(unread)
+    {}
 
     void read()
     {
@@ -160,7 +163,9 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
             rules.report(u"%1 was not applied: %2"_s.arg(what, done.error().detail));
         isComplete = isComplete && done;
     };
-    const auto isKept = [&](const QStringList &provided, const QString &name) { return provided.contains(name) || unread.mayInclude(name); };
+    const auto isKept = [&](const QStringList &provided, const QString &name) {
+        return provided.contains(name) || unread.mayInclude(name);
+    };
     constexpr auto file = ChangedBy::File;
     for (const auto &[orgId, wanted] : all) { // first what policies name, last what they name no more
         const Principal caller = provisioner(orgId);
@@ -178,8 +183,9 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
         for (const auto &[name, draft] : wanted.integrations) {
             marks.integrations.append(draft.integration.uid);
             note(u"contact point "_s + name, m_notifications.putIntegration(caller, name, draft, file));
+            const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable;
             for (const QString &warning : integrationWarnings(draft.integration))
-                rules.tell(u"contact point %1: %2"_s.arg(name, warning));
+                (isSent ? rules.tell : rules.report)(u"contact point %1: %2"_s.arg(name, warning));
         }
         note(u"contact points"_s, addEmptyContactPoints(m_notifications, caller, wanted.contactPoints));
         if (wanted.policies && !wanted.policies->matchers.empty())

@@ -59,7 +59,9 @@ std::string settingWithoutCredentials(const IntegrationOption *option, const std
 
 SettingsView settingsViewOf(const Principal &caller)
 {
-    return caller.role >= OrgRole::Admin ? SettingsView::Whole : caller.role >= OrgRole::Editor ? SettingsView::Editor : SettingsView::Reader;
+    return caller.role >= OrgRole::Admin    ? SettingsView::Whole
+           : caller.role >= OrgRole::Editor ? SettingsView::Editor
+                                            : SettingsView::Reader;
 }
 
 std::set<std::string> secretNamesOf(const StoredIntegration &integration)
@@ -92,7 +94,7 @@ std::string redactedSettings(const StoredIntegration &integration, SettingsView 
 {
     std::string settings = shownSettings(integration, view);
     for (const std::string &name : secretNamesOf(integration))
-        settings = withSetting(settings, name, '"' + std::string(redacted) + '"');
+        settings = withSetting(integrationTypeOf(integration.type), settings, name, '"' + std::string(redacted) + '"');
     return settings;
 }
 
