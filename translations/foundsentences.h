@@ -1304,7 +1304,8 @@ QT_TRANSLATE_NOOP("Server", "%L1 did not answer within %2 s"),
 QT_TRANSLATE_NOOP("Server", "%L1 gave an answer that is not valid HTTP"),
 QT_TRANSLATE_NOOP("Server", "The TLS certificates do not fit: check CA certificate, server name, client certificate and key"),
 QT_TRANSLATE_NOOP("Server", "%L1 broke off, or its answer is not valid HTTP"),
-QT_TRANSLATE_NOOP("Server", "proxy %1"),
+QT_TRANSLATE_NOOP("Server", "%L1 via proxy %2:%3"),
+QT_TRANSLATE_NOOP("Server", "unknown host of the proxy"),
 
 // server/platform/storage
 QT_TRANSLATE_NOOP("Server", "there is no such file that the user who runs this may read"),

@@ -10212,6 +10212,26 @@
         <source>Warning.</source>
         <translation>Warnung.</translation>
     </message>
+    <message id="alerting.currentNoData">
+        <source>A series without a value raises an alert DatasourceNoData. Functions such as abs and round return NaN for null.</source>
+        <translation>Eine Serie ohne Wert löst einen Alarm DatasourceNoData aus. Funktionen wie abs und round liefern NaN für null.</translation>
+    </message>
+    <message id="alerting.currentLabels">
+        <source>Alerts have no empty labels. In annotations, $labels does not contain the labels of the rule.</source>
+        <translation>Alarme haben keine leeren Labels. In Annotationen enthält $labels nicht die Labels der Regel.</translation>
+    </message>
+    <message id="alerting.currentClassic">
+        <source>For a classic condition, $values contains only the series that match.</source>
+        <translation>Bei einer klassischen Bedingung enthält $values nur die Serien, die sie erfüllen.</translation>
+    </message>
+    <message id="alerting.currentSeries">
+        <source>Alerts from Graphite and Flux queries have the same labels as in Grafana.</source>
+        <translation>Alarme aus Graphite- und Flux-Abfragen haben dieselben Labels wie in Grafana.</translation>
+    </message>
+    <message id="alerting.currentQueries">
+        <source>The query type of a Loki query overrides its setting instant. An incomplete InfluxQL result is an error.</source>
+        <translation>Der Abfragetyp einer Loki-Abfrage hat Vorrang vor ihrer Einstellung instant. Ein unvollständiges InfluxQL-Ergebnis ist ein Fehler.</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -18733,10 +18753,6 @@ Browser: %3</translation>
         <translation>erwartet wird eine URL, die mit http://, https:// oder socks5:// beginnt</translation>
     </message>
     <message>
-        <source>proxy %1</source>
-        <translation>Proxy %1</translation>
-    </message>
-    <message>
         <source>regular expression: %L1</source>
         <translation>regulärer Ausdruck: %L1</translation>
     </message>
@@ -18871,6 +18887,14 @@ Browser: %3</translation>
     <message>
         <source>OAuth2 scopes</source>
         <translation>OAuth2-Scopes</translation>
+    </message>
+    <message>
+        <source>%L1 via proxy %2:%3</source>
+        <translation>%L1 über den Proxy %2:%3</translation>
+    </message>
+    <message>
+        <source>unknown host of the proxy</source>
+        <translation>unbekannter Host des Proxys</translation>
     </message>
 </context>
 <context>

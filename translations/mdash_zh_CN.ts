@@ -10152,6 +10152,26 @@
         <source>Warning.</source>
         <translation>警告。</translation>
     </message>
+    <message id="alerting.currentNoData">
+        <source>A series without a value raises an alert DatasourceNoData. Functions such as abs and round return NaN for null.</source>
+        <translation>没有值的序列会触发 DatasourceNoData 告警。abs、round 等函数对 null 返回 NaN。</translation>
+    </message>
+    <message id="alerting.currentLabels">
+        <source>Alerts have no empty labels. In annotations, $labels does not contain the labels of the rule.</source>
+        <translation>告警不含空标签。在注解中，$labels 不包含规则的标签。</translation>
+    </message>
+    <message id="alerting.currentClassic">
+        <source>For a classic condition, $values contains only the series that match.</source>
+        <translation>对于经典条件，$values 只包含满足条件的序列。</translation>
+    </message>
+    <message id="alerting.currentSeries">
+        <source>Alerts from Graphite and Flux queries have the same labels as in Grafana.</source>
+        <translation>来自 Graphite 和 Flux 查询的告警，其标签与 Grafana 中的相同。</translation>
+    </message>
+    <message id="alerting.currentQueries">
+        <source>The query type of a Loki query overrides its setting instant. An incomplete InfluxQL result is an error.</source>
+        <translation>Loki 查询的查询类型优先于其 instant 设置。不完整的 InfluxQL 结果视为错误。</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -18673,10 +18693,6 @@ Browser: %3</source>
         <translation>应为以 http://、https:// 或 socks5:// 开头的 URL</translation>
     </message>
     <message>
-        <source>proxy %1</source>
-        <translation>代理 %1</translation>
-    </message>
-    <message>
         <source>regular expression: %L1</source>
         <translation>正则表达式：%L1</translation>
     </message>
@@ -18811,6 +18827,14 @@ Browser: %3</source>
     <message>
         <source>OAuth2 scopes</source>
         <translation>OAuth2 权限范围</translation>
+    </message>
+    <message>
+        <source>%L1 via proxy %2:%3</source>
+        <translation>%L1（经代理 %2:%3）</translation>
+    </message>
+    <message>
+        <source>unknown host of the proxy</source>
+        <translation>代理的主机未知</translation>
     </message>
 </context>
 <context>
