@@ -3,6 +3,8 @@
 #include "frames/transformcontext.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <cmath>
 #include <numeric>
 
@@ -45,6 +47,12 @@ std::vector<double> fittedPolynomial(const FitPoints &points, int degree, const 
     return fitted;
 }
 
+std::string polynomialName(int degree)
+{
+    static constexpr std::array names{"Linear", "Quadratic", "Cubic", "Quartic", "Quintic", "Sextic", "Septic", "Octic", "Nonic", "Decic"};
+    return std::string(names.at(static_cast<std::size_t>(degree - 1))) + " polynomial";
+}
+
 Result<Frame> regressionOf(const Field &x, const Field &y, const std::string &name, const TransformContext &context)
 {
     FitPoints points = finitePairs(x.values, y.values);
@@ -54,86 +62,174 @@ Result<Frame> regressionOf(const Field &x, const Field &y, const std::string &na
     const auto count = static_cast<int>(std::clamp(context.options["predictionCount"].number(100), 2.0, 10'000.0));
     const bool isLine = context.text("modelType") != "polynomial";
     const int degree = isLine ? 1 : static_cast<int>(std::clamp(context.options["degree"].number(2), 1.0, 10.0));
+    const auto [least, greatest] = std::ranges::minmax(finitePairs(x.values, x.values)); // also of rows without y
     std::vector<double> at;
     for (int i = 0; i < count; ++i)
-        at.push_back(std::lerp(points.front().first, points.back().first, i / (count - 1.0)));
-    Field predicted = plainField(name + " predicted", Column::numbers(fittedPolynomial(points, degree, at)));
-    predicted.config.displayNameFromDS = predicted.name;
+        at.push_back(std::lerp(least.first, greatest.first, i / (count - 1.0)));
+    Field predicted = plainField(name, Column::numbers(fittedPolynomial(points, degree, at)));
     predicted.config.unit = y.config.unit;
     Field along = plainField(x.name, columnOf(std::vector<Reduced>(at.begin(), at.end()), x.type()));
     along.config.displayName = x.config.displayName;
-    return Frame{{}, {}, {}, {std::move(along), std::move(predicted)}};
+    Frame fitted;
+    fitted.name = (isLine ? std::string("Linear") : polynomialName(degree)) + " regression";
+    fitted.fields = {std::move(along), std::move(predicted)};
+    return fitted;
 }
 
-/// Means of @p window neighbours, which grows narrower at both ends.
-std::vector<double> centredMeans(const std::vector<double> &values, std::size_t window)
+/// Of each @p step th run of @p window points, the middle of its x and the mean of its y.
+FitPoints windowMeans(const FitPoints &points, std::size_t window, std::size_t step = 1)
 {
-    std::vector<double> sums(values.size() + 1);
-    std::partial_sum(values.begin(), values.end(), sums.begin() + 1);
-    std::vector<double> means;
-    for (std::size_t i = 0; i < values.size(); ++i) {
-        const std::size_t begin = i - std::min(i, window / 2);
-        const std::size_t end = std::min(values.size(), i + window - window / 2);
-        means.push_back((sums[end] - sums[begin]) / static_cast<double>(end - begin));
+    FitPoints means;
+    double sum = 0;
+    for (std::size_t last = 0; last < points.size(); ++last) {
+        sum += points[last].second - (last >= window ? points[last - window].second : 0);
+        if (last + 1 >= window && (last + 1 - window) % step == 0)
+            means.emplace_back((points[last + 1 - window].first + points[last].first) / 2, sum / static_cast<double>(window));
     }
     return means;
 }
 
-struct CurveShape
+std::vector<double> deviationsOfCurve(const FitPoints &points)
 {
-    double roughness = 0;
-    double kurtosis = 0;
-};
-
-CurveShape shapeOfCurve(const std::vector<double> &values)
-{
-    const auto count = static_cast<double>(values.size());
-    const double mean = std::accumulate(values.begin(), values.end(), 0.0) / count;
-    double steps = 0, second = 0, fourth = 0;
-    for (std::size_t i = 0; i < values.size(); ++i) {
-        const double square = (values[i] - mean) * (values[i] - mean);
-        const double step = i > 0 ? values[i] - values[i - 1] : 0;
-        steps += step * step;
-        second += square;
-        fourth += square * square;
-    }
-    return {steps, second > 0 ? count * fourth / (second * second) : 0};
+    const double sum = std::accumulate(points.begin(), points.end(), 0.0, [](double all, const auto &one) { return all + one.second; });
+    std::vector<double> deviations;
+    for (const auto &point : points)
+        deviations.push_back(point.second - sum / static_cast<double>(points.size()));
+    return deviations;
 }
 
-/// ASAP (Rong and Bailis): at @p resolution points, the window that is least rough while outliers stand out as before.
-std::size_t smoothingWindow(const std::vector<double> &values, std::size_t resolution)
+struct CurveShape
 {
-    const std::size_t stride = std::max<std::size_t>(values.size() / resolution, 1);
-    const std::vector<double> means = centredMeans(values, stride);
-    std::vector<double> coarse;
-    for (std::size_t i = stride / 2; i < means.size(); i += stride)
-        coarse.push_back(means[i]);
-    CurveShape best = shapeOfCurve(coarse);
+    double roughness = 0; // the standard deviation of the steps
+    double kurtosis = 0; // NaN for a constant
+};
+
+CurveShape shapeOfCurve(const FitPoints &points)
+{
+    const auto count = static_cast<double>(points.size());
+    const double meanStep = (points.back().second - points.front().second) / (count - 1);
+    double steps = 0, second = 0, fourth = 0;
+    for (std::size_t i = 1; i < points.size(); ++i)
+        steps += std::pow(points[i].second - points[i - 1].second - meanStep, 2);
+    for (const double deviation : deviationsOfCurve(points)) {
+        second += deviation * deviation;
+        fourth += deviation * deviation * (deviation * deviation);
+    }
+    return {std::sqrt(steps / (count - 1)), count * fourth / (second * second)};
+}
+
+/// By lag, up to a tenth of the curve. It wraps around at the next power of two, as Grafana's Fourier transform does.
+std::vector<double> autocorrelations(const FitPoints &points)
+{
+    std::vector<double> deviations = deviationsOfCurve(points);
+    deviations.resize(std::bit_ceil(points.size() + 1));
+    std::vector<double> sums((points.size() + 5) / 10);
+    for (std::size_t lag = 0; lag < sums.size(); ++lag) {
+        for (std::size_t i = 0; i < points.size(); ++i)
+            sums[lag] += deviations[i] * deviations[(i + lag) % deviations.size()];
+    }
+    for (std::size_t lag = sums.size(); lag-- > 0;)
+        sums[lag] /= sums[0];
+    return sums;
+}
+
+struct CurvePeriods
+{
+    std::vector<std::size_t> lags;
+    double strongest = 0;
+};
+
+/// The peaks of @p correlations; with fewer than two, every lag follows them.
+CurvePeriods periodsOfCurve(const std::vector<double> &correlations)
+{
+    CurvePeriods periods;
+    for (std::size_t lag = 2; lag + 1 < correlations.size(); ++lag) {
+        if (correlations[lag] > std::max({0.2, correlations[lag - 1], correlations[lag + 1]})) {
+            periods.lags.push_back(lag);
+            periods.strongest = std::max(periods.strongest, correlations[lag]);
+        }
+    }
+    const bool isPeriodic = periods.lags.size() > 1;
+    for (std::size_t lag = 2; !isPeriodic && lag < correlations.size(); ++lag)
+        periods.lags.push_back(lag);
+    return periods;
+}
+
+/// ASAP (Rong and Bailis): the window that is least rough while outliers stand out as before. It tries periods, then bisects what is left.
+std::size_t smoothingWindow(const FitPoints &points)
+{
+    CurveShape best = shapeOfCurve(points);
     std::size_t chosen = 1;
-    for (std::size_t window = 2; window <= coarse.size() / 10; ++window) {
-        const CurveShape shape = shapeOfCurve(centredMeans(coarse, window));
-        if (shape.roughness < best.roughness && shape.kurtosis >= best.kurtosis) {
+    const auto keepsOutliers = [&](std::size_t window) {
+        const CurveShape shape = shapeOfCurve(windowMeans(points, window));
+        if (shape.kurtosis >= best.kurtosis && shape.roughness < best.roughness) {
             best.roughness = shape.roughness;
             chosen = window;
         }
+        return shape.kurtosis >= best.kurtosis;
+    };
+    const std::vector<double> correlations = autocorrelations(points);
+    const auto expectedRoughness = [&](std::size_t window) { return std::sqrt(1 - correlations[window]) / static_cast<double>(window); };
+    const auto [lags, strongest] = periodsOfCurve(correlations);
+    double least = 1;
+    double greatest = static_cast<double>(points.size()) / 10;
+    std::size_t longest = 0; // index of the longest period that keeps outliers
+    for (std::size_t i = lags.size(); i-- > 0 && static_cast<double>(lags[i]) >= least;) {
+        if (expectedRoughness(lags[i]) > expectedRoughness(chosen) || !keepsOutliers(lags[i]))
+            continue;
+        least = std::round(std::fmax(least, static_cast<double>(lags[i]) * std::sqrt((1 - strongest) / (1 - correlations[lags[i]]))));
+        longest = std::max(longest, i);
     }
-    return chosen * stride;
+    if (longest > 0) {
+        least = std::max(least, static_cast<double>(lags[longest] + 1));
+        greatest = longest + 2 < lags.size() ? static_cast<double>(lags[longest + 1]) : greatest;
+    }
+    while (least <= greatest) {
+        const double middle = std::round((least + greatest) / 2);
+        if (keepsOutliers(static_cast<std::size_t>(middle)))
+            least = middle + 1;
+        else
+            greatest = middle - 1;
+    }
+    return chosen;
 }
 
-/// Gaps stay gaps.
-void smoothColumn(Column &column, std::size_t resolution)
+/// The smoothed curve of @p points, which are not empty, at each of @p times. It is level beyond its ends.
+Column smoothedColumn(FitPoints points, const Column &times, std::size_t resolution)
 {
-    std::vector<std::size_t> rows;
-    for (std::size_t row = 0; row < column.size(); ++row) {
-        if (!column.isNull(row) && std::isfinite(column.numbers()[row]))
-            rows.push_back(row);
+    if (const std::size_t stride = points.size() / resolution; stride > 1)
+        points = windowMeans(points, stride, stride);
+    points = windowMeans(points, smoothingWindow(points));
+    std::ranges::sort(points);
+    Column column(FieldType::Number);
+    for (std::size_t row = 0; row < times.size(); ++row) {
+        const auto time = static_cast<double>(times.times()[row]);
+        const auto next = std::ranges::lower_bound(points, time, {}, &FitPoints::value_type::first);
+        if (times.isNull(row))
+            column.appendNull();
+        else if (next == points.begin() || next == points.end())
+            column.append((next == points.end() ? points.back() : points.front()).second);
+        else
+            column.append(std::lerp(next[-1].second, next->second, (time - next[-1].first) / (next->first - next[-1].first)));
     }
-    if (rows.empty())
-        return;
-    const Column present = column.selected(rows);
-    const std::vector<double> means = centredMeans(present.numbers(), smoothingWindow(present.numbers(), resolution));
-    for (std::size_t i = 0; i < rows.size(); ++i)
-        column.setNumber(rows[i], means[i]);
+    return column;
+}
+
+Frame smoothedFrame(const Frame &frame, const Field &time, std::size_t resolution)
+{
+    Frame smooth{"Smoothed", frame.refId, frame.meta, {time}};
+    for (const Field &field : frame.fields) {
+        if (field.type() == FieldType::Number) {
+            FitPoints points = finitePairs(time.values, field.values);
+            if (points.empty())
+                continue;
+            smooth.fields.emplace_back(field).values = smoothedColumn(std::move(points), time.values, resolution);
+            smooth.fields.back().remembered = {};
+        } else if (field.type() != FieldType::Time) {
+            smooth.fields.push_back(field);
+        }
+    }
+    return smooth;
 }
 
 /// The field called @p name; without a name the first of a type but @p taken.
@@ -162,7 +258,6 @@ Result<Frames> regression(Frames frames, const TransformContext &context)
         auto fitted = regressionOf(*x, *y, shown[i][static_cast<std::size_t>(y - frames[i].fields.data())], context);
         if (!fitted)
             return tl::unexpected(fitted.error());
-        fitted->name = frames[i].name; // another one would become part of every series' name
         frames.push_back(*std::move(fitted));
         return frames;
     }
@@ -175,18 +270,11 @@ Result<Frames> regression(Frames frames, const TransformContext &context)
 Result<Frames> smoothing(Frames frames, const TransformContext &context)
 {
     const auto resolution = static_cast<std::size_t>(std::clamp(context.options["resolution"].number(100), 1.0, 1000.0));
-    const auto shown = fieldDisplayNames(frames);
-    for (std::size_t i = 0; i < shown.size(); ++i) {
-        if (std::ranges::count(frames[i].fields, FieldType::Time, &Field::type) == 0)
-            continue;
-        Frame smooth = frames[i];
-        for (std::size_t k = 0; k < smooth.fields.size(); ++k) {
-            if (smooth.fields[k].type() != FieldType::Number)
-                continue;
-            smoothColumn(smooth.fields[k].values, resolution);
-            smooth.fields[k].config.displayName = shown[i][k] + " (smoothed)";
-        }
-        frames.push_back(std::move(smooth));
+    for (std::size_t i = 0, count = frames.size(); i < count; ++i) {
+        const auto time = firstFieldOf(frames[i], FieldType::Time);
+        Frame smooth = time ? smoothedFrame(frames[i], frames[i].fields[*time], resolution) : Frame();
+        if (firstFieldOf(smooth, FieldType::Number))
+            frames.push_back(std::move(smooth));
     }
     return frames;
 }

@@ -26,11 +26,10 @@ Field fieldOfPlaces(std::string name, const Places &places, Read read)
     return plainField(std::move(name), columnOf(values));
 }
 
-/// The way along a great circle.
 struct GeoLeg
 {
-    double heading; // degrees from north
-    double metres;
+    double heading; // degrees from north, on a plane of longitudes and latitudes
+    double metres; // along a great circle
 };
 
 GeoLeg legBetween(const GeoPoint &from, const GeoPoint &to)
@@ -41,7 +40,7 @@ GeoLeg legBetween(const GeoPoint &from, const GeoPoint &to)
     const double east = std::cos(b) * std::sin(apart);
     const double north = std::cos(a) * std::sin(b) - std::sin(a) * std::cos(b) * std::cos(apart);
     const double up = std::sin(a) * std::sin(b) + std::cos(a) * std::cos(b) * std::cos(apart);
-    return {std::fmod(std::atan2(east, north) / radiansPerDegree + 360, 360), std::atan2(std::hypot(east, north), up) * earthRadiusMetres};
+    return {std::fmod(std::atan2(apart, b - a) / radiansPerDegree + 360, 360), std::atan2(std::hypot(east, north), up) * earthRadiusMetres};
 }
 
 std::vector<std::optional<GeoLeg>> legsToNext(const GeoPoints &points)
@@ -52,6 +51,15 @@ std::vector<std::optional<GeoLeg>> legsToNext(const GeoPoints &points)
             legs[row] = legBetween(*points[row], *points[row + 1]);
     }
     return legs;
+}
+
+/// The last row keeps the heading of the one before.
+Field headingField(std::string name, const GeoPoints &points)
+{
+    auto legs = legsToNext(points);
+    if (!legs.empty())
+        legs.back() = legs.size() > 1 ? legs[legs.size() - 2] : GeoLeg{0, 0};
+    return fieldOfPlaces(std::move(name), legs, &GeoLeg::heading);
 }
 
 } // namespace
@@ -80,17 +88,22 @@ Result<Frames> spatial(Frames frames, const TransformContext &context)
     const std::string work = action == "calculate" ? std::string(calculate["calc"].string("heading")) : action;
     if (work != "prepare" && work != "heading" && work != "distance")
         return fail(ErrorCode::InvalidInput, u"%1 is not possible, only prepare, heading and distance are"_s.arg(fromUtf8(work)));
+    std::size_t withoutPlaces = 0;
     for (Frame &frame : frames) {
         const auto points = locateRows(frame, context.options["source"]);
-        if (!points)
+        if (!points && ++withoutPlaces == frames.size())
             return tl::unexpected(points.error());
+        if (!points)
+            continue;
         if (work == "prepare") {
             std::erase_if(frame.fields, [](const Field &field) { return field.name == "longitude" || field.name == "latitude"; });
             frame.fields.push_back(fieldOfPlaces("longitude", *points, &GeoPoint::longitude));
             frame.fields.push_back(fieldOfPlaces("latitude", *points, &GeoPoint::latitude));
         } else {
-            frame.fields.push_back(fieldOfPlaces(std::string(calculate["field"].string(work)), legsToNext(*points),
-                                                 work == "heading" ? &GeoLeg::heading : &GeoLeg::metres));
+            const std::string name(calculate["field"].string(work));
+            frame.fields.push_back(work == "heading" ? headingField(name, *points)
+                                                     : fieldOfPlaces(name, legsToNext(*points), &GeoLeg::metres));
+            frame.fields.back().config.unit = work == "heading" ? "degree" : "lengthm";
         }
     }
     return frames;

@@ -51,7 +51,8 @@ JsonTree FieldConfigTree::take()
 
 std::string_view seriesMatcher(std::string_view alias)
 {
-    return alias.size() > 1 && alias.front() == '/' ? "byRegexp" : "byName";
+    const std::size_t end = alias.find_last_not_of("gimsuy"); // before the flags
+    return alias.starts_with('/') && end > 0 && alias[end] == '/' ? "byRegexp" : "byName";
 }
 
 JsonTree fixedColour(std::string_view colour)

@@ -41,7 +41,7 @@ void addDrawStyle(const JsonTree &old, FieldProperties &properties)
     if (old["bars"].boolean()) {
         properties.emplace_back("custom.drawStyle", "bars");
         properties.emplace_back("custom.fillOpacity", 100);
-    } else if (old["lines"].boolean()) {
+    } else if (old["lines"].boolean(old["bars"].isBool())) {
         properties.emplace_back("custom.drawStyle", "line");
     } else if (old["lines"].isBool() && old["points"].boolean()) {
         properties.emplace_back("custom.drawStyle", "points");
@@ -74,6 +74,8 @@ void addStyle(const JsonTree &old, FieldProperties &properties)
     add("nullPointMode", "custom.spanNulls", [](const JsonTree &value) { return value.text() == "connected"; });
     if (old["dashes"].boolean())
         properties.emplace_back("custom.lineStyle", dashesOf(old));
+    else if (old["dashes"].isBool())
+        properties.emplace_back("custom.lineStyle", JsonTree::object({{"fill", "solid"}}));
     const bool fromLegend = old["legend"].isBool() && !old["legend"].boolean();
     if (fromLegend || old["hideTooltip"].boolean() || old["hiddenSeries"].boolean())
         properties.emplace_back("custom.hideFrom", hiddenFrom(fromLegend, old["hideTooltip"].boolean(), old["hiddenSeries"].boolean()));

@@ -1,4 +1,5 @@
 #include "panels/upgrade/dashboardupgrades.h"
+#include "panels/upgrade/fieldconfigtree.h"
 #include "panels/upgrade/panelupgrades.h"
 
 #include <algorithm>
@@ -59,6 +60,19 @@ void dropWhatIsNoPanel(JsonTree &holder)
         std::erase_if(holder.at("panels").writableElements(), [](const JsonTree &panel) { return !panel.isObject() || isCloneOfRepeat(panel); });
 }
 
+/// Very old singlestats and tables also name the value at which their first colour starts.
+void dropLeadingThresholds(JsonTree &panel, int schemaVersion)
+{
+    const auto drop = [](JsonTree &owner) {
+        if (const std::vector<double> limits = limitsOf(owner["thresholds"]); limits.size() >= 3)
+            owner.set("thresholds", JsonTree::array(JsonTree::Array(limits.begin() + 1, limits.end())));
+    };
+    if (schemaVersion < 9 && panel["type"].text() == "singlestat")
+        drop(panel);
+    if (schemaVersion < 10 && panel["type"].text() == "table" && panel["styles"].isArray())
+        std::ranges::for_each(panel.at("styles").writableElements(), drop);
+}
+
 } // namespace
 
 void assignIds(JsonTree &dashboard)
@@ -108,6 +122,7 @@ void upgradeSettings(JsonTree &dashboard)
 void upgradePanels(JsonTree &dashboard, int schemaVersion)
 {
     forEachPanel(dashboard, [schemaVersion](JsonTree &panel) {
+        dropLeadingThresholds(panel, schemaVersion);
         upgradePanel(panel);
         upgradeMinSpan(panel);
         if (schemaVersion < 31)

@@ -156,7 +156,8 @@ void upgradeGraph(JsonTree &panel)
     const FieldProperties left = axes.empty() ? FieldProperties{} : axisProperties(axes[0]);
     const FieldProperties right = axes.size() < 2 ? FieldProperties{} : axisProperties(axes[1]);
 
-    FieldConfigTree fields;
+    FieldConfigTree fields(panel["fieldConfig"]); // graphs of version 7 have links, names and overrides there
+    fields.defaults().remove("custom");
     for (const auto &[id, value] : left)
         fields.set(id, value);
     setDefaults(panel, fields);

@@ -82,7 +82,7 @@ JsonTree mappingsFromOld(const JsonTree &old)
 
 JsonTree mappingsFromMaps(const JsonTree &panel)
 {
-    const bool ranges = panel["mappingType"].integer(1) == 2;
+    const bool ranges = panel["mappingType"].integer(panel["valueMaps"].elements().empty() ? 2 : 1) == 2;
     return mappingsFromOld(panel[ranges ? "rangeMaps" : "valueMaps"]);
 }
 

@@ -16,10 +16,13 @@ std::string exactly(std::string_view name)
     return pattern + "$/";
 }
 
+/// Panels that went back to time series keep a `tableColumn` that would hide their value.
 bool hasTableTarget(const JsonTree &panel)
 {
     const auto &targets = panel["targets"].elements();
-    return std::any_of(targets.begin(), targets.end(), [](const JsonTree &target) { return target["format"].text() == "table"; });
+    return std::any_of(targets.begin(), targets.end(), [](const JsonTree &target) {
+        return target["format"].text(target["resultFormat"].text(target.has("expr") ? "time_series" : "table")) == "table";
+    });
 }
 
 std::vector<std::string> singlestatColours(const JsonTree &panel)
@@ -112,10 +115,11 @@ void upgradeSinglestat(JsonTree &panel)
     if (panel["nullText"].truthy())
         fields.set("noValue", panel["nullText"]);
     fields.set("mappings", mappingsFromMaps(panel));
-    fields.set("color", JsonTree::object({{"mode", "thresholds"}}));
-    const auto limits = limitsOf(panel["thresholds"]);
-    const bool leading = limits.size() >= 3; // very old ones name the start of the first colour too
-    fields.set("thresholds", thresholdSteps({limits.begin() + (leading ? 1 : 0), limits.end()}, singlestatColours(panel)));
+    const JsonTree &line = panel["sparkline"]["lineColor"];
+    const bool coloursOnlyLine =
+        !isGauge && !panel["colorBackground"].boolean() && !panel["colorValue"].boolean() && panel["sparkline"]["show"].boolean();
+    fields.set("color", coloursOnlyLine && line.truthy() ? fixedColour(line.text()) : JsonTree::object({{"mode", "thresholds"}}));
+    fields.set("thresholds", thresholdSteps(limitsOf(panel["thresholds"]), singlestatColours(panel)));
 
     const std::string column(hasTableTarget(panel) ? panel["tableColumn"].text() : std::string_view());
     JsonTree options = JsonTree::object({{"orientation", "horizontal"}});

@@ -18,7 +18,7 @@ JsonTree transformationsOf(const JsonTree &panel)
     if (old == "timeseries_to_rows")
         return JsonTree::array({transformation("seriesToRows")});
     if (old == "timeseries_to_columns")
-        return JsonTree::array({transformation("joinByField", JsonTree::object({{"byField", "Time"}, {"mode", "outer"}}))});
+        return JsonTree::array({transformation("joinByField", JsonTree::object({{"mode", "outer"}}))});
     if (old == "table")
         return JsonTree::array({transformation("merge")});
     if (old != "timeseries_aggregations")
@@ -87,6 +87,10 @@ void addNumberStyle(const JsonTree &style, FieldProperties &properties)
         properties.emplace_back("unit", style["unit"]);
     if (const auto decimals = style["decimals"].number())
         properties.emplace_back("decimals", *decimals);
+}
+
+void addColourStyle(const JsonTree &style, FieldProperties &properties)
+{
     if (const std::string_view mode = style["colorMode"].text(); !mode.empty()) {
         properties.emplace_back("custom.cellOptions", styledCellOptions(mode));
         properties.emplace_back("thresholds", thresholdSteps(limitsOf(style["thresholds"]), coloursOf(style)));
@@ -106,6 +110,7 @@ FieldProperties propertiesOf(const JsonTree &style)
         properties.emplace_back("unit", "time: " + std::string(style["dateFormat"].text("YYYY-MM-DD HH:mm:ss")));
     if (type == "number")
         addNumberStyle(style, properties);
+    addColourStyle(style, properties);
     if (JsonTree mappings = mappingsFromMaps(style); type == "string" && !mappings.elements().empty())
         properties.emplace_back("mappings", std::move(mappings));
     if (const std::string_view align = style["align"].text(); !align.empty() && align != "auto")
@@ -139,9 +144,9 @@ void upgradeOldTable(JsonTree &panel)
             fields.addOverride(seriesMatcher(pattern), pattern, propertiesOf(style));
         }
     }
-    JsonTree transformations = transformationsOf(panel);
-    for (const JsonTree &later : panel["transformations"].elements())
-        transformations.append(later);
+    JsonTree transformations = JsonTree::array(panel["transformations"].elements());
+    for (JsonTree last = transformationsOf(panel); const JsonTree &step : last.elements())
+        transformations.append(step);
     JsonTree options = JsonTree::object({{"showHeader", panel["showHeader"].boolean(true)}, {"sortBy", sortOf(panel)}});
     if (panel["pageSize"].truthy())
         options.set("footer", JsonTree::object({{"show", false}, {"enablePagination", true}}));

@@ -18,13 +18,17 @@ std::vector<double> dashOf(const JsonValue &style)
     return dash;
 }
 
-/// With the range of its own values where its options set none: a size or colour has nothing to do with the coordinates beside it.
-static PanelField withOwnRange(PanelField field)
+PanelField withOwnRange(PanelField field)
 {
     Reduction reduction(field.field.values);
     field.min = field.options.min.value_or(reduction.number("min").value_or(0));
     field.max = field.options.max.value_or(reduction.number("max").value_or(0));
     return field;
+}
+
+double sizeRatioAt(const PanelField &field, std::size_t row)
+{
+    return field.max > field.min ? ratioOf(field.numberAt(row).value_or(field.min), field.min, field.max) : 0;
 }
 
 MarkStyle::MarkStyle(MarkSizes sizes, const PanelField *size, const PanelField *colour, const ViewContext &context) : m_sizes(sizes)
@@ -40,9 +44,9 @@ MarkStyle::MarkStyle(MarkSizes sizes, const PanelField *size, const PanelField *
 void MarkStyle::addMark(double x, double y, std::size_t row, view::MarkLayer &layer) const
 {
     double size = m_sizes.fixed;
-    if (m_size) { // the area follows the value
-        const double ratio = ratioOf(m_size->numberAt(row).value_or(std::nan("")), m_size->min, m_size->max);
-        size = std::sqrt(std::lerp(m_sizes.least * m_sizes.least, m_sizes.greatest * m_sizes.greatest, ratio));
+    if (m_size) {
+        const double power = m_sizes.byArea ? 2 : 1;
+        size = std::pow(std::lerp(std::pow(m_sizes.least, power), std::pow(m_sizes.greatest, power), sizeRatioAt(*m_size, row)), 1 / power);
     }
     layer.x.push_back(x);
     layer.y.push_back(y);

@@ -14,7 +14,13 @@ inline constexpr std::size_t mostMarks = 20'000;
 struct MarkSizes
 {
     double fixed, least, greatest;
+    bool byArea = false; // the area follows the value, not the diameter
 };
+
+/// With the range of its own values where its options set none: a size or colour has nothing to do with the fields beside it.
+[[nodiscard]] PanelField withOwnRange(PanelField field);
+/// Where the value of @p row lies in the range of @p field, 0…1; 0 without a value or a range.
+[[nodiscard]] double sizeRatioAt(const PanelField &field, std::size_t row);
 
 /// Gives the marks of one frame their size and colour, each by a field if there is one.
 class MarkStyle

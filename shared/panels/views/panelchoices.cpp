@@ -2,6 +2,7 @@
 
 #include "base/regex.h"
 #include "frames/choices.h"
+#include "panels/views/viewbuilders.h"
 
 #include <algorithm>
 #include <array>
@@ -42,7 +43,7 @@ constexpr auto panelOptionChoices = std::to_array<OptionChoice>({
     {"table", "cellHeight", "sm|md|lg|auto"},
     {"table", "footer.reducer.*", {}},
     {"logs", "sortOrder", "Ascending|Descending"},
-    {"logs", "dedupStrategy", "none"},
+    {"logs", "dedupStrategy", "none|exact|numbers|signature"},
     {"text", "mode", "markdown|html|code|text"},
     {"heatmap", "color.mode", "scheme|opacity"},
     {"heatmap", "rowsFrame.layout", "auto|le|ge|unknown"},
@@ -79,6 +80,18 @@ constexpr auto fieldOptionChoices = std::to_array<OptionChoice>({
     {"table", "custom.footer.reducers.*", {}},
 });
 
+/// Below `options`: the kind of panel, and where it names a field that it can be drawn without.
+constexpr auto fieldNameOptions = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"geomap", "layers.*.config.style.size.field"},
+    {"geomap", "layers.*.config.style.color.field"},
+    {"geomap", "layers.*.config.weight.field"},
+    {"canvas", "root.elements.*.background.color.field"},
+    {"canvas", "root.elements.*.border.color.field"},
+    {"canvas", "root.elements.*.config.color.field"},
+    {"canvas", "root.elements.*.connections.*.color.field"},
+    {"canvas", "root.elements.*.connections.*.size.field"},
+});
+
 std::vector<JsonValue> fieldOptionValues(const JsonValue &fieldConfig, std::string_view path)
 {
     std::vector<JsonValue> values = valuesAtPath(fieldConfig["defaults"], path);
@@ -109,6 +122,24 @@ void noticeValues(const OptionChoice &choice, const std::vector<JsonValue> &valu
 }
 
 } // namespace
+
+void noticeMissingField(std::string_view name, std::vector<Notice> &notices)
+{
+    addIgnoredNotice("no field is named \"" + std::string(name) + '"', notices);
+}
+
+void noticeMissingFields(const ViewInput &input, std::vector<Notice> &notices)
+{
+    for (const auto &[type, path] : fieldNameOptions) {
+        if (type != input.panel.type || input.frames.empty())
+            continue;
+        for (const JsonValue &option : valuesAtPath(input.options(), path)) {
+            const std::string name = input.context.replaced(option.string());
+            if (!name.empty() && std::ranges::none_of(input.frames, [&](const PanelFrame &frame) { return frame.named(name) != nullptr; }))
+                noticeMissingField(name, notices);
+        }
+    }
+}
 
 void noticeUnknownChoices(const PanelModel &panel, std::vector<Notice> &notices)
 {

@@ -121,6 +121,8 @@ PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewConte
     const PanelFrames fields = resolveFieldOptions(frames, panel.fieldConfig, defaults, context, view.notices);
     if (kind) {
         kind->build({panel, fields, context}, view);
+        if (view.state == view::PanelState::Done)
+            noticeMissingFields({panel, fields, context}, view.notices);
         if (view.state == view::PanelState::NoData)
             view.noValue = panel.fieldConfig["defaults"]["noValue"].string();
         return view;

@@ -1,30 +1,71 @@
 #include "base/asciitext.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewjoin.h"
+#include "panels/views/panelchoices.h"
 #include "panels/views/viewbuilders.h"
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 namespace mdash {
 namespace {
 
 constexpr int pixelsPerCandle = 3;
 
-/// Takes the series that `options.fields` names out of @p all; else one with a usual name, the first of which is that of the option.
-std::optional<view::Series> takeCandlePart(std::vector<view::Series> &all, const ViewInput &input,
-                                           std::initializer_list<std::string_view> usual)
+/// Finds the series for each part of a candle. One series may serve for several.
+class CandleParts
 {
-    const std::string asked = input.context.replaced(input.options()["fields"][*usual.begin()].string());
-    const auto found = std::ranges::find_if(all, [&](const view::Series &series) {
-        return asked.empty() ? std::ranges::count(usual, lowered(series.name)) > 0 : series.name == asked;
-    });
-    if (found == all.end())
+public:
+    CandleParts(std::vector<view::Series> all, const ViewInput &input, std::vector<Notice> &notices)
+        : m_all(std::move(all)), m_input(input), m_notices(notices)
+    {
+        for (const PanelFrame &frame : input.frames) {
+            for (const PanelField &field : frame.fields)
+                m_ownNames.emplace(field.name, field.field.name);
+        }
+    }
+
+    /// The series that `options.fields` names; else one with a usual name, the first of which is that of the option.
+    std::optional<view::Series> take(std::initializer_list<std::string_view> usual)
+    {
+        if (const std::string name = m_input.context.replaced(m_input.options()["fields"][*usual.begin()].string()); !name.empty()) {
+            if (auto named = takeIf([&](const std::string &one) { return one == name; }))
+                return named;
+            if (!m_all.empty())
+                noticeMissingField(name, m_notices);
+        }
+        return takeIf([&](const std::string &one) { return std::ranges::count(usual, lowered(one)) > 0; });
+    }
+
+    /// The first series whose display name or own name @p fits.
+    template<class Fits>
+    std::optional<view::Series> takeIf(Fits fits)
+    {
+        for (std::size_t i = 0; i < m_all.size(); ++i) {
+            if (fits(m_all[i].name) || fits(m_ownNames[m_all[i].name])) {
+                m_taken.insert(i);
+                return m_all[i];
+            }
+        }
         return std::nullopt;
-    view::Series taken = std::move(*found);
-    all.erase(found);
-    return taken;
-}
+    }
+
+    void moveOthersTo(std::vector<view::Series> &series)
+    {
+        for (std::size_t i = 0; i < m_all.size(); ++i) {
+            if (!m_taken.contains(i))
+                series.push_back(std::move(m_all[i]));
+        }
+    }
+
+private:
+    std::vector<view::Series> m_all;
+    const ViewInput &m_input;
+    std::vector<Notice> &m_notices;
+    std::unordered_map<std::string, std::string> m_ownNames; // by display name
+    std::set<std::size_t> m_taken;
+};
 
 template<class Value>
 view::Series derivedPrice(view::Series like, std::string name, Value value)
@@ -36,18 +77,17 @@ view::Series derivedPrice(view::Series like, std::string name, Value value)
     return like;
 }
 
-/// Open, high, low and close, taken out of @p all or made of each other; none if there is no price.
-std::vector<view::Series> takePrices(std::vector<view::Series> &all, const ViewInput &input)
+/// Open, high, low and close, taken from @p parts or made of each other; none if there is no price.
+std::vector<view::Series> takePrices(CandleParts &parts)
 {
-    auto open = takeCandlePart(all, input, {"open", "o"});
-    auto high = takeCandlePart(all, input, {"high", "h", "max"});
-    auto low = takeCandlePart(all, input, {"low", "l", "min"});
-    auto close = takeCandlePart(all, input, {"close", "c"});
+    auto open = parts.take({"open", "o"});
+    auto high = parts.take({"high", "h", "max"});
+    auto low = parts.take({"low", "l", "min"});
+    auto close = parts.take({"close", "c"});
     if (!open && !close) {
-        if (all.empty())
+        open = parts.takeIf([](const std::string &) { return true; });
+        if (!open)
             return {};
-        open = std::move(all.front());
-        all.erase(all.begin());
     }
     if (!close)
         close = derivedPrice(*open, "Next open", [&](std::size_t row) { return open->values[std::min(row + 1, open->values.size() - 1)]; });
@@ -113,13 +153,13 @@ void buildCandlestick(const ViewInput &input, PanelView &view)
     PanelView lines = view;
     buildTimeSeries({input.panel, input.frames, unreduced}, lines);
     auto *body = std::get_if<view::TimeSeriesBody>(&lines.body);
-    std::vector<view::Series> others = body ? std::move(body->series) : std::vector<view::Series>();
-    auto volume = takeCandlePart(others, input, {"volume", "vol", "v"});
-    std::vector<view::Series> prices = takePrices(others, input);
+    const JsonValue options = input.options();
+    CandleParts parts(body ? std::move(body->series) : std::vector<view::Series>(), input, lines.notices);
+    std::vector<view::Series> prices = takePrices(parts);
+    auto volume = options["mode"].string() == "candles" ? std::nullopt : parts.take({"volume", "vol", "v"});
     if (!body || prices.empty())
         return showUnfitAsTable(input, "Candles need a time and a price", view);
 
-    const JsonValue options = input.options();
     const bool onlyVolume = volume && options["mode"].string() == "volume";
     view::Candles candles{0,
                           1,
@@ -133,12 +173,12 @@ void buildCandlestick(const ViewInput &input, PanelView &view)
     body->series = std::move(prices);
     for (view::Series &price : body->series)
         price.hidden.viz = onlyVolume;
-    if (volume && options["mode"].string() != "candles") {
+    if (volume) {
         candles.volume = body->series.size();
         body->series.push_back(*std::move(volume));
     }
     if (options["includeAllFields"].boolean())
-        std::ranges::move(others, std::back_inserter(body->series));
+        parts.moveOthersTo(body->series);
     if (!input.context.inspect)
         mergeCandles(static_cast<std::size_t>(std::max(input.context.width / pixelsPerCandle, 1)), candles, *body, lines);
     if (candles.volume)

@@ -1,7 +1,7 @@
 #include "panels/fields/fieldoptionsread.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/fields/viewmacros.h"
-#include "panels/views/datarows.h"
+#include "panels/views/markstyle.h"
 #include "panels/views/viewbuilders.h"
 
 #include <algorithm>
@@ -107,6 +107,12 @@ private:
         return dimension["fixed"].string().empty() ? usual : colourNamed(dimension["fixed"].string());
     }
 
+    const PanelField &ranged(const PanelField &field)
+    {
+        const auto known = m_ranged.find(&field);
+        return known != m_ranged.end() ? known->second : m_ranged.emplace(&field, withOwnRange(field)).first->second;
+    }
+
     void notePicture(const JsonValue &json) { m_isSimplified = m_isSimplified || !json["background"]["image"]["fixed"].string().empty(); }
 
     void addElements(const JsonValue &parent, const CanvasBox &around)
@@ -201,8 +207,9 @@ private:
         connection.colour = colourOf(json["color"], "text");
         const JsonValue size = json["size"];
         const auto sized = sourceOf(size);
-        const double width = sized ? std::lerp(size["min"].number(1), size["max"].number(10), m_rows.show(sized->field, *sized->row).ratio)
-                                   : size["fixed"].number(2);
+        const double width = sized
+                                 ? std::lerp(size["min"].number(1), size["max"].number(10), sizeRatioAt(ranged(sized->field), *sized->row))
+                                 : size["fixed"].number(2);
         connection.width = std::fmin(std::fmax(width, 1), 50);
         connection.dashed = json["lineStyle"]["style"].string(json["lineStyle"].string("solid")) != "solid";
         connection.direction = oneOf(json["direction"].string(json["direction"]["fixed"].string()), {"reverse", "both", "none"}, "forward");
@@ -214,6 +221,7 @@ private:
     std::vector<view::Links> m_links; // of each element
     std::map<std::string_view, CanvasBox> m_boxes;
     std::vector<std::pair<JsonValue, CanvasBox>> m_connections; // with the box they start at
+    std::map<const PanelField *, PanelField> m_ranged;
     std::size_t m_count = 0;
     bool m_isSimplified = false;
 };

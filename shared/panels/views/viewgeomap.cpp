@@ -19,7 +19,7 @@ void readMapView(const JsonValue &json, view::MapBody &body)
                                                      {"europe", {14, 46}},
                                                      {"africa", {30, 0}},
                                                      {"west-asia", {53, 26}},
-                                                     {"s-asia", {80, 20}},
+                                                     {"s-asia", {80, 19.5}},
                                                      {"se-asia", {106, 10}},
                                                      {"e-asia", {120, 33}},
                                                      {"australia", {135, -25}},
@@ -86,7 +86,7 @@ void addMapMarks(const PanelFrame &frame, const JsonValue &json, const ViewConte
     const bool isHeat = layer.shape == "heat";
     const JsonValue radius = style[isHeat ? "weight" : "size"];
     const double glow = 2 * (style["radius"].number(5) + style["blur"].number(15));
-    const MarkSizes sizes = isHeat ? MarkSizes{glow, glow / 3, glow}
+    const MarkSizes sizes = isHeat ? MarkSizes{glow, glow / 3, glow, true}
                                    : MarkSizes{2 * radius["fixed"].number(5), 2 * radius["min"].number(2), 2 * radius["max"].number(15)};
     const MarkStyle marks(sizes, frame.named(radius["field"].string()), frame.named(style["color"]["field"].string()), context);
     const PanelField *label = style["text"]["mode"].string() == "fixed" ? nullptr : frame.named(style["text"]["field"].string());

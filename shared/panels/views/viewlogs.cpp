@@ -1,6 +1,7 @@
 #include "panels/views/viewbuilders.h"
 
 #include "base/json.h"
+#include "base/regex.h"
 #include "frames/reducers.h"
 
 #include <algorithm>
@@ -139,6 +140,37 @@ view::LogLine lineAt(const LogFields &fields, std::size_t row)
     return line;
 }
 
+/// What does not count when @p strategy compares lines; empty if it compares none.
+std::string_view ignoredInLogLines(std::string_view strategy)
+{
+    if (strategy == "exact")
+        return R"(\d{4}-[01]\d-[0-3]\dT[0-2]\d:[0-5]\d:[0-6]\d[,.]\d+(?:Z|[+-][0-2]\d:[0-5]\d))";
+    return strategy == "numbers" ? "[0-9]+" : strategy == "signature" ? "[0-9A-Za-z_]+" : "";
+}
+
+/// Keeps the first of each run of similar lines, with their number as its detail.
+void removeRepeatedLines(std::vector<view::LogLine> &lines, std::string_view strategy)
+{
+    const std::string_view pattern = ignoredInLogLines(strategy);
+    if (pattern.empty())
+        return;
+    const Regex ignored = Regex::compile(pattern, "g").value();
+    std::vector<view::LogLine> kept;
+    std::string previous;
+    std::size_t count = 0;
+    for (view::LogLine &line : lines) {
+        std::string compared = ignored.replace(line.text, "");
+        if (!kept.empty() && compared == previous) {
+            kept.back().detail = std::to_string(++count) + "×";
+            continue;
+        }
+        kept.push_back(std::move(line));
+        previous = std::move(compared);
+        count = 1;
+    }
+    lines = std::move(kept);
+}
+
 } // namespace
 
 void buildLogs(const ViewInput &input, PanelView &view)
@@ -171,6 +203,7 @@ void buildLogs(const ViewInput &input, PanelView &view)
         view.state = view::PanelState::NoData;
         return;
     }
+    removeRepeatedLines(body.lines, options["dedupStrategy"].string());
     view.count = body.lines.size();
     view.body = std::move(body);
 }

@@ -71,6 +71,38 @@ PanelFrame withGraphOptions(PanelFrame frame, const JsonValue &options)
     return frame;
 }
 
+/// The nodes that the frames of @p edges name, each with the sums of the statistics of the edges that lead to it.
+PanelFrame nodesOfEdges(const PanelFrames &edges)
+{
+    std::vector<std::string> ids;
+    std::unordered_map<std::string, std::size_t> rows;
+    for (const PanelFrame &frame : edges) {
+        for (GraphRow edge{&frame, 0}; edge.row < frame.rows(); ++edge.row) {
+            for (const std::string &id : {edge.word("source"), edge.word("target")}) {
+                if (rows.try_emplace(id, ids.size()).second)
+                    ids.push_back(id);
+            }
+        }
+    }
+    PanelFrame nodes;
+    nodes.fields.emplace_back().field = plainField("id", Column::strings(std::move(ids)));
+    for (const std::string_view role : {"mainstat", "secondarystat"}) {
+        const PanelField *model = nullptr;
+        std::vector<Reduced> sums(rows.size());
+        for (const PanelFrame &frame : edges) {
+            const PanelField *field = graphField(frame, role);
+            for (GraphRow edge{&frame, 0}; field && field->isNumber() && edge.row < frame.rows(); ++edge.row) {
+                Reduced &sum = sums[rows[edge.word("target")]];
+                sum = (std::holds_alternative<double>(sum) ? std::get<double>(sum) : 0) + field->numberAt(edge.row).value_or(0);
+                model = field;
+            }
+        }
+        if (model)
+            nodes.fields.emplace_back(*model).field.values = mdash::columnOf(sums);
+    }
+    return nodes;
+}
+
 /// Takes all nodes first, then the edges, as the rows of the body's table are.
 class NodeGraphBuilder
 {
@@ -142,7 +174,7 @@ private:
                 if (!hasGraphRole(field, role) || (role == "id" && field.options.links.empty()))
                     continue;
                 m_rows.setValue(graphFieldTitle(field), *source.frame, field, source.row);
-                if (role.ends_with("stat"))
+                if (role.ends_with("stat") && !field.field.values.isNull(source.row))
                     stats.push_back(m_rows.show(field, source.row).joined());
             }
         }
@@ -181,6 +213,8 @@ void buildNodeGraph(const ViewInput &input, PanelView &view)
     PanelFrames frames;
     for (const PanelFrame &frame : input.frames)
         frames.push_back(withGraphOptions(frame, input.options()[hasEdges(frame) ? "edges" : "nodes"]));
+    if (std::ranges::all_of(frames, hasEdges))
+        frames.push_back(nodesOfEdges(frames));
     NodeGraphBuilder graph(input.context);
     std::vector<GraphRow> edges;
     std::size_t edgeCount = 0;

@@ -36,7 +36,12 @@ private:
     std::vector<std::int64_t> m_times;
 };
 
-/// The other numbers of @p frame beside the times of @p x.
+bool isTrendValue(const PanelField &field)
+{
+    return field.isNumber() || field.field.type() == FieldType::Boolean;
+}
+
+/// The other values of @p frame beside the times of @p x.
 PanelFrame timedAlong(const PanelFrame &frame, const PanelField &x, const TrendTimes &times, bool &repeats)
 {
     PanelField time;
@@ -52,7 +57,7 @@ PanelFrame timedAlong(const PanelFrame &frame, const PanelField &x, const TrendT
     repeats = repeats || std::ranges::adjacent_find(taken) != taken.end();
     PanelFrame timed{frame.name, frame.refId, {}, {std::move(time)}};
     std::ranges::copy_if(frame.fields, std::back_inserter(timed.fields),
-                         [&](const PanelField &field) { return &field != &x && field.isNumber(); });
+                         [&](const PanelField &field) { return &field != &x && isTrendValue(field); });
     return timed;
 }
 
@@ -65,7 +70,7 @@ void buildTrend(const ViewInput &input, PanelView &view)
     view::Numbers all;
     for (const PanelFrame &frame : input.frames) {
         const PanelField *x = asked.empty() ? frame.first(FieldType::Number) : frame.named(asked);
-        if (!x || std::ranges::none_of(frame.fields, [&](const PanelField &field) { return &field != x && field.isNumber(); }))
+        if (!x || std::ranges::none_of(frame.fields, [&](const PanelField &field) { return &field != x && isTrendValue(field); }))
             continue;
         sources.emplace_back(&frame, x);
         for (std::size_t row = 0; row < frame.rows(); ++row) {

@@ -1,9 +1,13 @@
+#include "base/utf8.h"
 #include "frames/fieldmatcher.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/views/markstyle.h"
+#include "panels/views/panelchoices.h"
 #include "panels/views/viewaxes.h"
 #include "panels/views/viewbuilders.h"
 #include "panels/views/viewlegend.h"
+
+#include <QStringList>
 
 #include <algorithm>
 
@@ -18,6 +22,7 @@ struct XySeries
     const PanelField *x, *y;
     const PanelField *size, *colour; // or nullptr
     JsonValue options;
+    std::string name;
 };
 
 /// The fields that a dimension asks for: by a matcher, or as older dashboards do by a name. Nothing if it does not ask.
@@ -47,8 +52,8 @@ const PanelField *dimensionField(const PanelFrame &frame, const JsonValue &dimen
     return !found ? unasked : found->empty() ? nullptr : found->front();
 }
 
-/// Where no y is named, every number that has no other part is one.
-void addXySeries(const PanelFrame &frame, const JsonValue &options, std::vector<XySeries> &all)
+/// A manual series has one y. Otherwise every matching number that has no other part is one.
+void addXySeries(const PanelFrame &frame, const JsonValue &options, bool isManual, std::vector<XySeries> &all)
 {
     const bool hasOneNumber = std::ranges::count_if(frame.fields, &PanelField::isNumber) == 1;
     const PanelField *x = dimensionField(frame, options["x"], frame.first(hasOneNumber ? FieldType::Time : FieldType::Number));
@@ -57,11 +62,15 @@ void addXySeries(const PanelFrame &frame, const JsonValue &options, std::vector<
     const auto asked = dimensionFields(frame, options["y"]);
     const std::vector<JsonValue> excluded = options["exclude"].elements();
     for (const PanelField &field : frame.fields) {
-        const bool isY = asked ? std::ranges::count(*asked, &field) > 0 : &field != size && &field != colour;
+        const bool isY =
+            (!asked || std::ranges::count(*asked, &field) > 0) && ((isManual && asked) || (&field != size && &field != colour));
         const bool isHidden = field.options.custom["hideFrom.viz"].boolean() ||
                               std::ranges::any_of(excluded, [&](const JsonValue &name) { return name.string() == field.name; });
-        if (x && &field != x && field.isNumber() && isY && !isHidden)
-            all.push_back({&frame, x, &field, size, colour, options});
+        if (!x || &field == x || !field.isNumber() || !isY || isHidden)
+            continue;
+        all.push_back({&frame, x, &field, size, colour, options, {}});
+        if (isManual)
+            return;
     }
 }
 
@@ -80,12 +89,50 @@ std::vector<XySeries> xySeriesIn(const ViewInput &input)
             const PanelFrame &frame = input.frames[i];
             const auto index = static_cast<qint64>(i);
             if (one["frame"].integer(index) == index && matcher.matches(frame.name, frame.refId, i))
-                addXySeries(frame, one, all);
+                addXySeries(frame, one, isManual, all);
         }
         if (all.size() > mostXySeries)
             break;
     }
     return all;
+}
+
+/// Names the series without the words that all of them start or end with, and returns those words.
+std::string nameXySeries(std::vector<XySeries> &all, const ViewContext &context)
+{
+    std::vector<QStringList> names;
+    for (XySeries &series : all) {
+        const JsonValue option = series.options["name"];
+        const std::string name = context.replaced(option.string(option["fixed"].string()));
+        series.name = name.empty() ? series.y->name : name;
+        names.push_back(fromUtf8(series.name).simplified().split(u' '));
+    }
+    QStringList common;
+    qsizetype starting = 0;
+    for (const bool atStart : {true, false}) {
+        const auto isShared = [&](const QStringList &words) {
+            const QStringList &first = names.front();
+            return words.size() > 1 &&
+                   (atStart ? words.front() == first.front() : words.size() == first.size() && words.back() == first.back());
+        };
+        while (names.size() > 1 && std::ranges::all_of(names, isShared)) {
+            common.insert(starting, atStart ? names.front().front() : names.front().back());
+            starting += atStart ? 1 : 0;
+            for (QStringList &words : names)
+                words.removeAt(atStart ? 0 : words.size() - 1);
+        }
+    }
+    for (std::size_t i = 0; !common.empty() && i < all.size(); ++i)
+        all[i].name = names[i].join(u' ').toStdString();
+    return common.join(u' ').toStdString();
+}
+
+void noticeMissingXyFields(const XySeries &series, std::vector<Notice> &notices)
+{
+    for (const auto &[option, field] : {std::pair("size", series.size), std::pair("color", series.colour)}) {
+        if (const std::string_view name = series.options[option]["matcher"]["options"].string(); !field && !name.empty())
+            noticeMissingField(name, notices);
+    }
 }
 
 view::MarkLayer xyLayerOf(const XySeries &series, std::size_t index, const ViewInput &input, const view::Legend &legend, AxisSet &axes)
@@ -95,12 +142,9 @@ view::MarkLayer xyLayerOf(const XySeries &series, std::size_t index, const ViewI
     const CustomOptions &custom = y.options.custom;
     const ValueDisplay display(y, input.context);
     const std::string_view show = custom["show"].string("points");
-    const JsonValue name = series.options["name"];
     const JsonValue colour = series.options["pointColor"]["fixed"];
     view::MarkLayer layer;
-    layer.name = input.context.replaced(name.string(name["fixed"].string()));
-    if (layer.name.empty())
-        layer.name = y.name;
+    layer.name = series.name;
     layer.colour = colour.isString() ? colourNamed(colour.string()) : display.seriesColour();
     layer.axis = axes.axisFor(y, display);
     layer.shape = show == "lines" ? "none" : oneOf(custom["pointShape"].string(), {"square"}, "circle");
@@ -117,9 +161,10 @@ view::MarkLayer xyLayerOf(const XySeries &series, std::size_t index, const ViewI
 std::size_t addXyMarks(const XySeries &series, bool isAlone, const ViewContext &context, view::MarkLayer &layer, DataRows &rows)
 {
     const auto size = [&](const std::string &which, double usual) {
-        return series.options["pointSize"][which].number(series.y->options.custom["pointSize." + which].number(usual));
+        return series.options["pointSize"][which].number(
+            (series.size ? series.size : series.y)->options.custom["pointSize." + which].number(usual));
     };
-    const MarkStyle style({size("fixed", 5), size("min", 5), size("max", 50)}, series.size, series.colour, context);
+    const MarkStyle style({size("fixed", 5), size("min", 5), size("max", 50), true}, series.size, series.colour, context);
     layer.key = style.key();
     std::size_t count = 0;
     for (std::size_t row = 0; row < series.frame->rows(); ++row) {
@@ -147,7 +192,8 @@ std::size_t addXyMarks(const XySeries &series, bool isAlone, const ViewContext &
 
 void buildXyChart(const ViewInput &input, PanelView &view)
 {
-    const std::vector<XySeries> all = xySeriesIn(input);
+    std::vector<XySeries> all = xySeriesIn(input);
+    const std::string commonWords = nameXySeries(all, input.context);
     view::XyBody body;
     body.legend = readLegend(input.options()["legend"]);
     AxisSet axes;
@@ -158,6 +204,7 @@ void buildXyChart(const ViewInput &input, PanelView &view)
             points += all[i].frame->rows();
             continue;
         }
+        noticeMissingXyFields(all[i], view.notices);
         body.layers.push_back(xyLayerOf(all[i], i, input, body.legend, axes));
         points += addXyMarks(all[i], all.size() == 1, input.context, body.layers.back(), rows);
     }
@@ -167,6 +214,10 @@ void buildXyChart(const ViewInput &input, PanelView &view)
     noteCut(mostMarks, points, "points", view);
     body.x = horizontalAxis(*all.front().x, input.context);
     body.axes = axes.take();
+    for (view::Axis &axis : body.axes) {
+        if (axis.label.empty())
+            axis.label = commonWords;
+    }
     body.data = rows.take();
     view.count = body.layers.size();
     view.body = std::move(body);

@@ -139,6 +139,66 @@ class tst_Transformations : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    /// The first, middle and last value, from ASAP() of the npm package downsample 1.4.0, which Grafana interpolates.
+    void smoothing_givesTheCurveOfGrafana()
+    {
+        struct Case
+        {
+            std::size_t rows, resolution, period;
+            std::array<double, 3> expected;
+        };
+        for (const auto &[rows, resolution, period, expected] : std::vector<Case>{{5, 100, 3, {0, 12, 5}},
+                                                                                  {5, 1, 3, {7, 7, 7}},
+                                                                                  {100, 100, 2, {7.125, 48.0625, 7.125}},
+                                                                                  {127, 100, 4, {10, 50.583333, 10.833333}},
+                                                                                  {190, 100, 7, {14.052632, 55.684211, 15.368421}},
+                                                                                  {1000, 100, 50, {79.44, 119.3095, 79.5}},
+                                                                                  {1000, 1000, 24, {40.46875, 80.546875, 40.541667}},
+                                                                                  {333, 50, 11, {19.7, 60.366667, 22.366667}}}) {
+            Frame frame = numbers(rows, 1);
+            for (std::size_t i = 0; i < rows; ++i)
+                frame.fields[1].values.setNumber(
+                    i, static_cast<double>(i % period * 3 + i * i * 7 % 11 + (i * 100 > rows * 40 && i * 100 < rows * 55 ? 40 : 0)));
+            std::vector<Notice> notices;
+            const Frames frames =
+                ran({frame}, R"([{"id":"smoothing","options":{"resolution":)" + std::to_string(resolution) + "}}]", notices);
+            QCOMPARE(fieldDisplayNames(frames).at(1).at(1), std::string("Smoothed v0"));
+            const std::vector<double> &values = frames[1].fields[1].values.numbers();
+            const std::array actual{values.front(), values[rows / 2], values.back()};
+            for (std::size_t i = 0; i < actual.size(); ++i)
+                QVERIFY2(std::abs(actual[i] - expected[i]) < 1e-5,
+                         qPrintable(u"%1 rows: %2, not %3"_s.arg(rows).arg(actual[i]).arg(expected[i])));
+        }
+    }
+
+    void regression_isNamedAfterItsModelAndReachesOverRowsWithoutY()
+    {
+        const JsonDocument input =
+            parsed(R"([{"fields":[{"name":"x","type":"number","values":[0,1,4]},{"name":"y","type":"number","values":[1,3,null]}]}])");
+        std::vector<Notice> notices;
+        const Frames line = ran(framesIn(input.root()), R"([{"id":"regression","options":{"predictionCount":3}}])", notices);
+        QCOMPARE(fieldDisplayNames(line).at(1).at(1), std::string("Linear regression y"));
+        QCOMPARE(line[1].fields[0].values.numbers(), (std::vector<double>{0, 2, 4}));
+        QCOMPARE(line[1].fields[1].values.numbers().back(), 9.0);
+        const Frames cubic =
+            ran(framesIn(input.root()), R"([{"id":"regression","options":{"modelType":"polynomial","degree":3}}])", notices);
+        QCOMPARE(cubic.at(1).name, std::string("Cubic polynomial regression"));
+    }
+
+    void spatial_givesEachRowAHeadingAndSkipsFramesWithoutPlaces()
+    {
+        const JsonDocument input =
+            parsed(R"([{"fields":[{"name":"lat","type":"number","values":[50,60]},{"name":"lon","type":"number","values":[0,10]}]},
+                                              {"fields":[{"name":"a","type":"number","values":[1]}]}])");
+        std::vector<Notice> notices;
+        const Frames frames = ran(framesIn(input.root()), R"([{"id":"spatial","options":{"action":"calculate"}}])", notices);
+        QVERIFY(notices.empty());
+        const Field &heading = frames.at(0).fields.at(2);
+        QCOMPARE(heading.values.numbers().front(), 45.0);
+        QCOMPARE(heading.values.numbers().back(), 45.0);
+        QCOMPARE(heading.config.unit, std::string("degree"));
+    }
+
     void transformed_matchesTheVectors_data()
     {
         QTest::addColumn<int>("index");

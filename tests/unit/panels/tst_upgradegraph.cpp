@@ -46,6 +46,25 @@ private Q_SLOTS:
         QCOMPARE(defaults(panel).json(), jsonText("{'unit':'bytes','custom':{'axisLabel':'Memory','scaleDistribution':{'type':'log','log':2},'drawStyle':'line','lineWidth':1,'showPoints':'never','fillOpacity':20,'spanNulls':true,'lineInterpolation':'stepAfter'},'min':0}"));
     }
 
+    void graph_keepsItsFieldOptions()
+    {
+        const JsonTree panel =
+            upgraded("{'type':'graph','yaxes':[{'format':'ms'}],'fieldConfig':{'defaults':{'unit':'s','displayName':'x'},"
+                     "'overrides':[{'matcher':{'id':'byName','options':'a'},'properties':[]}]}}");
+        QCOMPARE(defaults(panel)["unit"].text(), "ms");
+        QCOMPARE(defaults(panel)["displayName"].text(), "x");
+        QCOMPARE(panel["fieldConfig"]["overrides"].elements().size(), 1u);
+    }
+
+    void seriesOverride_namesAPathAndTurnsOffBarsAndDashes()
+    {
+        const JsonTree panel =
+            upgraded("{'type':'graph','bars':true,'seriesOverrides':[{'alias':'/var/log','bars':false,'dashes':false}]}");
+        QCOMPARE(override(panel, 0),
+                 jsonText("{'matcher':{'id':'byName','options':'/var/log'},'properties':[{'id':'custom.drawStyle','value':'line'},"
+                          "{'id':'custom.lineStyle','value':{'fill':'solid'}}]}"));
+    }
+
     void bars_areFilled()
     {
         const JsonTree panel = upgraded("{'type':'graph','bars':true,'lines':false,'fill':1,'stack':true,'percentage':true}");

@@ -1,4 +1,5 @@
 #include "panels/upgrade/panelupgrades.h"
+#include "panels/upgrade/upgrade.h"
 
 #include "support/jsontext.h"
 
@@ -57,6 +58,50 @@ private Q_SLOTS:
         QCOMPARE(panel["options"]["reduceOptions"]["fields"].text(), "/^Value \\[s\\]$/");
     }
 
+    void singlestat_takesItsColumnUnlessItsQueriesGiveTimeSeries()
+    {
+        const auto fields = [](const std::string &target) {
+            return upgraded("{'type':'singlestat','tableColumn':'n','targets':[" + target + "]}")["options"]["reduceOptions"]["fields"];
+        };
+        QCOMPARE(fields("{'resultFormat':'table'}").text(), "/^n$/");
+        QCOMPARE(fields("{'rawSql':'select 1'}").text(), "/^n$/");
+        QCOMPARE(fields("{'expr':'up'}").text(), "");
+    }
+
+    void singlestat_withoutColouredValueKeepsTheColourOfItsLine()
+    {
+        const JsonTree panel = upgraded("{'type':'singlestat','sparkline':{'show':true,'lineColor':'blue'}}");
+        QCOMPARE(defaults(panel)["color"].json(), jsonText("{'mode':'fixed','fixedColor':'blue'}"));
+    }
+
+    void firstOfThreeThresholds_isDroppedOnlyInVeryOldDashboards()
+    {
+        const auto firstLimit = [](int version, const std::string &panel) {
+            const JsonTree dashboard = upgradedClassic(JsonTree::object(
+                {{"schemaVersion", version}, {"panels", JsonTree::array({JsonTree(JsonDocument::parse(jsonText(panel))->root())})}}));
+            return defaults(dashboard["panels"].elements().at(0))["thresholds"]["steps"].elements().at(1)["value"].number(0);
+        };
+        const std::string stat = "{'type':'singlestat','thresholds':'10,20,30'}";
+        const std::string table =
+            "{'type':'table','styles':[{'pattern':'/.*/','colorMode':'cell','colors':['a','b','c'],'thresholds':['10','20','30']}]}";
+        QCOMPARE(firstLimit(8, stat), 20.0);
+        QCOMPARE(firstLimit(9, stat), 10.0);
+        QCOMPARE(firstLimit(9, table), 20.0);
+        QCOMPARE(firstLimit(10, table), 10.0);
+    }
+
+    void rangeMaps_needNoMappingType()
+    {
+        const JsonTree panel = upgraded("{'type':'singlestat','rangeMaps':[{'from':'1','text':'few','to':'5'}]}");
+        QCOMPARE(defaults(panel)["mappings"].elements().size(), 1u);
+    }
+
+    void oldTable_appliesItsTransformLast()
+    {
+        const JsonTree panel = upgraded("{'type':'table-old','transform':'table','transformations':[{'id':'limit','options':{}}]}");
+        QCOMPARE(panel["transformations"].json(), jsonText("[{'id':'limit','options':{}},{'id':'merge','options':{}}]"));
+    }
+
     void rangeMaps_becomeRanges()
     {
         const JsonTree panel = upgraded("{'type':'singlestat','mappingType':2,'rangeMaps':[{'from':'null','text':'N/A','to':'null'},{'from':'1','text':'few','to':'5'}]}");
@@ -95,7 +140,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("transform");
         QTest::addColumn<QByteArray>("expected");
         QTest::newRow("rows") << "timeseries_to_rows"_ba << "[{'id':'seriesToRows','options':{}}]"_ba;
-        QTest::newRow("columns") << "timeseries_to_columns"_ba << "[{'id':'joinByField','options':{'byField':'Time','mode':'outer'}}]"_ba;
+        QTest::newRow("columns") << "timeseries_to_columns"_ba
+                                 << "[{'id':'joinByField','options':{'mode':'outer'}}]"_ba;
         QTest::newRow("aggregations") << "timeseries_aggregations"_ba << "[{'id':'reduce','options':{'reducers':['mean','max'],'mode':'seriesToRows'}}]"_ba;
         QTest::newRow("unknown") << "json"_ba << "[]"_ba;
     }
