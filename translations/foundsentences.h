@@ -1501,6 +1501,7 @@ QT_TRANSLATE_NOOP("Server", "label is \"%1\": expected the name of a label"),
 
 // shared/panels/views
 QT_TRANSLATE_NOOP("Server", "An option is ignored: %L1."),
+QT_TRANSLATE_NOOP("Server", "no field is named \"%1\""),
 QT_TRANSLATE_NOOP("Server", "The queries gave data, but the transformations leave none of it."),
 QT_TRANSLATE_NOOP("Server", "%L1; the data is shown as a table."),
 QT_TRANSLATE_NOOP("Server", "The dashboard does not say what kind of panel this is: that of a library panel must be part of it."),

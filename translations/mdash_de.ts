@@ -18896,6 +18896,10 @@ Browser: %3</translation>
         <source>unknown host of the proxy</source>
         <translation>unbekannter Host des Proxys</translation>
     </message>
+    <message>
+        <source>no field is named &quot;%1&quot;</source>
+        <translation>kein Feld heißt „%1“</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -18836,6 +18836,10 @@ Browser: %3</source>
         <source>unknown host of the proxy</source>
         <translation>代理的主机未知</translation>
     </message>
+    <message>
+        <source>no field is named &quot;%1&quot;</source>
+        <translation>没有名为“%1”的字段</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

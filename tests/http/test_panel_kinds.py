@@ -142,16 +142,17 @@ def test_no_table_is_promised_without_data(view):
     (["a 1", "b 2"], step("filterFrames", exclude={"id": "byRefId", "options": "A"}), {"b": [2]}),
     ([timed("a", [1]), timed("b", [2])], step("ensureColumns"), {"time": [START], "a": [1], "b": [2]}),
     (["c FRA"], step("fieldLookup", lookupField="c"), {"c": ["FRA"], "id": ["FR"], "name": ["France"], "lng": [2.45], "lat": [46.62]}),
-    (["lat,lon 0,0 0,9"], step("spatial", action="calculate"), {"lat": [0, 0], "lon": [0, 9], "heading": [90, None]}),
+    (["lat,lon 0,0 0,9"], step("spatial", action="calculate"), {"lat": [0, 0], "lon": [0, 9], "heading": [90, 90]}),
 ])
 def test_transformations(view, tables, steps, expected):
     assert columns(view("table", *tables, **steps)["table"]) == expected
 
 
-@pytest.mark.parametrize("model, expected", [("linear", [-2, 2, 6, 10, 14]), ("polynomial", [0, 1, 4, 9, 16])])
-def test_regression_keeps_its_digits_on_epoch_times(view, model, expected):
+@pytest.mark.parametrize("model, name, expected", [("linear", "Linear regression y", [-2, 2, 6, 10, 14]),
+                                                   ("polynomial", "Quadratic polynomial regression y", [0, 1, 4, 9, 16])])
+def test_regression_keeps_its_digits_on_epoch_times(view, model, name, expected):
     chart = view("timeseries", timed("y", [0, 1, 4, 9, 16]), **step("regression", modelType=model, predictionCount=5))["timeseries"]
-    assert (chart["series"][1]["name"], chart["series"][1]["values"]) == ("y predicted", pytest.approx(expected, abs=1e-9))
+    assert (chart["series"][1]["name"], chart["series"][1]["values"]) == (name, pytest.approx(expected, abs=1e-9))
 
 
 def test_data_that_transformations_took_away_is_told_of(view):
