@@ -55,7 +55,7 @@ private Q_SLOTS:
                                                    MessageLedger::Filter{.beforeTime = message.decidedAt, .beforeKey = all->front().nkey}})
             QVERIFY(ledger.list(OrgId{1}, other, 10)->empty());
         QVERIFY(ledger.list(OrgId{2}, {}, 10)->empty());
-        QCOMPARE(ledger.rulesOf(*all)->at(all->front().nkey), QStringList{u"rule"_s});
+        QCOMPARE(ledger.rulesOf(*all)->at(all->front().nkey).uids, QStringList{u"rule"_s});
         QCOMPARE(ledger.groups(OrgId{1})->front().group.integrations.front().reason, u"fires"_s);
     }
 
