@@ -864,6 +864,8 @@ QT_TRANSLATE_NOOP("Server", "an object"),
 QT_TRANSLATE_NOOP("Server", "milliseconds since 1970, before the year 2200"),
 QT_TRANSLATE_NOOP("Server", "timezone is %1: expected a name like Europe/Berlin"),
 QT_TRANSLATE_NOOP("Server", "Only %1 panels are drawn at once: open fewer rows or choose fewer values."),
+QT_TRANSLATE_NOOP("Server", "Some annotations could not be loaded."),
+QT_TRANSLATE_NOOP("Server", "The annotations \"%1\" could not be loaded: %L2"),
 QT_TRANSLATE_NOOP("Server", "The answers for this dashboard are larger than 256 MiB: choose a shorter time range."),
 
 // server/features/passwordresets

@@ -18900,6 +18900,14 @@ Browser: %3</translation>
         <source>no field is named &quot;%1&quot;</source>
         <translation>kein Feld heißt „%1“</translation>
     </message>
+    <message>
+        <source>The annotations &quot;%1&quot; could not be loaded: %L2</source>
+        <translation>Die Annotationen „%1“ konnten nicht geladen werden: %L2</translation>
+    </message>
+    <message>
+        <source>Some annotations could not be loaded.</source>
+        <translation>Einige Annotationen konnten nicht geladen werden.</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -18840,6 +18840,14 @@ Browser: %3</source>
         <source>no field is named &quot;%1&quot;</source>
         <translation>没有名为“%1”的字段</translation>
     </message>
+    <message>
+        <source>The annotations &quot;%1&quot; could not be loaded: %L2</source>
+        <translation>无法加载标注“%1”：%L2</translation>
+    </message>
+    <message>
+        <source>Some annotations could not be loaded.</source>
+        <translation>部分标注无法加载。</translation>
+    </message>
 </context>
 <context>
     <name>SettingOrigin</name>

@@ -161,6 +161,7 @@ struct AnnotationsLine
 {
     std::string kind = "annotations";
     std::vector<Annotation> items;
+    std::vector<Notice> notices; // of queries that failed
 };
 
 /// The dashboard has another address now.
@@ -309,7 +310,8 @@ inline constexpr auto members<view::Annotation> =
                sparse("panels", &view::Annotation::panels)};
 template<>
 inline constexpr auto members<view::AnnotationsLine> =
-    std::tuple{member("kind", &view::AnnotationsLine::kind, "annotations"), member("items", &view::AnnotationsLine::items)};
+    std::tuple{member("kind", &view::AnnotationsLine::kind, "annotations"), member("items", &view::AnnotationsLine::items),
+               sparse("notices", &view::AnnotationsLine::notices)};
 template<>
 inline constexpr auto members<view::MovedLine> = std::tuple{member("kind", &view::MovedLine::kind, "moved")};
 template<>

@@ -137,6 +137,15 @@ def test_settings_without_effect_are_named_at_save_read_and_test(node, upstream)
 
 
 @once
+def test_an_annotation_query_that_fails_is_named(node, upstream):
+    upstream.answer = {"results": [{"error": "shard is closed"}]}
+    source = Asked(node, "influxdb", upstream.url)
+    line = source.preview(source.dashboard(annotations=[{"name": "Deployments", "enable": True, "query": "SELECT * FROM d"}]))["annotations"]
+    [notice] = line["notices"]
+    assert notice["text"].startswith('The annotations "Deployments" could not be loaded: ') and "shard is closed" in notice["text"]
+
+
+@once
 def test_a_flux_table_becomes_annotations(node, upstream):
     upstream.answer = b"#datatype,string,long,dateTime:RFC3339,string,string,string\n#group,false,false,false,false,false,true\n" \
                       b",result,table,_time,_value,title,tags\n,,0,2023-11-14T22:15:00Z,deployed,v1,shop\n"

@@ -138,9 +138,10 @@ std::string panelLine(qint64 id, std::optional<int> repeatIndex, const PanelView
     return text += '\n';
 }
 
-std::string annotationsLine(const std::vector<AnnotationItem> &items)
+std::string annotationsLine(const std::vector<AnnotationItem> &items, const std::vector<Notice> &notices)
 {
     view::AnnotationsLine line;
+    line.notices = notices;
     for (const AnnotationItem &item : items)
         line.items.push_back(
             {item.time, item.timeEnd, item.title, item.text, item.colour, item.tags, {item.panels.begin(), item.panels.end()}});

@@ -380,23 +380,37 @@ void ViewRun::askForAnnotations()
     m_annotations = terms.asksSources ? m_parts.sources.storedAnnotations(m_subject, variables().scope()) : terms.annotations;
     for (const PlannedAnnotation &asked : planAnnotations(model(), variables().scope(), m_dataSources, m_subject.range)) {
         const auto source = m_sources->find(asked.planned.source.uid);
-        if (!source)
+        if (!source) {
+            noteFailure(*asked.annotation, source.error());
             continue;
+        }
         ++*m_missingAnnotations;
         m_annotationTickets.push_back(fly(asked.planned.query, asked.planned.keepFor, *source, [annotation = asked.annotation](ViewRun &run, const QueryResult &answer) {
             run.onAnnotation(*annotation, answer);
         }));
     }
-    if (*m_missingAnnotations == 0 && !m_annotations.empty())
-        m_stream->write(annotationsLine(m_annotations));
+    if (*m_missingAnnotations == 0 && !(m_annotations.empty() && m_annotationNotices.empty()))
+        m_stream->write(annotationsLine(m_annotations, m_annotationNotices));
+}
+
+/// Visitors get no error of a data source.
+void ViewRun::noteFailure(const AnnotationModel &annotation, const Error &error)
+{
+    const bool hidesDetail = m_subject.terms.isForVisitor || error.code == ErrorCode::Internal;
+    const QString detail = withFailureReason(error, m_subject.showsFailureReasons()).detail;
+    const QString text = hidesDetail ? u"Some annotations could not be loaded."_s
+                                     : u"The annotations \"%1\" could not be loaded: %2"_s.arg(fromUtf8(annotation.name), detail);
+    m_annotationNotices.push_back({"warning", text.toStdString()});
 }
 
 void ViewRun::onAnnotation(const AnnotationModel &annotation, const QueryResult &answer)
 {
+    if (answer.error)
+        noteFailure(annotation, *answer.error);
     for (AnnotationItem &item : annotationsIn(answer.frames, annotation, model()))
         m_annotations.push_back(std::move(item));
     if (--*m_missingAnnotations == 0)
-        m_stream->write(annotationsLine(m_annotations));
+        m_stream->write(annotationsLine(m_annotations, m_annotationNotices));
     finishIfDone();
 }
 

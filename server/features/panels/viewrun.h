@@ -64,6 +64,7 @@ private:
     [[nodiscard]] QueryFlights::Ticket fly(DataQuery query, Millis keepFor, const AskableSource &source, std::function<void(ViewRun &, const QueryResult &)> then);
     void askForAnnotations();
     void onAnnotation(const AnnotationModel &annotation, const QueryResult &answer);
+    void noteFailure(const AnnotationModel &annotation, const Error &error);
     void onAnswer(std::size_t index, const std::string &refId, const QueryResult &answer);
     void draw(std::size_t index);
     void write(std::size_t index, const PanelView &view);
@@ -89,6 +90,7 @@ private:
     std::vector<QueryFlights::Ticket> m_annotationTickets;
     std::optional<std::size_t> m_missingAnnotations; // answers; absent before they are asked for
     std::vector<AnnotationItem> m_annotations;
+    std::vector<Notice> m_annotationNotices;
     std::size_t m_asking = 0; // queries of panels under way
     std::size_t m_bytes = 0;  // of answers that wait to be drawn
     const TimePoint m_begun;

@@ -44,7 +44,8 @@ export function Notices(): JSX.Element | null {
   if (refusal) facts.push({ state: 'down', word: t('notice.error'), text: errorSentence({ kind: kindOf(refusal.status), status: refusal.status, message: refusal.message, messageId: refusal.messageId }), act: <Button small label={t('panel.retry')} onClick={reload} /> })
   if (dashboard.staleSince) facts.push({ state: 'degraded', word: t('notice.old'), text: t('notice.oldSince', dateTimeText(dashboard.staleSince, zone.value)) })
   if (news.value) facts.push(newsFact(news.value))
-  for (const severity of ['error', 'warning', 'info']) for (const notice of dashboard.notices ?? []) if (notice.severity === severity) facts.push({ state: severities[severity]!.state, word: severities[severity]!.word(), text: notice.text })
+  const notices = [...(dashboard.notices ?? []), ...(session.annotationNotices.value ?? [])]
+  for (const severity of ['error', 'warning', 'info']) for (const notice of notices) if (notice.severity === severity) facts.push({ state: severities[severity]!.state, word: severities[severity]!.word(), text: notice.text })
   const [worst, ...others] = facts
   if (!worst) return null
   return <div class="dash-notice" title={others.map((fact) => fact.text).join('\n')}><Banner state={worst.state} word={worst.word} act={worst.act}>{worst.text}{others.length > 0 && ` ${t('notice.more', others.length)}`}</Banner></div>

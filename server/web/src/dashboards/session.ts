@@ -48,6 +48,7 @@ export class DashboardSession {
   readonly dashboard = signal<DashboardLine | null>(null)
   readonly variables = signal<VariableLine[]>([])
   readonly annotations = signal<Annotation[]>([])
+  readonly annotationNotices = signal<DashboardLine['notices']>([])
   readonly cells = signal<PanelCell[]>([])
   readonly ready = signal(false)
   readonly refusal = signal<Refusal | null>(null)
@@ -221,8 +222,10 @@ export class DashboardSession {
     else if (line.kind === 'variable') {
       this.variables.value = [...this.variables.value.filter((one) => one.name !== line.name), line].toSorted(byOrder(this.dashboard.value?.variables))
       this.#checkReady()
-    } else if (line.kind === 'annotations') this.annotations.value = line.items
-    else if (line.kind === 'error') this.refusal.value = { status: 0, messageId: line.messageId, message: line.message }
+    } else if (line.kind === 'annotations') {
+      this.annotations.value = line.items
+      this.annotationNotices.value = line.notices
+    } else if (line.kind === 'error') this.refusal.value = { status: 0, messageId: line.messageId, message: line.message }
   }
 
   #dashboardLine(line: DashboardLine, question: Question) {
