@@ -40,13 +40,14 @@ part_clients() { sh tests/clients.sh; }
 
 part_upgrade() {
     old=$MDASH_EXTENDED/release-2
-    if [ -z "${MDASH_OLD_SERVER:-}" ] && [ ! -x "$old/$NODE" ]; then
+    MDASH_OLD_SERVER=${MDASH_OLD_SERVER:-$old/$NODE}
+    if [ ! -x "$MDASH_OLD_SERVER" ]; then
         mkdir -p "$old" && git archive 25fff372 | tar -x -C "$old" || return 1
         (cd "$old" && . resources/install.sh && build_node) || return 1
     fi
     install_packages haproxy mariadb-server postgresql python3-pytest python3-requests
     for database in postgres mysql; do
-        MDASH_OLD_SERVER=${MDASH_OLD_SERVER:-$old/$NODE} MD_UPGRADE_DATABASE=$database \
+        MDASH_OLD_SERVER=$MDASH_OLD_SERVER MD_UPGRADE_DATABASE=$database \
             /usr/bin/python3 -B -m pytest -q -rf -p no:cacheprovider tests/releases/upgrade.py || return 1
     done
 }

@@ -1,6 +1,6 @@
 """Permissions follow membership and rows: not the fact of being signed in, nor a uid that anybody may use again."""
 import json
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from alertscene import ALERTMANAGER, PROVISIONING, AlertScene, threshold_rule
@@ -43,7 +43,7 @@ def scene(node, admin, tmp_path_factory):
 
 
 def silence(name, value, hours=1, **more):
-    now = datetime.now(timezone.utc)
+    now = datetime.now(UTC)
     return {"matchers": [{"name": name, "value": value, **more}], "comment": "c", "startsAt": now.isoformat(),
             "endsAt": (now + timedelta(hours=hours)).isoformat()}
 
@@ -140,5 +140,5 @@ def test_the_status_of_alertmanager_has_the_nodes_but_not_their_addresses_for_ev
     status = admin("GET", f"{ALERTMANAGER}/api/v2/status")
     [peer] = status["cluster"]["peers"]
     assert str(node.port) in peer["address"]
-    assert datetime.now(timezone.utc) - datetime.fromisoformat(status["uptime"]) < timedelta(hours=1)
+    assert datetime.now(UTC) - datetime.fromisoformat(status["uptime"]) < timedelta(hours=1)
     assert editor("GET", f"{ALERTMANAGER}/api/v2/status")["cluster"]["peers"] == [{"name": peer["name"], "address": ""}]

@@ -30,7 +30,11 @@ const CALENDARS = [
 const UNITS = ['s', 'm', 'h', 'd', 'w', 'M', 'Q', 'y']
 const TEXTS = [
   ...UNITS.flatMap((unit) => [`now-3${unit}`, `now/${unit}`, `now+1${unit}/${unit}`]),
-  ...['now/fQ', 'now/fy', 'now-2Q/fQ', 'now-1w/w+2d+9h', '2025-07-04 18:05:00'],
+  'now/fQ',
+  'now/fy',
+  'now-2Q/fQ',
+  'now-1w/w+2d+9h',
+  '2025-07-04 18:05:00',
 ]
 
 for (const calendar of CALENDARS)

@@ -308,7 +308,8 @@ std::string stagesLine(const PanelRequest &request, const PanelPlan &plan, Query
     return line + '\n';
 }
 
-PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope, const BuiltInValues &values, TimePoint now)
+PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResults answers, const Scope &scope, const BuiltInValues &values,
+                 TimePoint now)
 {
     const PanelModel &panel = plan.shownAs ? *plan.shownAs : *request.instance.panel;
     Scope display(&scope);

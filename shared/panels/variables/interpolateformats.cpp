@@ -44,8 +44,7 @@ std::string regexEscaped(const std::string &text)
 
 std::string regex(const ScopeValue &value)
 {
-    return value.values.size() == 1 ? regexEscaped(value.values.front())
-                                    : "(" + joined(value.values, "|", regexEscaped) + ")";
+    return value.values.size() == 1 ? regexEscaped(value.values.front()) : "(" + joined(value.values, "|", regexEscaped) + ")";
 }
 
 bool isOneString(const ScopeValue &value)
