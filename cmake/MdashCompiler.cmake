@@ -34,7 +34,7 @@ else()
 endif()
 target_compile_definitions(mdash_options INTERFACE QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS
     QT_DISABLE_DEPRECATED_BEFORE=0x060400 _GLIBCXX_ASSERTIONS)
-target_link_options(mdash_options INTERFACE -Wl,-z,relro,-z,now)
+target_link_options(mdash_options INTERFACE -Wl,-z,relro,-z,now,--as-needed)
 if(MDASH_MOLD)
     target_link_options(mdash_options INTERFACE -fuse-ld=mold)
 endif()
