@@ -4,7 +4,10 @@ namespace mdash {
 
 std::vector<std::string> takeCsvRow(std::string_view &text, char separator)
 {
-    std::vector<std::string> row(1);
+    constexpr std::size_t usualCells = 4;
+    std::vector<std::string> row;
+    row.reserve(usualCells);
+    row.emplace_back();
     bool isQuoted = false;
     std::size_t i = 0;
     for (; i < text.size(); ++i) {

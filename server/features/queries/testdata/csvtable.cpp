@@ -22,8 +22,10 @@ CsvCells takeFilledCsvRow(std::string_view &text, char separator)
 {
     while (!text.empty()) {
         CsvCells row = takeCsvRow(text, separator);
-        for (std::string &cell : row)
-            cell = std::string(trimmed(cell));
+        for (std::string &cell : row) {
+            if (const std::string_view bare = trimmed(cell); bare.size() < cell.size())
+                cell = std::string(bare);
+        }
         if (row.size() > 1 || !row.front().empty())
             return row;
     }
@@ -47,12 +49,17 @@ char csvSeparatorOf(std::string_view text)
     return best;
 }
 
+bool hasCsvValue(const CsvCells &row, std::size_t column)
+{
+    return column < row.size() && !row[column].empty() && row[column] != "null";
+}
+
 /// Rewrites the cells of @p column if @p rewrite can do so for all that have a value.
 bool rewriteCsvColumn(CsvTable &table, std::size_t column, const std::function<std::optional<QString>(const QString &)> &rewrite)
 {
     std::vector<std::pair<std::string *, QString>> changes;
     for (CsvCells &row : table.rows) {
-        if (column >= row.size() || row[column].empty() || row[column] == "null")
+        if (!hasCsvValue(row, column))
             continue;
         const auto text = rewrite(fromUtf8(row[column]));
         if (!text)
@@ -95,8 +102,17 @@ std::optional<QString> isoDateOfCsvCell(const QString &cell, const QString &form
     return std::nullopt;
 }
 
+/// By the first value. It saves most columns the attempts to parse them, which are slow.
+bool mayHaveDates(const CsvTable &table, std::size_t column)
+{
+    const auto row = std::ranges::find_if(table.rows, [&](const CsvCells &cells) { return hasCsvValue(cells, column); });
+    return row != table.rows.end() && std::ranges::count_if((*row)[column], [](char c) { return c == '-' || c == '.' || c == '/'; }) > 1;
+}
+
 void readCsvDates(CsvTable &table, std::size_t column)
 {
+    if (!mayHaveDates(table, column))
+        return;
     const auto isIn = [&](const QString &format) {
         return rewriteCsvColumn(table, column,
                                 [&](const QString &cell) { return isoDateOfCsvCell(cell, format) ? std::optional(cell) : std::nullopt; });
