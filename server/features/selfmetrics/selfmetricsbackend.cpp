@@ -5,6 +5,7 @@
 #include "features/queries/prometheus/promframes.h"
 #include "features/queries/prometheus/promtarget.h"
 #include "features/queries/prometheus/promvariable.h"
+#include "features/queries/querymodel.h"
 #include "features/selfmetrics/selfqueryevaluator.h"
 #include "platform/work/executor.h"
 
@@ -53,11 +54,6 @@ TimeRange rangeOf(const Asked &asked)
 {
     const TimePoint from = asked.target.range ? asked.target.start : asked.target.instantTime;
     return {reachBack(from, *asked.node), std::max(asked.target.end, asked.target.instantTime)};
-}
-
-std::int64_t epochMillisOf(TimePoint time)
-{
-    return time.time_since_epoch().count();
 }
 
 /// Each aligned step, and the range's end itself: what a node wrote since the last step is seen at once.

@@ -111,8 +111,8 @@ Labels PreparedRule::labelsFor(const Labels &series, const AlertValues &values) 
     if (settings.recording) {
         labels = {{"__name__", settings.recording->metric}};
     } else {
-        labels = {{"alertname", settings.alertName.empty() ? rule.title.toStdString() : settings.alertName},
-                  {"grafana_folder", rule.folderName().toStdString()}};
+        labels.emplace("alertname", settings.alertName.empty() ? rule.title.toStdString() : settings.alertName);
+        labels.emplace("grafana_folder", rule.folderName().toStdString());
     }
     const bool isLegacy = rule.behaviour == Behaviour::Legacy;
     Labels templateLabels;

@@ -59,7 +59,7 @@ struct AlertRule
     /// The label grafana_folder, and the folder's name in the ruler and Prometheus APIs.
     [[nodiscard]] QString folderName() const
     {
-        return behaviour == Behaviour::Legacy || folderPath.isEmpty() ? folderTitle : folderPath.join(u'/');
+        return behaviour == Behaviour::Legacy || folderPath.size() < 2 ? folderTitle : folderPath.join(u'/');
     }
 };
 
