@@ -1,11 +1,11 @@
 cmake_minimum_required(VERSION 3.25)
-project(MetricsDashboard VERSION 0.1.0 LANGUAGES CXX)
+project(MetricsDashboard VERSION 0.2.0 LANGUAGES CXX)
 
 option(MDASH_TESTS "Build the unit tests" OFF)
-option(MDASH_TEST_FOLDERS "Build one test program a folder instead of one a class" OFF)
+option(MDASH_TEST_FOLDERS "Build one test program per directory instead of one per class" OFF)
 set(MDASH_TEST_LABEL "" CACHE STRING "Build only the tests with this label")
 option(MDASH_CONSOLE "Build the desktop console" OFF)
-option(MDASH_RENDERER "Build the program that draws pictures for the node" OFF)
+option(MDASH_RENDERER "Build the image and PDF renderer" OFF)
 option(MDASH_WEB "Build the browser UI with npm and embed it" ON)
 set(MDASH_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, e.g. address,undefined")
 

@@ -1,4 +1,4 @@
-# Runs while installing, when the prefix is known: the files that name it. Settings that are there already stay as they are.
+# Runs at install time, when the prefix is known, and writes the files that contain it. Existing settings files are not overwritten.
 get_filename_component(prefix "${CMAKE_INSTALL_PREFIX}" ABSOLUTE)
 set(top "${prefix}")
 if(prefix MATCHES "^/usr(/local)?$")

@@ -1,4 +1,4 @@
-# The component "console" of `cmake --install`, and CPackConsole.cmake, which makes a Debian package of it alone.
+# The "console" component of `cmake --install`, and CPackConsole.cmake, which builds a separate Debian package from it.
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME console)
 set(console metrics-dashboard-console)
 
@@ -11,7 +11,8 @@ install(FILES ${packaging}/console-completion.zsh DESTINATION share/zsh/vendor-c
 install(FILES ${packaging}/${console}.desktop DESTINATION share/applications)
 install(FILES ${packaging}/${console}.svg DESTINATION share/icons/hicolor/scalable/apps)
 install(FILES ${packaging}/org.metrics_dashboard.console.metainfo.xml DESTINATION share/metainfo)
-install(FILES docs/console.md docs/licence.md resources/NOTICE DESTINATION share/doc/${console})
+mdash_install_manual(share/doc/${console})
+install(FILES resources/NOTICE DESTINATION share/doc/${console})
 install(FILES LICENSE DESTINATION share/doc/${console} RENAME copyright)
 install(FILES resources/icons/NOTICE DESTINATION share/doc/${console} RENAME NOTICE.icons)
 
@@ -23,11 +24,11 @@ include("@PROJECT_BINARY_DIR@/CPackConfig.cmake")
 set(CPACK_INSTALL_CMAKE_PROJECTS "@PROJECT_BINARY_DIR@;@PROJECT_NAME@;console;/")
 set(CPACK_PACKAGE_NAME @console@)
 set(CPACK_PACKAGE_FILE_NAME @console@)
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "desktop console for clusters of Metrics Dashboard")
-set(CPACK_PACKAGE_DESCRIPTION "Shows and administers clusters through any of their nodes, and rings when one cannot.")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "desktop console for Metrics Dashboard clusters")
+set(CPACK_PACKAGE_DESCRIPTION "Monitors and administers clusters through any of their nodes, with desktop notifications for problems.")
 set(CPACK_DEBIAN_PACKAGE_SECTION admin)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "@needed@")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "gnome-keyring | kwalletmanager, qt6-wayland")
-set(CPACK_DEBIAN_PACKAGE_REPLACES metrics-dashboard) # its earlier releases hold the program, too
+set(CPACK_DEBIAN_PACKAGE_REPLACES metrics-dashboard) # earlier releases of that package also contain the console
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA "")
 ]])

@@ -4,15 +4,15 @@
 
 namespace mdash {
 
-/// A session that still serves.
+/// A session that is still valid.
 struct SessionReport
 {
     qint64 id = 0, userId = 0;
     QString login;
-    bool isActive = false; // the caller's own
-    bool isConsole = false; // begun by /api/login/console
+    bool isActive = false; // true for the caller's own session
+    bool isConsole = false; // created by /api/login/console
     QString clientIp, browser, browserVersion, os;
-    QString createdAt, seenAt; // ISO times
+    QString createdAt, seenAt; // ISO 8601
 };
 
 /// GET /api/admin/sessions.
@@ -22,10 +22,10 @@ struct SessionPage
     std::vector<SessionReport> sessions;
 };
 
-/// GET /api/access-control/:resource/:id/teams/:teamId. An AccessExplanation can be read as one.
+/// GET /api/access-control/:resource/:id/teams/:teamId. The JSON of an AccessExplanation can also be read as this type.
 struct GrantedAccess
 {
-    QString permission; // View, Edit, Admin; empty: none
+    QString permission; // View, Edit or Admin; empty if there is none
     std::vector<AccessReason> reasons; // strongest first
     bool isDisabled = false;
 };

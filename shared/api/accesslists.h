@@ -4,10 +4,10 @@
 
 #include <optional>
 
-// What the console reads of answers about people, teams and service accounts.
+// The parts of the responses about users, teams and service accounts that the console reads.
 namespace mdash {
 
-/// Any page of a list.
+/// One page of any list.
 struct CountedPage
 {
     qint64 totalCount = 0;
@@ -87,7 +87,7 @@ struct TeamPage
 template<>
 inline constexpr auto members<TeamPage> = std::tuple{member("totalCount", &TeamPage::totalCount), member("teams", &TeamPage::teams)};
 
-/// An element of GET /api/teams/:id/members; `permission` is 4 for an administrator of the team.
+/// An element of GET /api/teams/:id/members. `permission` is 4 for a team administrator.
 struct TeamMemberReport
 {
     qint64 teamId = 0;
@@ -146,12 +146,12 @@ inline constexpr auto members<TokenReport> =
     std::tuple{member("id", &TokenReport::id), member("name", &TokenReport::name), member("created", &TokenReport::created),
                member("lastUsedAt", &TokenReport::lastUsedAt), member("expiration", &TokenReport::expiration)};
 
-/// The answer to POST /api/serviceaccounts/:id/tokens.
-struct MadeToken
+/// Response of POST /api/serviceaccounts/:id/tokens.
+struct CreatedToken
 {
     Secret key;
 };
 template<>
-inline constexpr auto members<MadeToken> = std::tuple{member("key", &MadeToken::key)};
+inline constexpr auto members<CreatedToken> = std::tuple{member("key", &CreatedToken::key)};
 
 } // namespace mdash

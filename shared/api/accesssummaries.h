@@ -6,7 +6,7 @@
 
 #include <vector>
 
-// What users and teams have, for lists that show it of all at once.
+// Summaries of the members, sessions and permissions of users and teams, for lists that show them all at once.
 namespace mdash {
 
 /// An element of GET /api/org/team-members: a team that has members.
@@ -29,7 +29,7 @@ struct SessionCount
 template<>
 inline constexpr auto members<SessionCount> = std::tuple{member("userId", &SessionCount::userId), member("count", &SessionCount::count)};
 
-/// An element of GET /api/teams/:id/grants: an entry that names the team.
+/// An element of GET /api/teams/:id/grants: a permission granted to the team.
 struct TeamGrant
 {
     QString kind; // "folder" or "dashboard"

@@ -25,13 +25,13 @@ struct OrganisationAccess
     bool viewersMayQuery = true;
 };
 
-/// One entry that gives somebody a permission: for a role, for a team, or with neither for him.
+/// An entry that grants a user a permission: through a role, through a team, or directly if both are empty.
 struct AccessReason
 {
     QString permission;
     QString role, team;
-    QString folderUid, folderTitle; // where it is inherited from
-    bool isDefault = false; // nobody gave it
+    QString folderUid, folderTitle; // the folder that the permission is inherited from
+    bool isDefault = false; // a default permission, not granted explicitly
 };
 
 /// GET /api/access-control/:resource/:id/users/:userId.
@@ -39,19 +39,19 @@ struct AccessExplanation
 {
     QString login, role;
     bool isDisabled = false, isServerAdmin = false, mayQuery = false;
-    QString permission; // View, Edit, Admin; empty: none
+    QString permission; // View, Edit or Admin; empty if there is none
     std::vector<AccessReason> reasons; // strongest first
 };
 
-/// Things of one kind that depend on another.
+/// The objects of one kind that depend on another object.
 struct Dependants
 {
     QString kind;
     qint64 count = 0;
-    std::vector<QString> titles; // the first ten, for administrators
+    std::vector<QString> titles; // the first ten; only for administrators
 };
 
-/// GET …/usage of an organisation, member, team or dashboard: what its deletion would concern.
+/// GET …/usage of an organisation, member, team or dashboard. Lists what deleting it would affect.
 struct DependantsReport
 {
     std::vector<Dependants> uses;

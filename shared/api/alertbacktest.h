@@ -7,7 +7,7 @@
 #include <map>
 #include <vector>
 
-// What an edit would do: answers of /api/alerting/preview, routes and rehearse. Times and durations are ms.
+// The effect that an edit would have: responses of /api/alerting/preview, routes and rehearse. Times and durations are in ms.
 
 namespace mdash {
 
@@ -24,7 +24,7 @@ inline constexpr auto members<PreviewedInstance> =
 struct RulePreview
 {
     std::string health;
-    std::string error;
+    UserText error;
     std::vector<PreviewedInstance> instances;
 };
 template<>
@@ -33,8 +33,8 @@ inline constexpr auto members<RulePreview> =
 
 struct PreviewedRoute
 {
-    std::vector<qint64> path; // places among the children, from the root
-    bool isOwn = false; // of the rule, not of the tree
+    std::vector<qint64> path; // child indexes, starting at the root
+    bool isOwn = false; // the rule's own route, not one of the policy tree
     QString receiver;
     std::map<std::string, std::string> groupLabels;
     qint64 groupWait = 0, groupInterval = 0, repeatInterval = 0;
@@ -58,46 +58,46 @@ struct RoutePreview
 template<>
 inline constexpr auto members<RoutePreview> = std::tuple{member("routes", &RoutePreview::routes)};
 
-struct RehearsedMessage
+struct SimulatedNotification
 {
     qint64 at = 0;
     QString receiver, integration, kind, title;
     qint64 firing = 0, resolved = 0;
-    bool differs = false; // the other side has none like it
+    bool differs = false; // the other list has no matching notification
     QString integrationName{}; // as in NotificationEntry
 };
 template<>
-inline constexpr auto members<RehearsedMessage> = std::tuple{member("at", &RehearsedMessage::at),
-                                                             member("receiver", &RehearsedMessage::receiver),
-                                                             member("integration", &RehearsedMessage::integration),
-                                                             member("kind", &RehearsedMessage::kind),
-                                                             member("title", &RehearsedMessage::title),
-                                                             member("firing", &RehearsedMessage::firing),
-                                                             member("resolved", &RehearsedMessage::resolved),
-                                                             member("differs", &RehearsedMessage::differs),
-                                                             sparse("integrationName", &RehearsedMessage::integrationName)};
+inline constexpr auto members<SimulatedNotification> = std::tuple{member("at", &SimulatedNotification::at),
+                                                                  member("receiver", &SimulatedNotification::receiver),
+                                                                  member("integration", &SimulatedNotification::integration),
+                                                                  member("kind", &SimulatedNotification::kind),
+                                                                  member("title", &SimulatedNotification::title),
+                                                                  member("firing", &SimulatedNotification::firing),
+                                                                  member("resolved", &SimulatedNotification::resolved),
+                                                                  member("differs", &SimulatedNotification::differs),
+                                                                  sparse("integrationName", &SimulatedNotification::integrationName)};
 
-struct RehearsedReceiver
+struct BacktestReceiver
 {
     QString name;
     qint64 before = 0, after = 0; // messages
 };
 template<>
-inline constexpr auto members<RehearsedReceiver> = std::tuple{
-    member("name", &RehearsedReceiver::name), member("before", &RehearsedReceiver::before), member("after", &RehearsedReceiver::after)};
+inline constexpr auto members<BacktestReceiver> = std::tuple{
+    member("name", &BacktestReceiver::name), member("before", &BacktestReceiver::before), member("after", &BacktestReceiver::after)};
 
-struct RehearsalReport
+struct BacktestReport
 {
     qint64 from = 0, to = 0, queries = 0;
-    QStringList notes; // what is not exact, or left out
-    std::vector<RehearsedReceiver> receivers;
-    std::vector<RehearsedMessage> before, after; // oldest first
+    UserTextList notes; // what is approximate or omitted
+    std::vector<BacktestReceiver> receivers;
+    std::vector<SimulatedNotification> before, after; // oldest first
 };
 template<>
-inline constexpr auto members<RehearsalReport> =
-    std::tuple{member("from", &RehearsalReport::from),           member("to", &RehearsalReport::to),
-               member("queries", &RehearsalReport::queries),     member("notes", &RehearsalReport::notes),
-               member("receivers", &RehearsalReport::receivers), member("before", &RehearsalReport::before),
-               member("after", &RehearsalReport::after)};
+inline constexpr auto members<BacktestReport> =
+    std::tuple{member("from", &BacktestReport::from),           member("to", &BacktestReport::to),
+               member("queries", &BacktestReport::queries),     member("notes", &BacktestReport::notes),
+               member("receivers", &BacktestReport::receivers), member("before", &BacktestReport::before),
+               member("after", &BacktestReport::after)};
 
 } // namespace mdash

@@ -2,7 +2,7 @@
 
 #include "api/alertnotifications.h"
 
-// /api/alerting/history, explain, as-of and acknowledge. Times are epoch ms of the database's clock.
+// Types of /api/alerting/history, explain, as-of and acknowledge. Times are epoch ms by the database clock.
 
 namespace mdash {
 
@@ -31,22 +31,23 @@ struct StateChangeList
 template<>
 inline constexpr auto members<StateChangeList> = std::tuple{member("transitions", &StateChangeList::transitions)};
 
-/// Why one integration knew of an alert, or did not.
+/// Why an integration was or was not notified of an alert.
 struct ExplainedReceiver
 {
-    QString receiver, integration; // empty where no route leads anywhere
+    QString receiver, integration; // empty if no route leads to an integration
     std::string type;
-    bool isTold = false;
-    QString reason, sentence; // docs/notifications.md lists the reasons
-    std::optional<QString> nkey;
+    bool isNotified = false;
+    QString reason; // docs/use/notifications.md lists the reasons
+    UserText message;
+    std::optional<QString> idempotencyKey;
     QString integrationName{}; // as in NotificationEntry
 };
 template<>
 inline constexpr auto members<ExplainedReceiver> =
-    std::tuple{member("receiver", &ExplainedReceiver::receiver), member("integration", &ExplainedReceiver::integration),
-               member("type", &ExplainedReceiver::type),         member("told", &ExplainedReceiver::isTold),
-               member("reason", &ExplainedReceiver::reason),     member("sentence", &ExplainedReceiver::sentence),
-               member("nkey", &ExplainedReceiver::nkey),         sparse("integrationName", &ExplainedReceiver::integrationName)};
+    std::tuple{member("receiver", &ExplainedReceiver::receiver),   member("integration", &ExplainedReceiver::integration),
+               member("type", &ExplainedReceiver::type),           member("told", &ExplainedReceiver::isNotified),
+               member("reason", &ExplainedReceiver::reason),       member("sentence", &ExplainedReceiver::message),
+               member("nkey", &ExplainedReceiver::idempotencyKey), sparse("integrationName", &ExplainedReceiver::integrationName)};
 
 struct ExplainedAlert
 {
@@ -75,7 +76,7 @@ inline constexpr auto members<AlertExplanation> = std::tuple{
 
 struct PolicyAsOf
 {
-    qint64 version = 0, updatedAt = 0; // 0: the default held
+    qint64 version = 0, updatedAt = 0; // 0 if the default policy applied
     QString updatedBy;
     RawJson route;
 };
@@ -99,9 +100,9 @@ struct AlertingAsOf
 {
     qint64 at = 0;
     PolicyAsOf policy;
-    std::vector<ExplainedAlert> alerts; // that fired or were pending
-    std::vector<SilenceAsOf> silences; // that held
-    std::vector<NotificationEntry> notifications; // of the day before, newest first
+    std::vector<ExplainedAlert> alerts; // alerts that were firing or pending
+    std::vector<SilenceAsOf> silences; // silences that were active
+    std::vector<NotificationEntry> notifications; // from the preceding day, newest first
     bool isTruncated = false;
 };
 template<>

@@ -13,48 +13,49 @@ struct AlertImportFile
 {
     QString name;
     std::string content;
-    std::string contentBase64; // instead: bytes in any encoding
+    std::string contentBase64; // alternative to `content`: bytes in any encoding
 };
 
 /// POST /api/alerting/import and /api/alerting/trial
 struct AlertImportRequest
 {
     std::vector<AlertImportFile> files;
-    QString datasourceUid; // that Prometheus rules ask
+    QString datasourceUid; // the data source that Prometheus rules query
     QString folderUid;
     bool dryRun = false;
     QString routes{}; // how the imported routes join the policy tree: separate (also if empty), merge or replace
 };
 
-/// Something that was not taken over, or not as it was.
+/// Something that was skipped or changed during the import.
 struct AlertImportNote
 {
-    QString place, text;
+    QString place;
+    UserText text;
 };
 
 struct AlertImportFileReport
 {
     QString name, kind;
-    QString error; // why nothing of it was read
+    UserText error; // why the file could not be read at all
     std::vector<AlertImportNote> notes;
 };
 
-/// The numbers count what is here as the files say it, also if it was before.
+/// The numbers count the objects that now match the files, including those that matched before the import.
 struct AlertImportReport
 {
     std::vector<AlertImportFileReport> files;
-    qint64 rules = 0, recordingRules = 0, contactPoints = 0, policies = 0, timings = 0, templates = 0, inhibitRules = 0;
+    qint64 rules = 0, recordingRules = 0, contactPoints = 0, policies = 0, muteTimings = 0, templates = 0, inhibitRules = 0;
 };
 
-/// All but the report is empty after a dry run.
-struct AlertTrialStart
+/// After a dry run, all fields except the report are empty.
+struct AlertShadowStart
 {
     AlertImportReport report;
     QString webhookUrl, alertsUrl, token, prometheusSnippet, alertmanagerSnippet;
 };
 
-/// A receiver was first told, or would have been, that an alert fires or is resolved.
-struct AlertTrialMessage
+/// The first notification that a receiver got, or would have got, that an alert is firing or resolved.
+struct AlertShadowNotification
 {
     qint64 at = 0;
     QString receiver, status;
@@ -62,13 +63,13 @@ struct AlertTrialMessage
 };
 
 /// GET /api/alerting/trial
-struct AlertTrialReport
+struct AlertShadowReport
 {
     QString state;
     qint64 startedAt = 0;
     qint64 paired = 0;
-    qint64 waiting = 0; // told by one side so lately that the other may follow
-    std::vector<AlertTrialMessage> onlyOurs, onlyTheirs; // newest first
+    qint64 waiting = 0; // sent by one system so recently that the other may still follow
+    std::vector<AlertShadowNotification> onlyOurs, onlyTheirs; // newest first
 };
 
 template<>
@@ -93,26 +94,26 @@ inline constexpr auto members<AlertImportReport> = std::tuple{member("files", &A
                                                               member("recordingRules", &AlertImportReport::recordingRules),
                                                               member("contactPoints", &AlertImportReport::contactPoints),
                                                               member("policies", &AlertImportReport::policies),
-                                                              member("timings", &AlertImportReport::timings),
+                                                              member("timings", &AlertImportReport::muteTimings),
                                                               member("templates", &AlertImportReport::templates),
                                                               member("inhibitRules", &AlertImportReport::inhibitRules)};
 template<>
-inline constexpr auto members<AlertTrialStart> = std::tuple{member("report", &AlertTrialStart::report),
-                                                            member("webhookUrl", &AlertTrialStart::webhookUrl),
-                                                            member("alertsUrl", &AlertTrialStart::alertsUrl),
-                                                            member("token", &AlertTrialStart::token),
-                                                            member("prometheusSnippet", &AlertTrialStart::prometheusSnippet),
-                                                            member("alertmanagerSnippet", &AlertTrialStart::alertmanagerSnippet)};
+inline constexpr auto members<AlertShadowStart> = std::tuple{member("report", &AlertShadowStart::report),
+                                                             member("webhookUrl", &AlertShadowStart::webhookUrl),
+                                                             member("alertsUrl", &AlertShadowStart::alertsUrl),
+                                                             member("token", &AlertShadowStart::token),
+                                                             member("prometheusSnippet", &AlertShadowStart::prometheusSnippet),
+                                                             member("alertmanagerSnippet", &AlertShadowStart::alertmanagerSnippet)};
 template<>
-inline constexpr auto members<AlertTrialMessage> =
-    std::tuple{member("at", &AlertTrialMessage::at), member("receiver", &AlertTrialMessage::receiver),
-               member("status", &AlertTrialMessage::status, "firing|resolved"), member("labels", &AlertTrialMessage::labels)};
+inline constexpr auto members<AlertShadowNotification> =
+    std::tuple{member("at", &AlertShadowNotification::at), member("receiver", &AlertShadowNotification::receiver),
+               member("status", &AlertShadowNotification::status, "firing|resolved"), member("labels", &AlertShadowNotification::labels)};
 template<>
-inline constexpr auto members<AlertTrialReport> = std::tuple{member("state", &AlertTrialReport::state, "none|running|real"),
-                                                             sparse("startedAt", &AlertTrialReport::startedAt),
-                                                             member("paired", &AlertTrialReport::paired),
-                                                             member("waiting", &AlertTrialReport::waiting),
-                                                             member("onlyOurs", &AlertTrialReport::onlyOurs),
-                                                             member("onlyTheirs", &AlertTrialReport::onlyTheirs)};
+inline constexpr auto members<AlertShadowReport> = std::tuple{member("state", &AlertShadowReport::state, "none|running|real"),
+                                                              sparse("startedAt", &AlertShadowReport::startedAt),
+                                                              member("paired", &AlertShadowReport::paired),
+                                                              member("waiting", &AlertShadowReport::waiting),
+                                                              member("onlyOurs", &AlertShadowReport::onlyOurs),
+                                                              member("onlyTheirs", &AlertShadowReport::onlyTheirs)};
 
 } // namespace mdash

@@ -12,27 +12,28 @@ namespace mdash {
 struct AlertEvaluator
 {
     QString id, name;
-    qint64 shards = 0; // of 64: it writes the states of their rules
+    qint64 shards = 0; // out of 64; the node writes the states of the rules in these shards
     qint64 rules = 0;
 };
 
 /// The rules of a group are evaluated together, and one node writes their states.
-struct AlertGroupHolder
+struct AlertGroupOwner
 {
     qint64 orgId = 0;
     QString folderUid, group;
     qint64 rules = 0;
     qint64 shard = 0;
-    QString node; // name of the holder; empty while there is none
-    qint64 evaluatedTo = 0; // ms since 1970 UTC, by the database's clock: nothing before it is missing
+    QString node; // name of the owning node; empty if there is none
+    qint64 evaluatedTo = 0; // epoch ms by the database clock; no evaluation before this time is missing
 };
 
 /// GET /api/alerting/shards
-struct AlertShardsAnswer
+struct AlertShardsResponse
 {
-    QString mode; // all: every node evaluates every rule; shard: each those that it holds; single: one node all
+    // all: every node evaluates every rule; shard: each node evaluates the rules that it owns; single: one node evaluates all rules
+    QString mode;
     std::vector<AlertEvaluator> nodes;
-    std::vector<AlertGroupHolder> groups;
+    std::vector<AlertGroupOwner> groups;
 };
 
 template<>
@@ -40,16 +41,16 @@ inline constexpr auto members<AlertEvaluator> =
     std::tuple{member("id", &AlertEvaluator::id), member("name", &AlertEvaluator::name), member("shards", &AlertEvaluator::shards),
                member("rules", &AlertEvaluator::rules)};
 template<>
-inline constexpr auto members<AlertGroupHolder> = std::tuple{member("orgId", &AlertGroupHolder::orgId),
-                                                             member("folderUid", &AlertGroupHolder::folderUid),
-                                                             member("group", &AlertGroupHolder::group),
-                                                             member("rules", &AlertGroupHolder::rules),
-                                                             member("shard", &AlertGroupHolder::shard),
-                                                             member("node", &AlertGroupHolder::node),
-                                                             member("evaluatedTo", &AlertGroupHolder::evaluatedTo)};
+inline constexpr auto members<AlertGroupOwner> = std::tuple{member("orgId", &AlertGroupOwner::orgId),
+                                                            member("folderUid", &AlertGroupOwner::folderUid),
+                                                            member("group", &AlertGroupOwner::group),
+                                                            member("rules", &AlertGroupOwner::rules),
+                                                            member("shard", &AlertGroupOwner::shard),
+                                                            member("node", &AlertGroupOwner::node),
+                                                            member("evaluatedTo", &AlertGroupOwner::evaluatedTo)};
 template<>
-inline constexpr auto members<AlertShardsAnswer> =
-    std::tuple{member("mode", &AlertShardsAnswer::mode, "all|shard|single"), member("nodes", &AlertShardsAnswer::nodes),
-               member("groups", &AlertShardsAnswer::groups)};
+inline constexpr auto members<AlertShardsResponse> =
+    std::tuple{member("mode", &AlertShardsResponse::mode, "all|shard|single"), member("nodes", &AlertShardsResponse::nodes),
+               member("groups", &AlertShardsResponse::groups)};
 
 } // namespace mdash

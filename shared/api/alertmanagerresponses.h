@@ -7,7 +7,7 @@
 #include <map>
 #include <vector>
 
-// What the console reads of the answers that have the form of Prometheus and Alertmanager. Times are texts of RFC 3339.
+// The parts of the Prometheus- and Alertmanager-compatible responses that the console reads. Times are RFC 3339 strings.
 
 namespace mdash {
 
@@ -24,13 +24,13 @@ inline constexpr auto members<ListedMatcher> =
 struct ListedStatus
 {
     QString state;
-    QStringList silencedBy; // of an alert
+    QStringList silencedBy; // only for alerts
 };
 template<>
 inline constexpr auto members<ListedStatus> =
     std::tuple{sparse("state", &ListedStatus::state), sparse("silencedBy", &ListedStatus::silencedBy)};
 
-/// Of /api/alertmanager/grafana/api/v2/silences; also what is posted there.
+/// An element of /api/alertmanager/grafana/api/v2/silences, and the body that is posted there.
 struct ListedSilence
 {
     QString id, comment, createdBy, startsAt, endsAt;
@@ -48,7 +48,7 @@ inline constexpr auto members<ListedSilence> = std::tuple{sparse("id", &ListedSi
                                                           member("status", &ListedSilence::status),
                                                           sparse("acknowledgement", &ListedSilence::isAcknowledgement)};
 
-/// Of /api/alertmanager/grafana/api/v2/alerts.
+/// An element of /api/alertmanager/grafana/api/v2/alerts.
 struct ListedAlert
 {
     QString ruleUid, fingerprint, startsAt;
@@ -64,7 +64,7 @@ struct ListedInstance
 {
     std::map<std::string, std::string> labels;
     QString state, activeAt, value; // state: such as `Alerting` or `Normal (MissingSeries)`
-    std::map<std::string, std::string> annotations, measured; // measured: by refId; older nodes leave it out
+    std::map<std::string, std::string> annotations, measured; // `measured` is keyed by refId; older nodes omit it
 };
 template<>
 inline constexpr auto members<ListedInstance> =
@@ -77,7 +77,7 @@ struct ListedRuleState
     QString uid, title, lastEvaluation;
     double pendingSeconds = 0;
     std::vector<ListedInstance> alerts;
-    std::map<QString, qint64> totals; // instances by state
+    std::map<QString, qint64> totals; // number of instances by state
     QStringList sources; // uids
 };
 template<>
@@ -113,7 +113,7 @@ struct ListedIntegration
 {
     QString uid, type, provenance;
     RawJson settings; // without secrets
-    RawJson secureFields, secureSettings; // which secrets are stored; new ones, for a test
+    RawJson secureFields, secureSettings; // secureFields: which secrets are stored; secureSettings: new secrets, for a test
 };
 template<>
 inline constexpr auto members<ListedIntegration> = std::tuple{member("uid", &ListedIntegration::uid),
@@ -134,7 +134,7 @@ inline constexpr auto members<ListedContactPoint> =
 
 struct ListedPolicy
 {
-    QString receiver, groupWait, groupInterval, repeatInterval, provenance; // the first four, if empty: as the policy above
+    QString receiver, groupWait, groupInterval, repeatInterval, provenance; // the first four are inherited from the parent policy if empty
     QStringList groupBy, muteTimings, activeTimings;
     std::vector<QStringList> matchers; // label, operator, value
     bool continues = false;
@@ -153,15 +153,15 @@ inline constexpr auto members<ListedPolicy> = std::tuple{sparse("receiver", &Lis
                                                          sparse("continue", &ListedPolicy::continues),
                                                          sparse("routes", &ListedPolicy::routes)};
 
-struct ListedTiming
+struct ListedMuteTiming
 {
     QString name, provenance;
     RawJson intervals;
 };
 template<>
-inline constexpr auto members<ListedTiming> =
-    std::tuple{member("name", &ListedTiming::name), sparse("provenance", &ListedTiming::provenance),
-               member("time_intervals", &ListedTiming::intervals)};
+inline constexpr auto members<ListedMuteTiming> =
+    std::tuple{member("name", &ListedMuteTiming::name), sparse("provenance", &ListedMuteTiming::provenance),
+               member("time_intervals", &ListedMuteTiming::intervals)};
 
 /// GET /api/alertmanager/grafana/config/api/v1/alerts
 struct ListedRouting
@@ -170,32 +170,32 @@ struct ListedRouting
     {
         ListedPolicy root;
         std::vector<ListedContactPoint> contactPoints;
-        std::vector<ListedTiming> timings;
+        std::vector<ListedMuteTiming> muteTimings;
     };
     Config config;
 };
 template<>
 inline constexpr auto members<ListedRouting::Config> =
     std::tuple{member("route", &ListedRouting::Config::root), member("receivers", &ListedRouting::Config::contactPoints),
-               sparse("mute_time_intervals", &ListedRouting::Config::timings)};
+               sparse("mute_time_intervals", &ListedRouting::Config::muteTimings)};
 template<>
 inline constexpr auto members<ListedRouting> = std::tuple{member("alertmanager_config", &ListedRouting::config)};
 
-/// Of /api/alertmanager/grafana/config/api/v1/receivers: the newest try of each integration, in the order of the contact point.
+/// An element of /api/alertmanager/grafana/config/api/v1/receivers: the latest attempt of each integration, in contact point order.
 struct ListedDeliveries
 {
-    struct Try
+    struct Attempt
     {
         QString at, took, error;
     };
     QString name;
-    bool isUsed = false; // by a policy
-    std::vector<Try> integrations;
+    bool isUsed = false; // a policy refers to the contact point
+    std::vector<Attempt> integrations;
 };
 template<>
-inline constexpr auto members<ListedDeliveries::Try> =
-    std::tuple{member("lastNotifyAttempt", &ListedDeliveries::Try::at), member("lastNotifyAttemptDuration", &ListedDeliveries::Try::took),
-               sparse("lastNotifyAttemptError", &ListedDeliveries::Try::error)};
+inline constexpr auto members<ListedDeliveries::Attempt> = std::tuple{member("lastNotifyAttempt", &ListedDeliveries::Attempt::at),
+                                                                      member("lastNotifyAttemptDuration", &ListedDeliveries::Attempt::took),
+                                                                      sparse("lastNotifyAttemptError", &ListedDeliveries::Attempt::error)};
 template<>
 inline constexpr auto members<ListedDeliveries> =
     std::tuple{member("name", &ListedDeliveries::name), member("active", &ListedDeliveries::isUsed),

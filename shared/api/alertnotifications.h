@@ -9,41 +9,41 @@
 #include <optional>
 #include <vector>
 
-// GET /api/alerting/notifications, what stands below it, and GET /api/alerting/groups. Times are epoch ms of the database's clock.
+// Types of GET /api/alerting/notifications, its sub-paths and GET /api/alerting/groups. Times are epoch ms by the database clock.
 
 namespace mdash {
 
 struct NotifiedRule
 {
-    QString uid, title; // a uid in brackets stands for received alerts or for a data source; title: empty if it is not known any more
+    QString uid, title; // A uid in brackets denotes received alerts or a data source. The title is empty if it is no longer known.
     friend bool operator==(const NotifiedRule &, const NotifiedRule &) = default;
 };
 template<>
 inline constexpr auto members<NotifiedRule> = std::tuple{member("uid", &NotifiedRule::uid), member("title", &NotifiedRule::title)};
 
-/// A message about alerts of one group to one integration.
+/// A notification about the alerts of one group, sent to one integration.
 struct NotificationEntry
 {
-    QString nkey, groupId, integration, receiver, title; // integration: its uid; receiver: its contact point
+    QString idempotencyKey, groupId, integration, receiver, title; // `integration` is a uid, and `receiver` is its contact point
     QString kind; // firing, resolved, repeat or test
     QString state; // queued, claimed, sending, sent, unknown, dead, superseded or withheld
     qint64 firing = 0, resolved = 0;
     qint64 decidedAt = 0;
     std::optional<qint64> finishedAt;
-    qint64 attempts = 0; // that have ended, also those that could not connect
-    bool isRepeatPossible = false; // the receiver may have it more than once
-    QString node; // that sends it, or did last
-    QString error; // of the last attempt
-    QString inPlaceOf; // of a fallback: the contact point that failed
-    QString integrationName{}; // "Email", or "Webhook 2" among several of one type; empty if it is not known any more
-    QString problem{}; // "overdue" or "failed" while api/deliverystatus.h counts it as that
+    qint64 attempts = 0; // finished attempts, including those that could not connect
+    bool isRepeatPossible = false; // the receiver may have got a duplicate
+    QString node; // the node that is sending it, or sent it last
+    QString error; // error of the last attempt
+    QString fallbackFor; // for a fallback: the contact point that failed
+    QString integrationName{}; // "Email", or "Webhook 2" among several of one type; empty if no longer known
+    QString problem{}; // "overdue" or "failed", as defined in api/deliverystatus.h
     QString dismissedBy{};
     std::vector<NotifiedRule> rules{}; // the first ten
     qint64 ruleCount = 0;
     friend bool operator==(const NotificationEntry &, const NotificationEntry &) = default;
 };
 template<>
-inline constexpr auto members<NotificationEntry> = std::tuple{member("nkey", &NotificationEntry::nkey),
+inline constexpr auto members<NotificationEntry> = std::tuple{member("nkey", &NotificationEntry::idempotencyKey),
                                                               member("groupId", &NotificationEntry::groupId),
                                                               member("integration", &NotificationEntry::integration),
                                                               member("receiver", &NotificationEntry::receiver),
@@ -58,7 +58,7 @@ inline constexpr auto members<NotificationEntry> = std::tuple{member("nkey", &No
                                                               member("repeatPossible", &NotificationEntry::isRepeatPossible),
                                                               sparse("node", &NotificationEntry::node),
                                                               sparse("error", &NotificationEntry::error),
-                                                              sparse("inPlaceOf", &NotificationEntry::inPlaceOf),
+                                                              sparse("inPlaceOf", &NotificationEntry::fallbackFor),
                                                               sparse("integrationName", &NotificationEntry::integrationName),
                                                               sparse("problem", &NotificationEntry::problem),
                                                               sparse("dismissedBy", &NotificationEntry::dismissedBy),
@@ -69,7 +69,7 @@ inline constexpr auto members<NotificationEntry> = std::tuple{member("nkey", &No
 struct NotificationList
 {
     std::vector<NotificationEntry> notifications;
-    std::optional<QString> next; // `cursor` of the next page; none: this is the last one
+    std::optional<QString> next; // `cursor` of the next page; absent on the last page
     friend bool operator==(const NotificationList &, const NotificationList &) = default;
 };
 template<>
@@ -78,10 +78,12 @@ inline constexpr auto members<NotificationList> =
 
 struct NotificationAttempt
 {
-    QString node; // its name
+    QString node; // node name
     qint64 fence = 0, attempt = 0;
-    std::optional<qint64> armedAt, endedAt; // armedAt: when its body was let go; none: it was not
-    QString outcome; // delivered, failed, rejected, unsure; its node stopped: lost, or abandoned before it sent; by a user: settled
+    std::optional<qint64> armedAt, endedAt; // armedAt: when the request body was released for sending; absent if it never was
+    // delivered, failed, rejected or unsure; lost if the node stopped, or abandoned if it stopped before sending; settled if a user
+    // resolved it
+    QString outcome;
     QString detail;
     friend bool operator==(const NotificationAttempt &, const NotificationAttempt &) = default;
 };
@@ -92,7 +94,7 @@ inline constexpr auto members<NotificationAttempt> =
                member("endedAt", &NotificationAttempt::endedAt), member("outcome", &NotificationAttempt::outcome),
                sparse("detail", &NotificationAttempt::detail)};
 
-/// An alert instance as a notification listed it.
+/// An alert instance as it was listed in a notification.
 struct NotifiedAlert
 {
     std::map<QString, QString> labels;
@@ -105,65 +107,69 @@ inline constexpr auto members<NotifiedAlert> =
     std::tuple{member("labels", &NotifiedAlert::labels), member("startsAt", &NotifiedAlert::startsAt),
                member("resolvedAt", &NotifiedAlert::resolvedAt)};
 
-/// Everything that is known of one message.
+/// Everything that is known about one notification.
 struct NotificationDetails
 {
     NotificationEntry notification;
     QStringList rules; // uids
     std::vector<NotificationAttempt> attempts;
-    QStringList explanation; // sentences: why it was created, what became of it, takeovers, why it may have arrived twice
+    UserTextList explanation; // why it was created, its outcome, failovers, and why it may be a duplicate
     RawJson payload; // what the receiver got
     std::vector<NotifiedAlert> alerts{}; // the first 50
-    QString retryRefusal{}; // of one in state dead or unknown: why a retry would be refused now
+    UserText retryRejection{}; // in state dead or unknown: why a retry would be rejected now
     friend bool operator==(const NotificationDetails &, const NotificationDetails &) = default;
 };
 template<>
-inline constexpr auto members<NotificationDetails> =
-    std::tuple{member("notification", &NotificationDetails::notification), member("rules", &NotificationDetails::rules),
-               member("attempts", &NotificationDetails::attempts),         member("explanation", &NotificationDetails::explanation),
-               member("payload", &NotificationDetails::payload),           sparse("alerts", &NotificationDetails::alerts),
-               sparse("retryRefusal", &NotificationDetails::retryRefusal)};
+inline constexpr auto members<NotificationDetails> = std::tuple{member("notification", &NotificationDetails::notification),
+                                                                member("rules", &NotificationDetails::rules),
+                                                                member("attempts", &NotificationDetails::attempts),
+                                                                member("explanation", &NotificationDetails::explanation),
+                                                                member("payload", &NotificationDetails::payload),
+                                                                sparse("alerts", &NotificationDetails::alerts),
+                                                                sparse("retryRefusal", &NotificationDetails::retryRejection)};
 
-/// What somebody knows of a message whose fate is unknown.
-struct NotificationSettlement
+/// A user's manual resolution of a notification whose delivery status is unknown.
+struct NotificationResolution
 {
     QString as;
-    friend bool operator==(const NotificationSettlement &, const NotificationSettlement &) = default;
+    friend bool operator==(const NotificationResolution &, const NotificationResolution &) = default;
 };
 template<>
-inline constexpr auto members<NotificationSettlement> = std::tuple{member("as", &NotificationSettlement::as, "sent|resend")};
+inline constexpr auto members<NotificationResolution> = std::tuple{member("as", &NotificationResolution::as, "sent|resend")};
 
-/// What the last look at a group decided for an integration.
+/// What the last flush of a group decided for an integration.
 struct FlushedIntegration
 {
     QString integration; // uid
     QString
-        reason; // fires, resolved, repeats, rerouted: a message was written; unchanged, waits, muted, inactive, suppressed, notWanted: none
-    QString sentence; // the same for people
-    QStringList detail; // names of timings or ids of silences
-    std::optional<QString> nkey; // of the message
+        // A notification was created: fires, resolved, repeats, rerouted. None was created: unchanged, waits, muted, inactive, suppressed,
+        // notWanted.
+        reason;
+    UserText message; // the reason as readable text
+    QStringList detail; // names of mute timings or ids of silences
+    std::optional<QString> idempotencyKey; // idempotency key of the notification
     friend bool operator==(const FlushedIntegration &, const FlushedIntegration &) = default;
 };
 template<>
 inline constexpr auto members<FlushedIntegration> =
     std::tuple{member("integration", &FlushedIntegration::integration), member("reason", &FlushedIntegration::reason),
-               member("sentence", &FlushedIntegration::sentence), sparse("detail", &FlushedIntegration::detail),
-               member("nkey", &FlushedIntegration::nkey)};
+               member("sentence", &FlushedIntegration::message), sparse("detail", &FlushedIntegration::detail),
+               member("nkey", &FlushedIntegration::idempotencyKey)};
 
 struct NotificationGroup
 {
     QString groupId;
     std::map<QString, QString> labels;
-    qint64 alerts = 0; // that fire, or of which somebody has to hear that they resolved
-    std::optional<qint64> lookedAt, nextLookAt; // none: nobody has looked yet; there is nothing to tell
+    qint64 alerts = 0; // alerts that are firing, or whose resolution is not notified yet
+    std::optional<qint64> flushedAt, nextFlushAt; // absent if the group was never flushed, and if there is nothing to notify, respectively
     std::vector<FlushedIntegration> integrations;
     friend bool operator==(const NotificationGroup &, const NotificationGroup &) = default;
 };
 template<>
 inline constexpr auto members<NotificationGroup> =
-    std::tuple{member("groupId", &NotificationGroup::groupId),       member("labels", &NotificationGroup::labels),
-               member("alerts", &NotificationGroup::alerts),         member("lookedAt", &NotificationGroup::lookedAt),
-               member("nextLookAt", &NotificationGroup::nextLookAt), member("integrations", &NotificationGroup::integrations)};
+    std::tuple{member("groupId", &NotificationGroup::groupId),        member("labels", &NotificationGroup::labels),
+               member("alerts", &NotificationGroup::alerts),          member("lookedAt", &NotificationGroup::flushedAt),
+               member("nextLookAt", &NotificationGroup::nextFlushAt), member("integrations", &NotificationGroup::integrations)};
 
 struct NotificationGroupList
 {

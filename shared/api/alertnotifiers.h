@@ -6,7 +6,7 @@
 
 #include <optional>
 
-// GET /api/alert-notifiers: the kinds of integrations, and their settings.
+// GET /api/alert-notifiers: the integration types and their settings.
 namespace mdash {
 
 struct NotifierChoice
@@ -18,9 +18,10 @@ inline constexpr auto members<NotifierChoice> = std::tuple{member("value", &Noti
 
 struct NotifierOption
 {
-    std::string name; // `a.b` is the member b of the setting a
+    std::string name; // `a.b` is the field b of the setting a
     QString element; // input, textarea, checkbox or select
-    QString label, description, standard;
+    UserText label, description;
+    QString standard;
     std::optional<std::vector<NotifierChoice>> choices;
     bool isRequired = false, isSecret = false;
 };
@@ -33,7 +34,8 @@ inline constexpr auto members<NotifierOption> =
 
 struct ListedNotifier
 {
-    QString type, name, description;
+    QString type, name;
+    UserText description;
     std::vector<NotifierOption> options;
 };
 template<>

@@ -10,14 +10,14 @@
 
 namespace mdash {
 
-/// A live node's part in alerting, now and with some nodes down.
+/// A live node's role in alerting, now and with some nodes down.
 struct NodeInOutage
 {
     QString name;
     bool isDown = false;
-    bool sends = false; // afterwards: it is one of those that take messages
+    bool sends = false; // whether the node sends notifications during the outage
     qint64 shardsBefore = 0, shardsAfter = 0;
-    qint64 rulesBefore = 0, rulesAfter = 0; // whose states it writes
+    qint64 rulesBefore = 0, rulesAfter = 0; // rules whose states the node writes
 };
 template<>
 inline constexpr auto members<NodeInOutage> = std::tuple{member("name", &NodeInOutage::name),
@@ -33,7 +33,7 @@ struct GroupInOutage
     qint64 orgId = 0;
     QString folderUid, group;
     qint64 rules = 0;
-    QString from, to; // names of nodes; empty: nobody
+    QString from, to; // node names; empty if there is no owner
 };
 template<>
 inline constexpr auto members<GroupInOutage> =
@@ -43,13 +43,13 @@ inline constexpr auto members<GroupInOutage> =
 
 struct AlertOutage
 {
-    QString mode; // as in AlertShardsAnswer
-    qint64 takeOverMs = 0; // at most, until the shards of a killed node have another holder
+    QString mode; // as in AlertShardsResponse
+    qint64 failoverMs = 0; // maximum time until the shards of a killed node have a new owner
     std::vector<NodeInOutage> nodes;
-    std::vector<GroupInOutage> groups; // that get another holder, or have none afterwards
+    std::vector<GroupInOutage> groups; // groups that get a new owner, or are left without one
 };
 template<>
-inline constexpr auto members<AlertOutage> = std::tuple{member("mode", &AlertOutage::mode), member("takeOverMs", &AlertOutage::takeOverMs),
+inline constexpr auto members<AlertOutage> = std::tuple{member("mode", &AlertOutage::mode), member("takeOverMs", &AlertOutage::failoverMs),
                                                         member("nodes", &AlertOutage::nodes), member("groups", &AlertOutage::groups)};
 
 } // namespace mdash

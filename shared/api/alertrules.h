@@ -7,7 +7,7 @@
 #include <map>
 #include <optional>
 
-// /api/alerting/rules, bin, bulk-edit and legacy/import. Times are epoch ms; a `rule` is as the provisioning API has it.
+// Types of /api/alerting/rules, bin, bulk-edit and legacy/import. Times are epoch ms. A `rule` has the format of the provisioning API.
 namespace mdash {
 
 struct RuleListEntry
@@ -21,8 +21,9 @@ struct RuleListEntry
     QString provenance; // api, file or dashboard
     QString dashboardUid;
     qint64 panelId = 0;
-    QStringList receivers; // that the rule names itself
-    std::optional<qint64> tookMs = {}; // its newest evaluation on the node that answers
+    QStringList receivers; // contact points that the rule names directly
+    std::optional<qint64> tookMs = {}; // duration of the latest evaluation on the responding node
+    bool notEvaluated = false; // no evaluation is stored yet, so the state normal or recording is only assumed
 };
 template<>
 inline constexpr auto members<RuleListEntry> = std::tuple{member("uid", &RuleListEntry::uid),
@@ -40,12 +41,13 @@ inline constexpr auto members<RuleListEntry> = std::tuple{member("uid", &RuleLis
                                                           sparse("dashboardUid", &RuleListEntry::dashboardUid),
                                                           sparse("panelId", &RuleListEntry::panelId),
                                                           member("receivers", &RuleListEntry::receivers),
-                                                          member("tookMs", &RuleListEntry::tookMs)};
+                                                          member("tookMs", &RuleListEntry::tookMs),
+                                                          sparse("notEvaluated", &RuleListEntry::notEvaluated)};
 
 struct RuleListPage
 {
-    qint64 total = 0; // on all pages
-    std::map<QString, qint64> totals; // by state, of what the other filters leave
+    qint64 total = 0; // over all pages
+    std::map<QString, qint64> totals; // by state, after the other filters are applied
     std::vector<RuleListEntry> rules;
 };
 template<>
@@ -55,7 +57,7 @@ inline constexpr auto members<RuleListPage> =
 struct RuleForm
 {
     RawJson rule;
-    qint64 intervalSeconds = 0; // of its group
+    qint64 intervalSeconds = 0; // interval of the rule's group
     int version = 0;
     bool canEdit = false;
 };
@@ -66,7 +68,7 @@ inline constexpr auto members<RuleForm> = std::tuple{member("rule", &RuleForm::r
 struct RuleChange
 {
     std::string path; // "data[0].model.expr"
-    RawJson before, after; // null: absent
+    RawJson before, after; // null if the value is absent
 };
 template<>
 inline constexpr auto members<RuleChange> =
@@ -78,7 +80,7 @@ struct RuleVersion
     qint64 updatedAt = 0;
     QString updatedBy;
     RawJson rule;
-    std::vector<RuleChange> changes; // against the version before
+    std::vector<RuleChange> changes; // compared with the previous version
 };
 template<>
 inline constexpr auto members<RuleVersion> =
@@ -93,23 +95,26 @@ struct RuleVersionList
 template<>
 inline constexpr auto members<RuleVersionList> = std::tuple{member("versions", &RuleVersionList::versions)};
 
-struct RuleBinEntry
+struct RuleTrashEntry
 {
     QString uid, title, folderTitle, group;
     qint64 deletedAt = 0;
     QString deletedBy;
 };
 template<>
-inline constexpr auto members<RuleBinEntry> = std::tuple{
-    member("uid", &RuleBinEntry::uid),     member("title", &RuleBinEntry::title),         member("folderTitle", &RuleBinEntry::folderTitle),
-    member("group", &RuleBinEntry::group), member("deletedAt", &RuleBinEntry::deletedAt), member("deletedBy", &RuleBinEntry::deletedBy)};
+inline constexpr auto members<RuleTrashEntry> = std::tuple{member("uid", &RuleTrashEntry::uid),
+                                                           member("title", &RuleTrashEntry::title),
+                                                           member("folderTitle", &RuleTrashEntry::folderTitle),
+                                                           member("group", &RuleTrashEntry::group),
+                                                           member("deletedAt", &RuleTrashEntry::deletedAt),
+                                                           member("deletedBy", &RuleTrashEntry::deletedBy)};
 
-struct RuleBin
+struct RuleTrash
 {
-    std::vector<RuleBinEntry> rules;
+    std::vector<RuleTrashEntry> rules;
 };
 template<>
-inline constexpr auto members<RuleBin> = std::tuple{member("rules", &RuleBin::rules)};
+inline constexpr auto members<RuleTrash> = std::tuple{member("rules", &RuleTrash::rules)};
 
 struct BulkEditOutcome
 {

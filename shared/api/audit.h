@@ -8,28 +8,29 @@
 
 namespace mdash {
 
-/// One write, or one try at it.
+/// One write or attempted write.
 struct AuditEvent
 {
     qint64 id = 0;
-    qint64 time = 0; // by the database's clock, ms
+    qint64 time = 0; // epoch ms by the database clock
     QString actor; // login, or the name of an API key
     QString actorKind; // "user", "service-account", "api-key", "anonymous", "provisioning" or "command-line"
-    qint64 userId = 0, orgId = 0; // 0: none
-    QString node; // its name
-    QString address; // of the client
-    QString action; // "POST /api/folders"; without the query, and secrets in the path are left out
-    QString kind; // of the object: "dashboard", "user" …; "other" where the server has no word for it
-    QString object; // its uid, id or name; may be empty
-    QString result; // "ok", "failed", or "unknown": under way, or the node died before it could say
-    int status = 0; // of the HTTP answer
+    qint64 userId = 0, orgId = 0; // 0 if there is none
+    QString node; // node name
+    QString address; // client address
+    QString action; // such as "POST /api/folders"; without the query string and without secrets in the path
+    QString kind; // kind of the object, such as "dashboard" or "user"; "other" if the server has no name for it
+    QString object; // uid, id or name of the object; may be empty
+    QString result; // "ok", "failed" or "unknown" (in progress, or the node crashed before it recorded the result)
+    int status = 0; // HTTP response status
     QString message; // why it failed
-    QString reason; // with which the session opened writing
+    QString reason; // the reason given when the session opened its write window
     QString traceId;
-    std::optional<RawJson> before, after; // the members that differ; absent where there was, or is, no such object, or none is kept
-    QString objectName = {}; // before the write, or the one that it was created with; may be empty
-    QString relatedName = {}; // of a second party, such as a member, a token or a folder; after a rename, the new name
-    QString orgName = {}; // the current one; empty if the organisation is deleted
+    // The fields that differ. Absent if the object did not exist before or after the write, or if its content is not recorded.
+    std::optional<RawJson> before, after;
+    QString objectName = {}; // the name before the write, or the name at creation; may be empty
+    QString relatedName = {}; // name of a related member, token, folder or similar; after a rename, the new name
+    QString orgName = {}; // the current name; empty if the organisation was deleted
 };
 template<>
 inline constexpr auto members<AuditEvent> = std::tuple{member("id", &AuditEvent::id),
@@ -58,8 +59,8 @@ inline constexpr auto members<AuditEvent> = std::tuple{member("id", &AuditEvent:
 struct AuditPage
 {
     std::vector<AuditEvent> events;
-    qint64 next = 0; // as `?next=` it asks for the older ones; 0: there are none
-    QString query = {}; // the words that were searched for; an older node ignores them and leaves this out
+    qint64 next = 0; // pass it as `?next=` to get older events; 0 if there are none
+    QString query = {}; // the search words; an older node ignores them and omits this field
 };
 template<>
 inline constexpr auto members<AuditPage> =
@@ -73,11 +74,11 @@ struct WriteWindowOpening
 template<>
 inline constexpr auto members<WriteWindowOpening> = std::tuple{member("reason", &WriteWindowOpening::reason)};
 
-/// What GET, PUT and DELETE /api/user/write-window answer.
+/// Response of GET, PUT and DELETE /api/user/write-window.
 struct WriteWindow
 {
-    bool isGuarded = false; // the session writes only while a window is open
-    qint64 remainingMs = 0; // 0: none is open
+    bool isGuarded = false; // the session can write only while a window is open
+    qint64 remainingMs = 0; // 0 if no window is open
     QString reason;
 };
 template<>

@@ -1,5 +1,7 @@
 #include "api/bodyreader.h"
 
+#include "base/commontexts.h"
+
 #include <cmath>
 #include <limits>
 
@@ -15,17 +17,17 @@ QString toText(std::string_view utf8)
 
 } // namespace
 
-QString shownValue(std::string_view name, const JsonValue &value)
+UserText shownValue(std::string_view name, const JsonValue &value)
 {
     constexpr qsizetype longest = 60;
     if (value.isNull())
-        return value.exists() ? u"null"_s : u"nothing"_s;
+        return value.exists() ? UserText(u"null"_s) : userText("expected.nothing", u"nothing"_s);
     if (value.isObject())
-        return u"an object"_s;
+        return userText("expected.object", u"an object"_s);
     if (value.isArray())
-        return u"a list"_s;
+        return userText("expected.list", u"a list"_s);
     if (toText(name).contains("password"_L1, Qt::CaseInsensitive))
-        return u"something else"_s;
+        return userText("expected.somethingElse", u"something else"_s);
     const QString text = toText(value.json());
     return text.size() > longest ? text.left(longest) + u'…' : text;
 }
@@ -57,18 +59,20 @@ std::optional<QString> asText(const JsonValue &value)
 BodyReader::BodyReader(JsonValue object, QString place, Types types) : m_object(object), m_place(std::move(place)), m_types(types)
 {
     if (!object.isObject())
-        m_problem = u"%1: expected an object, got %2"_s.arg(m_place.isEmpty() ? u"the body"_s : m_place, shownValue({}, object));
+        m_problem = m_place.isEmpty()
+                        ? userText("json.bodyNotObject", u"request body: expected an object, got %1"_s, shownValue({}, object))
+                        : withLabel(m_place, userText("validation.notObject", u"expected an object, got %1"_s, shownValue({}, object)));
 }
 
-void BodyReader::note(std::string_view name, const QString &problem)
+void BodyReader::note(std::string_view name, const UserText &problem)
 {
     if (m_problem.isEmpty())
-        m_problem = u"%1%2: %3"_s.arg(m_place.isEmpty() ? QString() : m_place + u'.', toText(name), problem);
+        m_problem = withLabel(m_place.isEmpty() ? toText(name) : m_place + u'.' + toText(name), problem);
 }
 
-void BodyReader::refuse(std::string_view name, const QString &expected)
+void BodyReader::refuse(std::string_view name, const UserText &expected)
 {
-    note(name, u"expected %1, got %2"_s.arg(expected, shownValue(name, m_object.member(name))));
+    note(name, userText("validation.expectedGot", u"expected %1, got %2"_s, expected, shownValue(name, m_object.member(name))));
 }
 
 std::optional<QString> BodyReader::optionalText(std::string_view name)
@@ -78,9 +82,9 @@ std::optional<QString> BodyReader::optionalText(std::string_view name)
         return std::nullopt;
     const std::optional<QString> text = value.isString() || m_types == Types::Converted ? asText(value) : std::nullopt;
     if (!text)
-        refuse(name, u"text"_s);
+        refuse(name, userText("expected.string", u"a string"_s));
     else if (text->contains(QChar(u'\0')))
-        refuse(name, u"text without NUL characters"_s);
+        refuse(name, userText("expected.stringWithoutNul", u"a string without NUL characters"_s));
     return text.value_or(QString());
 }
 
@@ -88,7 +92,7 @@ QString BodyReader::requiredText(std::string_view name)
 {
     const QString text = this->text(name).trimmed();
     if (text.isEmpty())
-        refuse(name, u"text that is not empty"_s);
+        refuse(name, userText("expected.nonEmptyString", u"a non-empty string"_s));
     return text;
 }
 
@@ -96,7 +100,7 @@ Secret BodyReader::secret(std::string_view name)
 {
     const JsonValue value = m_object.member(name);
     if (!value.isNull() && !value.isString())
-        note(name, u"expected text"_s);
+        note(name, userText("validation.stringRequired", u"expected a string"_s));
     const std::string_view text = value.string();
     return Secret(QByteArray(text.data(), static_cast<qsizetype>(text.size())));
 }
@@ -109,7 +113,7 @@ std::optional<qint64> BodyReader::optionalInteger(std::string_view name)
     bool isWhole = value.isNumber() && (value.integer(0) != 0 || value.number() == 0.0);
     const qint64 number = value.isString() && m_types == Types::Converted ? value.text().toLongLong(&isWhole) : value.integer(0);
     if (!isWhole)
-        refuse(name, u"a whole number"_s);
+        refuse(name, userText("expected.integer", u"a whole number"_s));
     return number;
 }
 
@@ -120,7 +124,7 @@ std::optional<double> BodyReader::optionalNumber(std::string_view name)
         return std::nullopt;
     const std::optional<double> number = value.isNumber() || m_types == Types::Converted ? asNumber(value) : std::nullopt;
     if (!number)
-        refuse(name, u"a number"_s);
+        refuse(name, userText("expected.number", u"a number"_s));
     return number.value_or(0);
 }
 
@@ -128,7 +132,7 @@ qint64 BodyReader::requiredId(std::string_view name)
 {
     const qint64 id = integer(name);
     if (id <= 0)
-        refuse(name, u"a positive whole number"_s);
+        refuse(name, userText("expected.positiveInteger", u"a positive whole number"_s));
     return id;
 }
 
@@ -137,7 +141,7 @@ int BodyReader::version(std::string_view name)
     constexpr int greatest = std::numeric_limits<int>::max();
     const qint64 number = integer(name);
     if (number < 0 || number > greatest)
-        refuse(name, u"a whole number from 0 to %1"_s.arg(greatest));
+        refuse(name, userText("expected.integerUpTo", u"a whole number from 0 to %1"_s, greatest));
     return static_cast<int>(number);
 }
 
@@ -148,7 +152,7 @@ std::optional<bool> BodyReader::optionalBoolean(std::string_view name)
         return std::nullopt;
     const std::optional<bool> truth = value.isBool() || m_types == Types::Converted ? asBoolean(value) : std::nullopt;
     if (!truth)
-        refuse(name, u"true or false"_s);
+        refuse(name, userText("expected.boolean", u"true or false"_s));
     return truth.value_or(false);
 }
 
@@ -158,7 +162,7 @@ JsonValue BodyReader::object(std::string_view name)
     if (value.isNull())
         return {};
     if (!value.isObject())
-        refuse(name, u"an object"_s);
+        refuse(name, userText("expected.object", u"an object"_s));
     return value;
 }
 
@@ -166,7 +170,7 @@ JsonValue BodyReader::requiredObject(std::string_view name)
 {
     const JsonValue value = m_object.member(name);
     if (!value.isObject())
-        refuse(name, u"an object"_s);
+        refuse(name, userText("expected.object", u"an object"_s));
     return value;
 }
 
@@ -174,7 +178,7 @@ std::vector<JsonValue> BodyReader::elements(std::string_view name)
 {
     const JsonValue value = m_object.member(name);
     if (!value.isNull() && !value.isArray())
-        refuse(name, u"a list"_s);
+        refuse(name, userText("expected.list", u"a list"_s));
     return value.elements();
 }
 
@@ -184,7 +188,7 @@ QStringList BodyReader::texts(std::string_view name)
     for (const JsonValue &value : elements(name)) {
         const std::optional<QString> text = value.isString() || m_types == Types::Converted ? asText(value) : std::nullopt;
         if (!text)
-            refuse(name, u"a list of texts"_s);
+            refuse(name, userText("expected.stringList", u"a list of strings"_s));
         all.append(text.value_or(QString()));
     }
     return all;

@@ -11,7 +11,7 @@
 namespace mdash {
 
 /// @p value of the member @p name as an answer repeats it: short, and never a password.
-[[nodiscard]] QString shownValue(std::string_view name, const JsonValue &value);
+[[nodiscard]] UserText shownValue(std::string_view name, const JsonValue &value);
 
 /// The value as the other JSON type, where that is unambiguous: "90" is 90, "true" is true, 500 is "500". Nothing otherwise.
 [[nodiscard]] std::optional<double> asNumber(const JsonValue &value);
@@ -64,11 +64,11 @@ public:
     [[nodiscard]] QStringList texts(std::string_view name);
 
     /// Notes that the member @p name is not what @p expected says; only the first note counts.
-    void refuse(std::string_view name, const QString &expected);
+    void refuse(std::string_view name, const UserText &expected);
     /// Notes what else is wrong with the member @p name.
-    void note(std::string_view name, const QString &problem);
+    void note(std::string_view name, const UserText &problem);
     /// What was noted first; empty while the body is good.
-    [[nodiscard]] const QString &problem() const { return m_problem; }
+    [[nodiscard]] const UserText &problem() const { return m_problem; }
     /// Fails as badRequestData() with what was refused first.
     [[nodiscard]] Result<void> done() const;
 
@@ -76,7 +76,7 @@ private:
     JsonValue m_object;
     QString m_place;
     Types m_types;
-    QString m_problem; // empty: the body is good so far
+    UserText m_problem; // empty: the body is good so far
 };
 
 } // namespace mdash

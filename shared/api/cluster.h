@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-// GET /api/cluster and what stands below it. Times are epoch ms of the database's clock.
+// Types of GET /api/cluster and its sub-paths. Times are epoch ms by the database clock.
 
 namespace mdash {
 
@@ -31,16 +31,16 @@ struct MemberReport
 {
     QString id, name;
     qint64 incarnation = 0;
-    QString address; // host and port, for people
+    QString address; // host and port, for display
     QString version;
-    int release = 0; // of the schema
+    int release = 0; // schema release
     QString state; // starting, ready, draining or gone
     qint64 startedAt = 0, heartbeatAt = 0, clockOffsetMs = 0, lastEvent = 0, schema = 0;
     LoadReport load;
     std::optional<QString> waitsFor;
     qint64 shards = 0;
-    bool self = false; // it gave this answer
-    QString url; // where programs reach it, ending in '/'; nodes of older releases do not say
+    bool self = false; // this is the responding node
+    QString url; // base URL for clients, ending in '/'; older nodes omit it
     friend bool operator==(const MemberReport &, const MemberReport &) = default;
 };
 template<>
@@ -62,26 +62,27 @@ inline constexpr auto members<MemberReport> = std::tuple{member("id", &MemberRep
                                                          member("self", &MemberReport::self),
                                                          sparse("url", &MemberReport::url)};
 
-struct FindingReport
+struct ClusterWarningReport
 {
     QString id, level;
     QString kind;
-    std::optional<QString> key; // of the setting
+    std::optional<QString> key; // key of the setting concerned
     QStringList nodes;
     qint64 since = 0;
-    QString messageId, text, advice;
-    friend bool operator==(const FindingReport &, const FindingReport &) = default;
+    QString messageId;
+    UserText text, advice;
+    friend bool operator==(const ClusterWarningReport &, const ClusterWarningReport &) = default;
 };
 template<>
-inline constexpr auto members<FindingReport> = std::tuple{member("id", &FindingReport::id),
-                                                          member("level", &FindingReport::level, "red|yellow"),
-                                                          member("kind", &FindingReport::kind),
-                                                          member("key", &FindingReport::key),
-                                                          member("nodes", &FindingReport::nodes),
-                                                          member("since", &FindingReport::since),
-                                                          member("messageId", &FindingReport::messageId),
-                                                          member("text", &FindingReport::text),
-                                                          member("advice", &FindingReport::advice)};
+inline constexpr auto members<ClusterWarningReport> = std::tuple{member("id", &ClusterWarningReport::id),
+                                                                 member("level", &ClusterWarningReport::level, "red|yellow"),
+                                                                 member("kind", &ClusterWarningReport::kind),
+                                                                 member("key", &ClusterWarningReport::key),
+                                                                 member("nodes", &ClusterWarningReport::nodes),
+                                                                 member("since", &ClusterWarningReport::since),
+                                                                 member("messageId", &ClusterWarningReport::messageId),
+                                                                 member("text", &ClusterWarningReport::text),
+                                                                 member("advice", &ClusterWarningReport::advice)};
 
 struct LeaseReport
 {
@@ -94,15 +95,16 @@ inline constexpr auto members<LeaseReport> =
     std::tuple{member("name", &LeaseReport::name), member("node", &LeaseReport::node), member("epoch", &LeaseReport::epoch),
                member("takenAt", &LeaseReport::takenAt), member("leaseUntil", &LeaseReport::leaseUntil)};
 
-struct HealthSentence
+struct HealthMessage
 {
-    QString messageId, text; // in English
-    RawJson args; // what stands at %1, %2 and %3 of it: a list of numbers and texts
-    friend bool operator==(const HealthSentence &, const HealthSentence &) = default;
+    QString messageId;
+    UserText text;
+    RawJson args; // values for %1, %2 and %3: a list of numbers and strings
+    friend bool operator==(const HealthMessage &, const HealthMessage &) = default;
 };
 template<>
-inline constexpr auto members<HealthSentence> = std::tuple{member("messageId", &HealthSentence::messageId),
-                                                           member("text", &HealthSentence::text), member("args", &HealthSentence::args)};
+inline constexpr auto members<HealthMessage> =
+    std::tuple{member("messageId", &HealthMessage::messageId), member("text", &HealthMessage::text), member("args", &HealthMessage::args)};
 
 struct DatabaseReport
 {
@@ -116,12 +118,12 @@ inline constexpr auto members<DatabaseReport> =
     std::tuple{member("kind", &DatabaseReport::kind), member("version", &DatabaseReport::version), member("role", &DatabaseReport::role),
                member("latencyMs", &DatabaseReport::latencyMs), member("since", &DatabaseReport::since)};
 
-/// Something that is done once in the cluster every so often.
+/// A periodic job that runs on one node of the cluster.
 struct JobReport
 {
     QString name;
     qint64 dueAt = 0;
-    QString owner; // runs it, or ran it last
+    QString owner; // the node that is running it, or ran it last
     qint64 startedAt = 0, finishedAt = 0;
     QString result, message;
     friend bool operator==(const JobReport &, const JobReport &) = default;
@@ -137,10 +139,10 @@ struct ClusterReport
     QString clusterId;
     qint64 now = 0;
     QString health;
-    HealthSentence sentence;
+    HealthMessage message;
     DatabaseReport database;
     std::vector<MemberReport> nodes;
-    std::vector<FindingReport> findings;
+    std::vector<ClusterWarningReport> warnings;
     std::vector<LeaseReport> leases;
     std::vector<JobReport> jobs;
     friend bool operator==(const ClusterReport &, const ClusterReport &) = default;
@@ -149,10 +151,10 @@ template<>
 inline constexpr auto members<ClusterReport> = std::tuple{member("clusterId", &ClusterReport::clusterId),
                                                           member("now", &ClusterReport::now),
                                                           member("health", &ClusterReport::health, "ok|degraded|down"),
-                                                          member("sentence", &ClusterReport::sentence),
+                                                          member("sentence", &ClusterReport::message),
                                                           member("database", &ClusterReport::database),
                                                           member("nodes", &ClusterReport::nodes),
-                                                          member("findings", &ClusterReport::findings),
+                                                          member("findings", &ClusterReport::warnings),
                                                           member("leases", &ClusterReport::leases),
                                                           member("jobs", &ClusterReport::jobs)};
 
@@ -160,9 +162,10 @@ struct EventReport
 {
     qint64 id = 0, time = 0;
     QString kind, node;
-    QString subject; // whom or what it is about, if not the node
-    QString messageId, text; // in English
-    QStringList args; // what stands at %1, %2 and %3 of it
+    QString subject; // the subject of the event, if it is not the node
+    QString messageId;
+    UserText text;
+    QStringList args; // values for %1, %2 and %3
     friend bool operator==(const EventReport &, const EventReport &) = default;
 };
 template<>
@@ -179,7 +182,7 @@ struct EventList
 template<>
 inline constexpr auto members<EventList> = std::tuple{member("events", &EventList::events)};
 
-/// GET /api/cluster/metrics: a frame for each series (api/framejson.h), its number field labelled with `__name__` and `node`.
+/// GET /api/cluster/metrics: one frame per series (api/framejson.h). Its number field has the labels `__name__` and `node`.
 struct MetricReport
 {
     std::vector<RawJson> frames;

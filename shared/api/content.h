@@ -15,13 +15,13 @@ struct ContentHit
 {
     qint64 id = 0;
     QString uid, title;
-    QString uri; // of old clients
-    QString url; // path of its page
+    QString uri; // for old clients
+    QString url; // path of the page
     QString slug;
     QString type;
     QStringList tags;
     bool isStarred = false;
-    std::optional<qint64> folderId; // this and the next three are absent at the top
+    std::optional<qint64> folderId; // this field and the next three are absent at the top level
     std::optional<QString> folderUid, folderTitle, folderUrl;
     qint64 sortMeta = 0;
     bool isDeleted = false;
@@ -44,44 +44,44 @@ inline constexpr auto members<ContentHit> = std::tuple{member("id", &ContentHit:
                                                        member("sortMeta", &ContentHit::sortMeta),
                                                        member("isDeleted", &ContentHit::isDeleted)};
 
-struct AnnotationRights
+struct AnnotationPermissions
 {
     bool canAdd = false, canEdit = false, canDelete = false;
-    friend bool operator==(const AnnotationRights &, const AnnotationRights &) = default;
+    friend bool operator==(const AnnotationPermissions &, const AnnotationPermissions &) = default;
 };
 template<>
-inline constexpr auto members<AnnotationRights> =
-    std::tuple{member("canAdd", &AnnotationRights::canAdd), member("canEdit", &AnnotationRights::canEdit),
-               member("canDelete", &AnnotationRights::canDelete)};
+inline constexpr auto members<AnnotationPermissions> =
+    std::tuple{member("canAdd", &AnnotationPermissions::canAdd), member("canEdit", &AnnotationPermissions::canEdit),
+               member("canDelete", &AnnotationPermissions::canDelete)};
 
 struct AnnotationsPermissions
 {
-    AnnotationRights dashboard, organization;
+    AnnotationPermissions dashboard, organization;
     friend bool operator==(const AnnotationsPermissions &, const AnnotationsPermissions &) = default;
 };
 template<>
 inline constexpr auto members<AnnotationsPermissions> =
     std::tuple{member("dashboard", &AnnotationsPermissions::dashboard), member("organization", &AnnotationsPermissions::organization)};
 
-/// What the server knows of a dashboard beside its text, and what the caller may do with it.
+/// A dashboard's metadata, and what the caller may do with the dashboard.
 struct DashboardMeta
 {
     QString type = QStringLiteral("db");
     bool isStarred = false, canSave = false, canEdit = false, canAdmin = false, canStar = false, canDelete = false;
     QString slug;
-    QString url; // path of its page
-    QString expires, created, updated; // ISO times
+    QString url; // path of the page
+    QString expires, created, updated; // ISO 8601
     QString updatedBy, createdBy; // logins
     int version = 0;
     bool hasAcl = false, isFolder = false;
-    qint64 folderId = 0; // 0 at the top
+    qint64 folderId = 0; // 0 at the top level
     QString folderUid, folderTitle, folderUrl;
     bool provisioned = false;
-    QString provisionedExternalId; // the file
-    QString storedVersion; // the dialect, if it is stored in schema v2
-    QString apiVersion; // that was asked for
+    QString provisionedExternalId; // the provisioning file
+    QString storedVersion; // the dialect, if the dashboard is stored in schema v2
+    QString apiVersion; // the requested version
     AnnotationsPermissions annotationsPermissions;
-    std::optional<qint64> staleForSeconds; // how old it is, while the database is away
+    std::optional<qint64> staleForSeconds; // age of the cached copy, while the database is unavailable
     bool hasPublicDashboard = false;
     QString publicDashboardUid;
     bool publicDashboardEnabled = false;
@@ -135,14 +135,14 @@ struct DashboardToSave
     RawJson dashboard;
     std::optional<QString> folderUid;
     bool overwrite = false;
-    QString message; // of the version
+    QString message; // version message
 };
 template<>
 inline constexpr auto members<DashboardToSave> =
     std::tuple{member("dashboard", &DashboardToSave::dashboard), member("folderUid", &DashboardToSave::folderUid),
                member("overwrite", &DashboardToSave::overwrite), member("message", &DashboardToSave::message)};
 
-/// What a shared dashboard leaves open, and what stands for it here.
+/// An input of an exported dashboard, and its value on this server.
 struct DashboardInput
 {
     QString name, type, pluginId, value;

@@ -9,11 +9,11 @@
 
 namespace mdash {
 
-/// An element of GET /api/dashboards/uid/:uid/versions; one that is asked for alone has `data`.
+/// An element of GET /api/dashboards/uid/:uid/versions. `data` is present when a single version is requested.
 struct DashboardRevision
 {
     int version = 0;
-    QString created; // ISO time
+    QString created; // ISO 8601
     QString createdBy, message;
     std::optional<RawJson> data;
 };
@@ -23,7 +23,7 @@ inline constexpr auto members<DashboardRevision> =
                member("createdBy", &DashboardRevision::createdBy), member("message", &DashboardRevision::message),
                member("data", &DashboardRevision::data)};
 
-/// An element of GET /api/dashboards/uid/:uid/permissions: of a user, a team or a role.
+/// An element of GET /api/dashboards/uid/:uid/permissions: the permission of a user, a team or a role.
 struct DashboardGrant
 {
     QString userLogin, team, role;
@@ -39,15 +39,16 @@ inline constexpr auto members<DashboardGrant> =
                sparse("teamId", &DashboardGrant::teamId)};
 
 /// POST /api/folders.
-struct FolderToMake
+struct CreateFolderRequest
 {
     QString uid, title, parentUid;
 };
 template<>
-inline constexpr auto members<FolderToMake> =
-    std::tuple{member("uid", &FolderToMake::uid), member("title", &FolderToMake::title), sparse("parentUid", &FolderToMake::parentUid)};
+inline constexpr auto members<CreateFolderRequest> =
+    std::tuple{member("uid", &CreateFolderRequest::uid), member("title", &CreateFolderRequest::title),
+               sparse("parentUid", &CreateFolderRequest::parentUid)};
 
-/// Of GET /api/folders/:uid, and PUT of it.
+/// GET and PUT /api/folders/:uid.
 struct FolderTitle
 {
     QString title;
@@ -56,7 +57,7 @@ struct FolderTitle
 template<>
 inline constexpr auto members<FolderTitle> = std::tuple{member("title", &FolderTitle::title), member("version", &FolderTitle::version)};
 
-/// GET /api/folders/:uid/counts: what is in it, at any depth.
+/// GET /api/folders/:uid/counts: the folder's contents, at any depth.
 struct FolderContent
 {
     qint64 folders = 0, dashboards = 0, libraryPanels = 0, alertRules = 0;

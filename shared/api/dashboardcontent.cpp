@@ -42,7 +42,7 @@ Result<DashboardContent> readDashboardContent(const QByteArray &lines)
             if (auto panel = readAsFarAsKnown<view::PanelLine>(root); panel.view)
                 content.views[{panel.id, panel.repeatIndex}] = *std::move(panel.view);
         } else if (kind == "error") {
-            content.problem = root["message"].text();
+            content.problem = readUserText(root, "message");
         }
     }
     return content;

@@ -5,20 +5,20 @@
 
 namespace mdash {
 
-/// What POST /api/dashboards/uid/:uid/view answered, line by line.
+/// The parsed lines of a response of POST /api/dashboards/uid/:uid/view.
 struct DashboardContent
 {
-    /// Null if none came.
+    /// Returns null if the response had no view for @p place.
     [[nodiscard]] const PanelView *viewOf(const view::Placed &place) const;
 
     view::DashboardLine dashboard;
     std::map<std::string, view::VariableLine> variables;
     std::map<std::pair<std::int64_t, std::optional<int>>, PanelView> views; // by id and repeatIndex
     std::vector<view::Annotation> annotations;
-    QString problem; // why the rest is missing; may be empty
+    UserText problem; // why the response is incomplete; may be empty
 };
 
-/// What this release does not know is left out. Fails with BadGateway if a line is no JSON.
+/// Skips what this release does not know. Fails with BadGateway if a line is not valid JSON.
 [[nodiscard]] Result<DashboardContent> readDashboardContent(const QByteArray &lines);
 
 } // namespace mdash

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// A data source that an export of schema v2 leaves open; an import takes it as an input of that name.
+/// A placeholder for a data source in a schema v2 export. An import treats it as an input with that name.
 struct ExportInput
 {
     std::string name, label, pluginId;
@@ -17,7 +17,7 @@ inline constexpr auto members<ExportInput> =
 struct DashboardConversion
 {
     RawJson dashboard;
-    std::vector<std::string> lost; // sentences
+    UserTextList lost; // sentences
     std::vector<ExportInput> inputs;
 };
 template<>

@@ -9,47 +9,47 @@
 
 namespace mdash {
 
-/// A table as it was on both sides when they were compared.
-struct MovedTable
+/// A table as it was in both databases when they were compared.
+struct MigratedTable
 {
     QString name;
     qint64 rows = 0;
     QString checksum; // 32 hexadecimal digits
 };
 template<>
-inline constexpr auto members<MovedTable> =
-    std::tuple{member("name", &MovedTable::name), member("rows", &MovedTable::rows), member("checksum", &MovedTable::checksum)};
+inline constexpr auto members<MigratedTable> =
+    std::tuple{member("name", &MigratedTable::name), member("rows", &MigratedTable::rows), member("checksum", &MigratedTable::checksum)};
 
-/// A move to another database; also the answer of POST /api/admin/database/move.
-struct MoveReport
+/// An online database migration. Also the response of POST /api/admin/database/move.
+struct DbMigrationReport
 {
-    QString state; // "possible" answers a dry run
-    QString step; // the one under way, or that failed
+    QString state; // "possible" in the response to a dry run
+    QString step; // the step that is running, or that failed
     QString from, to; // without passwords
     QString startedBy;
     qint64 startedAt = 0; // ms
-    qint64 rowsDone = 0; // of this step
-    qint64 rows = 0; // at the start
-    qint64 changedRows = 0; // copied once more, since people worked
-    qint64 pauseMs = 0; // for which the old database was locked in the end
+    qint64 rowsDone = 0; // rows done in this step
+    qint64 rows = 0; // row count at the start
+    qint64 changedRows = 0; // rows that were copied again because they changed during the migration
+    qint64 pauseMs = 0; // how long the old database was locked at the end
     QString error;
-    std::vector<MovedTable> tables;
-    bool isPausing = false; // the last round is near: nodes let new requests wait
+    std::vector<MigratedTable> tables;
+    bool isPausing = false; // the final round is about to start, so nodes hold back new requests
 };
 template<>
-inline constexpr auto members<MoveReport> = std::tuple{member("state", &MoveReport::state, "possible|running|failed|done"),
-                                                       member("step", &MoveReport::step, "prepare|copy|compare|switch"),
-                                                       member("from", &MoveReport::from),
-                                                       member("to", &MoveReport::to),
-                                                       member("startedBy", &MoveReport::startedBy),
-                                                       member("startedAt", &MoveReport::startedAt),
-                                                       member("rowsDone", &MoveReport::rowsDone),
-                                                       member("rows", &MoveReport::rows),
-                                                       member("changedRows", &MoveReport::changedRows),
-                                                       member("pauseMs", &MoveReport::pauseMs),
-                                                       sparse("error", &MoveReport::error),
-                                                       sparse("tables", &MoveReport::tables),
-                                                       sparse("pausing", &MoveReport::isPausing)};
+inline constexpr auto members<DbMigrationReport> = std::tuple{member("state", &DbMigrationReport::state, "possible|running|failed|done"),
+                                                              member("step", &DbMigrationReport::step, "prepare|copy|compare|switch"),
+                                                              member("from", &DbMigrationReport::from),
+                                                              member("to", &DbMigrationReport::to),
+                                                              member("startedBy", &DbMigrationReport::startedBy),
+                                                              member("startedAt", &DbMigrationReport::startedAt),
+                                                              member("rowsDone", &DbMigrationReport::rowsDone),
+                                                              member("rows", &DbMigrationReport::rows),
+                                                              member("changedRows", &DbMigrationReport::changedRows),
+                                                              member("pauseMs", &DbMigrationReport::pauseMs),
+                                                              sparse("error", &DbMigrationReport::error),
+                                                              sparse("tables", &DbMigrationReport::tables),
+                                                              sparse("pausing", &DbMigrationReport::isPausing)};
 
 /// What the database server reports about itself.
 struct DatabaseUsage
@@ -57,7 +57,7 @@ struct DatabaseUsage
     QString kind, version;
     double latencyMs = 0;
     qint64 sizeBytes = 0;
-    qint64 connections = 0, maxConnections = 0; // open to this database, and the server's limit; 0 for SQLite
+    qint64 connections = 0, maxConnections = 0; // open connections to this database, and the server's limit; 0 for SQLite
 };
 template<>
 inline constexpr auto members<DatabaseUsage> = std::tuple{member("kind", &DatabaseUsage::kind),
@@ -70,23 +70,24 @@ inline constexpr auto members<DatabaseUsage> = std::tuple{member("kind", &Databa
 /// GET /api/admin/database.
 struct DatabaseInUse
 {
-    QString name; // a file's path, or an URL without its password
-    bool allowsMove = false; // by the API
-    std::optional<MoveReport> move; // the newest
+    QString name; // a file path, or a URL without its password
+    bool allowsMigration = false; // a migration may be started through the API
+    std::optional<DbMigrationReport> migration; // the latest migration
     std::optional<DatabaseUsage> usage = {}; // absent if the server does not report it
 };
 template<>
 inline constexpr auto members<DatabaseInUse> =
-    std::tuple{member("name", &DatabaseInUse::name), member("allowsMove", &DatabaseInUse::allowsMove), member("move", &DatabaseInUse::move),
-               member("usage", &DatabaseInUse::usage)};
+    std::tuple{member("name", &DatabaseInUse::name), member("allowsMove", &DatabaseInUse::allowsMigration),
+               member("move", &DatabaseInUse::migration), member("usage", &DatabaseInUse::usage)};
 
 /// POST /api/admin/database/move.
-struct MoveRequest
+struct DbMigrationBody
 {
-    Secret url; // as `[database] url`
+    Secret url; // same format as `[database] url`
     bool dryRun = false;
 };
 template<>
-inline constexpr auto members<MoveRequest> = std::tuple{member("url", &MoveRequest::url), sparse("dryRun", &MoveRequest::dryRun)};
+inline constexpr auto members<DbMigrationBody> =
+    std::tuple{member("url", &DbMigrationBody::url), sparse("dryRun", &DbMigrationBody::dryRun)};
 
 } // namespace mdash

@@ -18,9 +18,9 @@ namespace mdash {
 
 struct ReceiverDeliveryStatus
 {
-    QString name; // of the contact point
+    QString name; // contact point name
     qint64 pending = 0, overdue = 0, failed = 0;
-    QString lastError; // of its newest overdue or failed notification
+    QString lastError; // error of the newest overdue or failed notification
     qint64 sent = 0;
     friend bool operator==(const ReceiverDeliveryStatus &, const ReceiverDeliveryStatus &) = default;
 };
@@ -48,9 +48,9 @@ struct DeliveryStatus
     std::vector<ReceiverDeliveryStatus> receivers; // by name
     std::vector<NodeDeliveryStatus> nodes;
     std::map<QString, qint64> states; // by NotificationEntry::state
-    qint64 now = 0; // epoch ms of the database's clock
+    qint64 now = 0; // epoch ms by the database clock
 
-    /// How many notifications somebody should look at: the number on badges.
+    /// The number of notifications that need attention. Badges show it.
     [[nodiscard]] qint64 problems() const { return overdue + failed; }
     friend bool operator==(const DeliveryStatus &, const DeliveryStatus &) = default;
 };
@@ -64,8 +64,8 @@ inline constexpr auto members<DeliveryStatus> =
 /// POST /api/alerting/notifications/dismiss: all failed notifications that the caller may read.
 struct NotificationDismissal
 {
-    qint64 until = 0; // epoch ms: those that failed later were not seen by the caller, and stay
-    QString receiver; // empty: of all contact points
+    qint64 until = 0; // epoch ms; later failures stay, because the caller has not seen them
+    QString receiver; // empty for all contact points
     friend bool operator==(const NotificationDismissal &, const NotificationDismissal &) = default;
 };
 template<>

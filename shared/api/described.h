@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/usertext.h"
+
 #include <array>
 #include <string>
 #include <string_view>
@@ -20,6 +22,7 @@ namespace mdash {
 ///
 /// Members may be text (QString, std::string, Secret), whole numbers, double, bool, enums with names, RawJson, other described
 /// types, and std::optional, std::variant, lists and std::map by text of all these. Numbers that may be NaN or infinite are optional ones.
+/// A field that is a UserText or a UserTextList comes with the optional field `<name>Translation`, see base/usertextjson.h.
 /// A released type gets new members that are optional or sparse, never others: nodes and clients of neighbouring releases talk.
 template<class Type, class Value>
 struct Member
@@ -27,9 +30,9 @@ struct Member
     std::string_view name;
     Value Type::*place;
     bool isSparse = false;
-    std::string_view choices{}; // what a text, or each of a list, may be: "left|right"; empty: anything
-    bool isNullable = false; // an optional one without value is null, not left out
-    bool isDrawn = false; // numbers for drawing, see api/plotnumbers.h; null stands for NaN
+    std::string_view choices{}; // allowed values of a string or of each list element, as "left|right"; empty allows any
+    bool isNullable = false; // an empty optional is written as null instead of being omitted
+    bool isDrawn = false; // numbers for drawing, see api/plotnumbers.h; null means NaN
 };
 
 template<class Type, class Value>
@@ -38,21 +41,21 @@ constexpr Member<Type, Value> member(std::string_view name, Value Type::*place, 
     return {name, place, false, choices};
 }
 
-/// Left out while it is as in a new Type, and absent it is read as such: no text, false, 0, an empty list.
+/// A field that is omitted while it has the value of a default-constructed Type (empty, false or 0), and is read as that value if absent.
 template<class Type, class Value>
 constexpr Member<Type, Value> sparse(std::string_view name, Value Type::*place, std::string_view choices = {})
 {
     return {name, place, true, choices};
 }
 
-/// An optional one that is always there: null stands for nothing.
+/// An optional field that is always written, as null if it is empty.
 template<class Type, class Value>
 constexpr Member<Type, Value> nullable(std::string_view name, Value Type::*place)
 {
     return {name, place, false, {}, true};
 }
 
-/// Numbers that are drawn: with as many digits as that takes, and null for what is not there.
+/// Numbers for drawing. They are written with only the digits that drawing needs, and missing values as null.
 template<class Type>
 constexpr Member<Type, std::vector<double>> drawn(Member<Type, std::vector<double>> numbers)
 {
@@ -60,12 +63,12 @@ constexpr Member<Type, std::vector<double>> drawn(Member<Type, std::vector<doubl
     return numbers;
 }
 
-/// A std::variant of which the JSON object has the alternative that is there, under a name of its own; std::monostate has none.
+/// A std::variant whose active alternative is written as a field with its own name. std::monostate writes no field.
 template<class Type, class Value, std::size_t Count>
 struct Alternatives
 {
     Value Type::*place;
-    std::array<std::string_view, Count> names; // in the order of the variant, without the std::monostate at its begin
+    std::array<std::string_view, Count> names; // in the order of the variant, without the leading std::monostate
 };
 template<class Type, class Value, class... Names>
 constexpr Alternatives<Type, Value, sizeof...(Names)> alternatives(Value Type::*place, Names... names)
@@ -73,14 +76,14 @@ constexpr Alternatives<Type, Value, sizeof...(Names)> alternatives(Value Type::*
     return {place, {names...}};
 }
 
-/// The members of a Type in the order of the JSON text, as std::tuple.
+/// A std::tuple of the members of Type, in JSON order.
 template<class Type>
 inline constexpr auto members = nullptr;
 template<class Type>
 concept Described = !std::is_null_pointer_v<std::remove_cv_t<decltype(members<Type>)>>;
 
 /// The names of an enum's values: `template<> inline constexpr auto names<Level> = std::array{named(Level::Ok, "ok"), …};`
-/// Readers refuse other names, so a set that may grow is text.
+/// Readers reject other names, so use a string for a set that may grow.
 template<class Enum>
 inline constexpr auto names = nullptr;
 template<class Enum>
@@ -91,7 +94,7 @@ constexpr std::pair<Enum, std::string_view> named(Enum value, std::string_view n
     return {value, name};
 }
 
-/// The name of @p value; the last one if it has none.
+/// Returns the name of @p value, or the last name if it has none.
 template<Named Enum>
 constexpr std::string_view nameOf(Enum value)
 {
@@ -102,14 +105,15 @@ constexpr std::string_view nameOf(Enum value)
     return names<Enum>.back().second;
 }
 
-/// A value that is JSON already and goes through as it is.
+/// A value that is already JSON and is passed through unchanged.
 struct RawJson
 {
     std::string text = "null";
     friend bool operator==(const RawJson &, const RawJson &) = default;
 };
 
-/// Specialised for a type that JSON has in another form: `using Form = …; static Form of(const Value &); static Value from(Form)`.
+/// Specialise it for a type that has a different form in JSON:
+/// `using Form = …; static Form of(const Value &); static Value from(Form)`.
 template<class Value>
 struct OtherForm;
 template<class Value>
@@ -127,6 +131,8 @@ concept DescribedList = requires(Value value) {
     typename Value::value_type;
     value.push_back(value.front());
 } && !requires { typename Value::traits_type; } && !requires(const Value &value) { value.toUtf8(); };
+template<class Value>
+concept Translatable = std::is_same_v<Value, UserText> || std::is_same_v<Value, UserTextList>;
 template<class Value>
 concept DescribedMap = requires { typename Value::mapped_type; };
 template<class Value>

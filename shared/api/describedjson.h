@@ -3,6 +3,7 @@
 #include "api/bodyreader.h"
 #include "api/described.h"
 #include "api/plotnumbers.h"
+#include "base/usertextjson.h"
 
 #include <algorithm>
 #include <concepts>
@@ -13,9 +14,9 @@ namespace mdash {
 template<class Value>
 void writeJson(JsonWriter &json, const Value &value);
 
-/// Whether a sparse member is left out.
+/// Whether a sparse member is omitted.
 template<class Type, class Value>
-[[nodiscard]] bool isAsNew(const Type &object, Value Type::*place)
+[[nodiscard]] bool isDefault(const Type &object, Value Type::*place)
 {
     if constexpr (DescribedList<Value> || DescribedMap<Value>) {
         return (object.*place).empty();
@@ -36,8 +37,12 @@ void writeMember(JsonWriter &json, const std::type_identity_t<Type> &object, con
     if constexpr (DescribedOptional<Value>) {
         if (value || member.isNullable)
             writeJson(json.key(member.name), value);
-    } else if (member.isSparse && isAsNew(object, member.place)) {
+    } else if (member.isSparse && isDefault(object, member.place)) {
         return;
+    } else if constexpr (std::is_same_v<Value, UserText>) {
+        writeUserText(json, member.name, value);
+    } else if constexpr (std::is_same_v<Value, UserTextList>) {
+        writeUserTexts(json, member.name, value);
     } else {
         if constexpr (std::is_same_v<Value, std::vector<double>>) {
             if (member.isDrawn) {
@@ -60,7 +65,7 @@ void writeMember(JsonWriter &json, const std::type_identity_t<Type> &object, con
         object.*member.place);
 }
 
-/// Writes @p value by its description.
+/// Writes @p value according to its description.
 template<class Value>
 void writeJson(JsonWriter &json, const Value &value)
 {
@@ -121,57 +126,57 @@ template<class Value>
     return text;
 }
 
-/// Where a value stands in the text that is read, such as `nodes[2].name`; made of what the callers up the stack know.
-struct JsonPlace
+/// The path of a value in the parsed JSON, such as `nodes[2].name`. It is a chain of objects on the callers' stack.
+struct JsonPath
 {
-    const JsonPlace *outer = nullptr;
+    const JsonPath *outer = nullptr;
     std::string_view name{};
-    qsizetype index = -1; // in a list; then there is no name
+    qsizetype index = -1; // index of a list element, which has no name
 
     [[nodiscard]] QString text() const;
 };
 
-/// Reads values by their descriptions and keeps the first thing that was wrong. Names match without ASCII case, unknown members
-/// are ignored, null stands for absent.
+/// Reads values according to their descriptions and records the first error. Names match regardless of ASCII case. Unknown fields are
+/// ignored, and null counts as absent.
 class DescribedReader
 {
 public:
-    /// Text with NUL characters is refused in what clients send, since no database stores it, and kept in what they read.
-    enum class Nul { Refused, Kept };
+    /// NUL characters are rejected in requests, because no database stores them. They are kept in responses.
+    enum class Nul { Rejected, Kept };
     explicit DescribedReader(Nul nul) : m_nul(nul) {}
 
     template<class Value>
-    void read(const JsonValue &from, const JsonPlace &place, Value &into);
-    /// Which member is wrong, with what was expected; empty while all is well.
-    [[nodiscard]] const QString &problem() const { return m_problem; }
+    void read(const JsonValue &from, const JsonPath &path, Value &into);
+    /// Names the invalid field and what was expected. Empty if there was no error.
+    [[nodiscard]] const UserText &problem() const { return m_problem; }
 
 private:
     template<class Type, class Content>
-    void readMember(const JsonValue &from, const JsonPlace &place, const Member<Type, Content> &member, std::type_identity_t<Type> &into);
+    void readMember(const JsonValue &from, const JsonPath &path, const Member<Type, Content> &member, std::type_identity_t<Type> &into);
     template<class Type, class... Each, std::size_t Count>
-    void readMember(const JsonValue &from, const JsonPlace &place, const Alternatives<Type, std::variant<Each...>, Count> &member,
+    void readMember(const JsonValue &from, const JsonPath &path, const Alternatives<Type, std::variant<Each...>, Count> &member,
                     std::type_identity_t<Type> &into);
-    /// The first alternative that the text fits.
+    /// Reads the first alternative that matches the JSON.
     template<class Variant, std::size_t Index = 0>
-    void readVariant(const JsonValue &from, const JsonPlace &place, Variant &into);
-    void refuse(const JsonPlace &place, const QString &expected, const JsonValue &from);
-    void readText(const JsonValue &from, const JsonPlace &place, QString &into);
-    void readText(const JsonValue &from, const JsonPlace &place, std::string &into);
-    void readText(const JsonValue &from, const JsonPlace &place, Secret &into);
-    void readDrawn(const JsonValue &from, const JsonPlace &place, std::vector<double> &into);
-    void readNumber(const JsonValue &from, const JsonPlace &place, double &into);
-    [[nodiscard]] qint64 readWhole(const JsonValue &from, const JsonPlace &place, qint64 least, qint64 greatest);
-    void readTruth(const JsonValue &from, const JsonPlace &place, bool &into);
-    [[nodiscard]] bool isList(const JsonValue &from, const JsonPlace &place);
-    [[nodiscard]] bool isObject(const JsonValue &from, const JsonPlace &place);
-    /// Refuses what is not one of `a|b|c`.
-    void checkChoice(const JsonValue &from, const JsonPlace &place, std::string_view choices);
+    void readVariant(const JsonValue &from, const JsonPath &path, Variant &into);
+    void reject(const JsonPath &path, const UserText &expected, const JsonValue &from);
+    void readText(const JsonValue &from, const JsonPath &path, QString &into);
+    void readText(const JsonValue &from, const JsonPath &path, std::string &into);
+    void readText(const JsonValue &from, const JsonPath &path, Secret &into);
+    void readDrawn(const JsonValue &from, const JsonPath &path, std::vector<double> &into);
+    void readNumber(const JsonValue &from, const JsonPath &path, double &into);
+    [[nodiscard]] qint64 readInteger(const JsonValue &from, const JsonPath &path, qint64 minimum, qint64 greatest);
+    void readBoolean(const JsonValue &from, const JsonPath &path, bool &into);
+    [[nodiscard]] bool isList(const JsonValue &from, const JsonPath &path);
+    [[nodiscard]] bool isObject(const JsonValue &from, const JsonPath &path);
+    /// Rejects a value that is not in @p choices, written as `a|b|c`.
+    void checkChoice(const JsonValue &from, const JsonPath &path, std::string_view choices);
 
     const Nul m_nul;
-    QString m_problem;
+    UserText m_problem;
 };
 
-/// The values' names as `a|b|c`.
+/// Returns the names of the enum's values as `a|b|c`.
 template<Named Enum>
 [[nodiscard]] std::string choicesOf()
 {
@@ -182,18 +187,20 @@ template<Named Enum>
 }
 
 template<class Type, class Content>
-void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place, const Member<Type, Content> &member,
+void DescribedReader::readMember(const JsonValue &from, const JsonPath &path, const Member<Type, Content> &member,
                                  std::type_identity_t<Type> &into)
 {
     const JsonValue value = from.member(member.name);
     if (value.isNull() && (member.isSparse || DescribedOptional<Content>))
         return;
-    const JsonPlace inner{&place, member.name};
+    const JsonPath inner{&path, member.name};
     if constexpr (std::is_same_v<Content, std::vector<double>>) {
         if (member.isDrawn)
             return readDrawn(value, inner, into.*member.place);
     }
     read(value, inner, into.*member.place);
+    if constexpr (Translatable<Content>)
+        into.*member.place = withTranslation(into.*member.place, from[translationFieldOf(member.name)]);
     if (member.choices.empty())
         return;
     if constexpr (DescribedList<Content>) {
@@ -205,7 +212,7 @@ void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place, 
 }
 
 template<class Type, class... Each, std::size_t Count>
-void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place,
+void DescribedReader::readMember(const JsonValue &from, const JsonPath &path,
                                  const Alternatives<Type, std::variant<Each...>, Count> &member, std::type_identity_t<Type> &into)
 {
     std::size_t index = 0;
@@ -213,97 +220,97 @@ void DescribedReader::readMember(const JsonValue &from, const JsonPlace &place,
         if constexpr (!std::is_same_v<Content, std::monostate>) {
             const std::string_view name = member.names[index++];
             if (const JsonValue value = from.member(name); !value.isNull())
-                read(value, {&place, name}, (into.*member.place).template emplace<Content>());
+                read(value, {&path, name}, (into.*member.place).template emplace<Content>());
         }
     };
     (readOne(std::type_identity<Each>()), ...);
 }
 
 template<class Variant, std::size_t Index>
-void DescribedReader::readVariant(const JsonValue &from, const JsonPlace &place, Variant &into)
+void DescribedReader::readVariant(const JsonValue &from, const JsonPath &path, Variant &into)
 {
     if constexpr (Index == std::variant_size_v<Variant>) {
-        refuse(place, QStringLiteral("another kind of value"), from);
+        reject(path, userText("expected.otherType", QStringLiteral("a value of another type")), from);
     } else if constexpr (std::is_same_v<std::variant_alternative_t<Index, Variant>, std::monostate>) {
         if (from.isNull())
             into = Variant();
         else
-            readVariant<Variant, Index + 1>(from, place, into);
+            readVariant<Variant, Index + 1>(from, path, into);
     } else {
         DescribedReader one(m_nul);
         std::variant_alternative_t<Index, Variant> value{};
-        one.read(from, place, value);
+        one.read(from, path, value);
         if (one.problem().isEmpty())
             into.template emplace<Index>(std::move(value));
         else
-            readVariant<Variant, Index + 1>(from, place, into);
+            readVariant<Variant, Index + 1>(from, path, into);
     }
 }
 
 template<class Value>
-void DescribedReader::read(const JsonValue &from, const JsonPlace &place, Value &into)
+void DescribedReader::read(const JsonValue &from, const JsonPath &path, Value &into)
 {
     if constexpr (HasOtherForm<Value>) {
         typename OtherForm<Value>::Form form{};
-        read(from, place, form);
+        read(from, path, form);
         into = OtherForm<Value>::from(std::move(form));
     } else if constexpr (Described<Value>) {
-        if (isObject(from, place))
-            forEachMember<Value>([&](const auto &member) { readMember(from, place, member, into); });
+        if (isObject(from, path))
+            forEachMember<Value>([&](const auto &member) { readMember(from, path, member, into); });
     } else if constexpr (isVariant<Value>) {
-        readVariant(from, place, into);
+        readVariant(from, path, into);
     } else if constexpr (Named<Value>) {
         const auto found =
             std::find_if(names<Value>.begin(), names<Value>.end(), [&](const auto &each) { return each.second == from.string(); });
         if (found != names<Value>.end())
             into = found->first;
         else
-            checkChoice(from, place, choicesOf<Value>());
+            checkChoice(from, path, choicesOf<Value>());
     } else if constexpr (std::is_same_v<Value, RawJson>) {
         into.text = from.json();
     } else if constexpr (DescribedOptional<Value>) {
         into.reset();
         if (!from.isNull())
-            read(from, place, into.emplace());
+            read(from, path, into.emplace());
     } else if constexpr (DescribedMap<Value>) {
         into.clear();
-        if (!isObject(from, place))
+        if (!isObject(from, path))
             return;
         for (const auto &[key, value] : from.members()) {
             if constexpr (std::is_same_v<typename Value::key_type, QString>)
-                read(value, {&place, key}, into[QString::fromUtf8(key.data(), static_cast<qsizetype>(key.size()))]);
+                read(value, {&path, key}, into[QString::fromUtf8(key.data(), static_cast<qsizetype>(key.size()))]);
             else
-                read(value, {&place, key}, into[typename Value::key_type(key)]);
+                read(value, {&path, key}, into[typename Value::key_type(key)]);
         }
     } else if constexpr (DescribedList<Value>) {
         into.clear();
-        if (!isList(from, place))
+        if (!isList(from, path))
             return;
         for (qsizetype index = 0; const JsonValue &value : from.elements()) {
             typename Value::value_type each{};
-            read(value, {&place, {}, index++}, each);
+            read(value, {&path, {}, index++}, each);
             into.push_back(std::move(each));
         }
     } else if constexpr (std::is_same_v<Value, bool>) {
-        readTruth(from, place, into);
+        readBoolean(from, path, into);
     } else if constexpr (std::is_integral_v<Value>) {
         constexpr auto greatest = std::numeric_limits<Value>::max();
         into = static_cast<Value>(
-            readWhole(from, place, static_cast<qint64>(std::numeric_limits<Value>::min()),
-                      std::in_range<qint64>(greatest) ? static_cast<qint64>(greatest) : std::numeric_limits<qint64>::max()));
+            readInteger(from, path, static_cast<qint64>(std::numeric_limits<Value>::min()),
+                        std::in_range<qint64>(greatest) ? static_cast<qint64>(greatest) : std::numeric_limits<qint64>::max()));
     } else if constexpr (std::is_same_v<Value, double>) {
-        readNumber(from, place, into);
+        readNumber(from, path, into);
     } else {
-        readText(from, place, into);
+        readText(from, path, into);
     }
 }
 
-/// What a client sent; fails as badRequestData() with the first member that is wrong.
+/// Parses a request body. Fails with badRequestData(), naming the first invalid field.
 template<class Type>
 [[nodiscard]] Result<Type> readBody(const JsonValue &body)
 {
     Type value{};
-    DescribedReader reader(DescribedReader::Nul::Refused);
+    DescribedReader reader(DescribedReader::Nul::Rejected);
     reader.read(body, {}, value);
     if (!reader.problem().isEmpty())
         return badRequestData(reader.problem());
@@ -311,20 +318,20 @@ template<class Type>
 }
 
 /// Fails with BadGateway, `answer.malformed`.
-[[nodiscard]] tl::unexpected<Error> malformedAnswer(const QString &reason);
+[[nodiscard]] tl::unexpected<Error> malformedResponse(const UserText &reason);
 
-/// What a node answered.
+/// Parses a node's response.
 template<class Type>
-[[nodiscard]] Result<Type> readAnswer(std::string_view text)
+[[nodiscard]] Result<Type> readResponse(std::string_view text)
 {
     const auto document = JsonDocument::parse(text);
     if (!document)
-        return malformedAnswer(document.error().detail);
+        return malformedResponse(document.error().detail);
     Type value{};
     DescribedReader reader(DescribedReader::Nul::Kept);
     reader.read(document->root(), {}, value);
     if (!reader.problem().isEmpty())
-        return malformedAnswer(reader.problem());
+        return malformedResponse(reader.problem());
     return value;
 }
 

@@ -1,5 +1,6 @@
 #include "api/framejson.h"
 
+#include "base/commontexts.h"
 #include "base/utf8.h"
 
 #include <array>
@@ -129,7 +130,7 @@ void writeMeta(JsonWriter &writer, const FrameMeta &meta)
     if (!meta.notices.empty()) {
         writer.key("notices").beginArray();
         for (const Notice &notice : meta.notices)
-            writer.beginObject().member("severity", notice.severity).member("text", notice.text).endObject();
+            writer.beginObject().member("severity", notice.severity).member("text", notice.text.english()).endObject();
         writer.endArray();
     }
     if (!meta.executedQueryString.empty())
@@ -240,7 +241,7 @@ FrameMeta readMeta(const JsonValue &json)
     for (const JsonValue &notice : json["notices"].elements()) {
         const std::string_view severity =
             notice["severity"].isNumber() ? "warning" : notice["severity"].string("info");
-        meta.notices.push_back({std::string(severity), std::string(notice["text"].string())});
+        meta.notices.push_back({std::string(severity), notice["text"].text()});
     }
     return meta;
 }
@@ -258,7 +259,7 @@ Result<FieldType> readType(const JsonValue &field, const JsonValue &values)
         return FieldType::Number;
     if (!type.empty() && type != "other" && type != "enum")
         return fail(ErrorCode::InvalidInput,
-                    u"fields.type \"%1\": expected time, number, string, boolean or other"_s.arg(fromUtf8(type)));
+                    userText("frames.invalidFieldType", u"fields.type \"%1\": expected time, number, string, boolean or other"_s, type));
     for (const JsonValue &value : values.elements()) {
         if (value.isNumber() && type != "other")
             return FieldType::Number;
@@ -307,8 +308,9 @@ Result<void> readEntities(Column &column, const JsonValue &entities)
         for (const JsonValue &entry : entities[kind.name].elements()) {
             const qint64 row = entry.integer(-1);
             if (column.type() != FieldType::Number || row < 0 || static_cast<std::size_t>(row) >= column.size())
-                return fail(ErrorCode::InvalidInput, u"data.entities.%1: expected row numbers of a number field"_s.arg(
-                                                         fromUtf8(kind.name)));
+                return fail(ErrorCode::InvalidInput,
+                            withLabel(u"data.entities.%1"_s.arg(fromUtf8(kind.name)),
+                                      userText("frames.invalidEntities", u"expected row indexes of a numeric field"_s)));
             column.setNumber(static_cast<std::size_t>(row), kind.value);
         }
     }
@@ -336,10 +338,8 @@ Result<Field> readField(const JsonValue &json, const JsonValue &values, const Js
     for (const JsonValue &value : elements) {
         if (!appendValue(field.values, value, keepsJson))
             return fail(ErrorCode::InvalidInput,
-                        u"data.values of field \"%1\", row %2: expected a %3 or null"_s
-                            .arg(fromUtf8(field.name))
-                            .arg(field.values.size())
-                            .arg(fromUtf8(typeNames[static_cast<std::size_t>(*type)].type)));
+                        userText("frames.invalidValue", u"data.values of field \"%1\", row %2: expected a %3 or null"_s, field.name,
+                                 field.values.size(), typeNames[static_cast<std::size_t>(*type)].type));
     }
     if (const auto done = readEntities(field.values, entities); !done)
         return tl::unexpected(done.error());
@@ -378,7 +378,8 @@ Result<Frame> readFrame(const JsonValue &json)
 {
     const JsonValue schema = json["schema"];
     if (!schema.isObject())
-        return fail(ErrorCode::InvalidInput, u"schema: expected an object with the fields of a frame"_s);
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"schema"_s, userText("frames.notObject", u"expected an object with the fields of a frame"_s)));
     Frame frame;
     frame.name = schema["name"].string();
     frame.refId = schema["refId"].string();
@@ -387,17 +388,18 @@ Result<Frame> readFrame(const JsonValue &json)
     const auto values = json["data"]["values"].elements();
     const auto entities = json["data"]["entities"].elements();
     if (fields.size() != values.size())
-        return fail(ErrorCode::InvalidInput, u"data.values: expected %1 columns, one for each field, got %2"_s
-                                                 .arg(fields.size())
-                                                 .arg(values.size()));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"data.values"_s, userText("frames.columnCountMismatch", u"expected %1 columns, one for each field, got %2"_s,
+                                                         fields.size(), values.size())));
     for (std::size_t i = 0; i < fields.size(); ++i) {
         auto field = readField(fields[i], values[i], i < entities.size() ? entities[i] : JsonValue());
         if (!field)
             return tl::unexpected(field.error());
         if (i > 0 && field->values.size() != frame.rows())
-            return fail(ErrorCode::InvalidInput, u"data.values: expected columns of equal length, got %1 and %2 rows"_s
-                                                     .arg(frame.rows())
-                                                     .arg(field->values.size()));
+            return fail(ErrorCode::InvalidInput,
+                        withLabel(u"data.values"_s,
+                                  userText("frames.columnLengthMismatch", u"expected columns of equal length, got %1 and %2 rows"_s,
+                                           frame.rows(), field->values.size())));
         frame.fields.push_back(std::move(*field));
     }
     return frame;

@@ -14,19 +14,19 @@ struct SessionUser
     QString login, name, email;
 };
 
-/// Of the user, else of his teams, else of the organisation, else of the settings.
+/// Each preference comes from the first that sets it: the user, their teams, the organisation or the server settings.
 struct SessionPreferences
 {
     QString theme, language, timezone, weekStart;
-    QString homeDashboardUid; // one that the caller may view; empty: none
+    QString homeDashboardUid; // a dashboard that the caller may view; empty if there is none
 };
 
-/// GET /api/frontend/session: who looks at the page, and what it may offer him.
+/// GET /api/frontend/session: the current user, and what the UI may offer them.
 struct FrontendSession
 {
-    std::optional<SessionUser> user; // absent for a visitor
+    std::optional<SessionUser> user; // absent for an anonymous visitor
     qint64 orgId = 0;
-    std::vector<std::string> actions; // that routes ask for, and that the caller has somewhere
+    std::vector<std::string> actions; // actions that routes require and that the caller has in at least one scope
     SessionPreferences preferences;
 };
 

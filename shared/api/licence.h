@@ -8,21 +8,21 @@
 
 namespace mdash {
 
-/// GET and POST /api/licensing/token. The claims have the names of JSON Web Tokens, with times in s; without a licence they are left out.
+/// GET and POST /api/licensing/token. The claims use JSON Web Token names, with times in seconds. They are omitted without a licence.
 struct LicenceReport
 {
     QString state; // "valid", "notYetValid", "expired", "otherHost", "unreadable" or "none"
-    QString message; // the same as a sentence
-    QString warning; // what is wrong with the database's clock
+    UserText message; // the state as readable text
+    UserText warning; // a problem with the database clock
     QString instance; // root_url
-    qint64 version = 0; // grows with each change; the same on all nodes
-    qint64 installedAt = 0; // or removed, ms; 0: never
+    qint64 version = 0; // increases with each change; the same on all nodes
+    qint64 installedAt = 0; // epoch ms of the installation or removal; 0 if never
     QString installedBy;
     QString jti, sub, company;
     qint64 iat = 0, nbf = 0, exp = 0;
-    qint64 graceUntil = 0; // s: the host was renamed, and the licence holds there until then at most
-    std::optional<qint64> daysLeft; // while it is valid: days that are begun, by the database's clock
-    std::vector<QString> features; // what it allows now: "usage-history", "reports"
+    qint64 graceUntil = 0; // epoch seconds; after a host rename, the licence is valid on the new host until then at the latest
+    std::optional<qint64> daysLeft; // while the licence is valid: remaining days, rounded up, by the database clock
+    std::vector<QString> features; // features that are enabled now: "usage-history", "reports"
     std::optional<std::vector<std::string>> trustedKeys{}; // ids of the issuer keys that this node trusts; absent on older nodes
 };
 template<>
@@ -44,7 +44,7 @@ inline constexpr auto members<LicenceReport> = std::tuple{member("state", &Licen
                                                           sparse("features", &LicenceReport::features),
                                                           member("trustedKeys", &LicenceReport::trustedKeys)};
 
-/// From so many days left on, nodes and console warn.
+/// Nodes and the console warn when this many days or fewer are left.
 inline constexpr qint64 licenceWarningDays = 30;
 
 /// POST /api/licensing/token and /api/licensing/token/preview.
@@ -58,7 +58,7 @@ inline constexpr auto members<NewLicence> = std::tuple{member("token", &NewLicen
 /// DELETE /api/licensing/token.
 struct LicenceRemoval
 {
-    QString instance; // root_url, against mistakes
+    QString instance; // must be root_url, as a confirmation
 };
 template<>
 inline constexpr auto members<LicenceRemoval> = std::tuple{member("instance", &LicenceRemoval::instance)};
@@ -67,57 +67,57 @@ inline constexpr auto members<LicenceRemoval> = std::tuple{member("instance", &L
 struct LicencePreview
 {
     bool isAccepted = false;
-    QString refusal; // why not, as a sentence
+    UserText rejection; // why the licence would be rejected
     LicenceReport present, offered;
-    std::vector<QString> changes; // members in which the two differ: state, jti, company, sub, nbf, exp, graceUntil, features
+    std::vector<QString> changes; // fields in which the two licences differ: state, jti, company, sub, nbf, exp, graceUntil, features
 };
 template<>
 inline constexpr auto members<LicencePreview> =
-    std::tuple{member("isAccepted", &LicencePreview::isAccepted), sparse("refusal", &LicencePreview::refusal),
+    std::tuple{member("isAccepted", &LicencePreview::isAccepted), sparse("refusal", &LicencePreview::rejection),
                member("present", &LicencePreview::present), member("offered", &LicencePreview::offered),
                member("changes", &LicencePreview::changes)};
 
-/// What one live node has told of the licence.
-struct LicenceBelief
+/// The licence status that one live node has reported.
+struct LicenceNodeStatus
 {
     QString nodeId{}, name{};
-    QString state{}; // as in LicenceReport, or "unknown": it has just started, or is of an older release
+    QString state{}; // as in LicenceReport, or "unknown" if the node has just started or runs an older release
     qint64 version = 0;
     QString jti{};
-    QString host{}; // of its root_url
-    QString agreement{}; // with the node that answers: "same", "pending" (a change is on its way), "differs" or "unknown"
+    QString host{}; // host of the node's root_url
+    QString agreement{}; // compared with the responding node: "same", "pending" (a change is propagating), "differs" or "unknown"
 };
 template<>
-inline constexpr auto members<LicenceBelief> =
-    std::tuple{member("nodeId", &LicenceBelief::nodeId),      member("name", &LicenceBelief::name), member("state", &LicenceBelief::state),
-               member("version", &LicenceBelief::version),    sparse("jti", &LicenceBelief::jti),   sparse("host", &LicenceBelief::host),
-               member("agreement", &LicenceBelief::agreement)};
+inline constexpr auto members<LicenceNodeStatus> = std::tuple{
+    member("nodeId", &LicenceNodeStatus::nodeId),      member("name", &LicenceNodeStatus::name), member("state", &LicenceNodeStatus::state),
+    member("version", &LicenceNodeStatus::version),    sparse("jti", &LicenceNodeStatus::jti),   sparse("host", &LicenceNodeStatus::host),
+    member("agreement", &LicenceNodeStatus::agreement)};
 
 /// GET /api/licensing/nodes.
-struct LicenceBeliefList
+struct LicenceNodeStatusList
 {
-    std::vector<LicenceBelief> nodes;
+    std::vector<LicenceNodeStatus> nodes;
 };
 template<>
-inline constexpr auto members<LicenceBeliefList> = std::tuple{member("nodes", &LicenceBeliefList::nodes)};
+inline constexpr auto members<LicenceNodeStatusList> = std::tuple{member("nodes", &LicenceNodeStatusList::nodes)};
 
 struct LicenceEvent
 {
     qint64 id = 0;
     qint64 at = 0; // ms
-    QString act; // "installed", "removed" or "renamed"
+    QString action; // "installed", "removed" or "renamed"
     QString by; // a user, or a node and its setting; empty for a rename
     QString jti, company;
-    QString sub; // of a rename: the new address
-    qint64 exp = 0; // s; of a rename: until when the licence holds there
+    QString sub; // for a rename: the new URL
+    qint64 exp = 0; // epoch seconds; for a rename: the end of the grace period
 };
 template<>
 inline constexpr auto members<LicenceEvent> =
-    std::tuple{member("id", &LicenceEvent::id),   member("at", &LicenceEvent::at),   member("act", &LicenceEvent::act),
+    std::tuple{member("id", &LicenceEvent::id),   member("at", &LicenceEvent::at),   member("act", &LicenceEvent::action),
                member("by", &LicenceEvent::by),   member("jti", &LicenceEvent::jti), member("company", &LicenceEvent::company),
                member("sub", &LicenceEvent::sub), member("exp", &LicenceEvent::exp)};
 
-/// GET /api/licensing/history: the newest 200, newest first.
+/// GET /api/licensing/history: the latest 200 entries, newest first.
 struct LicenceHistory
 {
     std::vector<LicenceEvent> events;
@@ -127,14 +127,14 @@ inline constexpr auto members<LicenceHistory> = std::tuple{member("events", &Lic
 
 struct LicenceUsageDay
 {
-    qint64 day = 0; // its begin in UTC, ms
-    qint64 activeUsers = 0; // seen in the 30 days before
+    qint64 day = 0; // start of the day in UTC, epoch ms
+    qint64 activeUsers = 0; // users seen in the preceding 30 days
 };
 template<>
 inline constexpr auto members<LicenceUsageDay> =
     std::tuple{member("day", &LicenceUsageDay::day), member("activeUsers", &LicenceUsageDay::activeUsers)};
 
-/// GET /api/licensing/usage: oldest first, the last is today. Days on which no node ran are missing.
+/// GET /api/licensing/usage: oldest first, ending with today. Days on which no node ran are missing.
 struct LicenceUsage
 {
     std::vector<LicenceUsageDay> days;

@@ -2,45 +2,45 @@
 
 #include "api/alerthistory.h"
 
-// What administrators learn of live connections, and messages of channels that are ours alone.
+// Statistics of live connections for administrators, and the messages of channels that Grafana does not have.
 
 namespace mdash {
 
-struct LiveChannelFigures
+struct LiveChannelStats
 {
-    QString channel; // with its organisation
+    QString channel; // includes the organisation
     qint64 subscribers = 0, perMinute = 0;
 };
 template<>
-inline constexpr auto members<LiveChannelFigures> =
-    std::tuple{member("channel", &LiveChannelFigures::channel), member("subscribers", &LiveChannelFigures::subscribers),
-               member("perMinute", &LiveChannelFigures::perMinute)};
+inline constexpr auto members<LiveChannelStats> =
+    std::tuple{member("channel", &LiveChannelStats::channel), member("subscribers", &LiveChannelStats::subscribers),
+               member("perMinute", &LiveChannelStats::perMinute)};
 
-/// Of one node.
-struct LiveFigures
+/// The statistics of one node.
+struct LiveStats
 {
     qint64 sockets = 0;
-    std::optional<qint64> mostSockets; // absent: no limit
+    std::optional<qint64> maxSockets; // absent if there is no limit
     qint64 editors = 0, channelCount = 0, subscriptions = 0, perMinute = 0;
-    std::vector<LiveChannelFigures> channels; // the 200 busiest
+    std::vector<LiveChannelStats> channels; // the 200 busiest
 };
 template<>
-inline constexpr auto members<LiveFigures> = std::tuple{member("sockets", &LiveFigures::sockets),
-                                                        member("mostSockets", &LiveFigures::mostSockets),
-                                                        member("editors", &LiveFigures::editors),
-                                                        member("channelCount", &LiveFigures::channelCount),
-                                                        member("subscriptions", &LiveFigures::subscriptions),
-                                                        member("perMinute", &LiveFigures::perMinute),
-                                                        member("channels", &LiveFigures::channels)};
+inline constexpr auto members<LiveStats> = std::tuple{member("sockets", &LiveStats::sockets),
+                                                      member("mostSockets", &LiveStats::maxSockets),
+                                                      member("editors", &LiveStats::editors),
+                                                      member("channelCount", &LiveStats::channelCount),
+                                                      member("subscriptions", &LiveStats::subscriptions),
+                                                      member("perMinute", &LiveStats::perMinute),
+                                                      member("channels", &LiveStats::channels)};
 
 struct LiveAtNode
 {
     QString id, name;
-    std::optional<LiveFigures> answer;
+    std::optional<LiveStats> result;
 };
 template<>
 inline constexpr auto members<LiveAtNode> =
-    std::tuple{member("id", &LiveAtNode::id), member("name", &LiveAtNode::name), member("answer", &LiveAtNode::answer)};
+    std::tuple{member("id", &LiveAtNode::id), member("name", &LiveAtNode::name), member("answer", &LiveAtNode::result)};
 
 /// GET /api/cluster/live.
 struct ClusterLive
@@ -50,17 +50,17 @@ struct ClusterLive
 template<>
 inline constexpr auto members<ClusterLive> = std::tuple{member("nodes", &ClusterLive::nodes)};
 
-/// A message of the channel grafana/alerting/states: what one evaluation of one rule changed.
-struct AlertStateNews
+/// A message on the channel grafana/alerting/states: the state changes from one evaluation of one rule.
+struct AlertStateEvent
 {
     QString ruleUid;
-    QString node; // that recorded it
+    QString node; // the node that recorded the changes
     std::vector<StateChange> transitions; // at most 100
-    qint64 more = 0; // that were left out
+    qint64 more = 0; // number of omitted transitions
 };
 template<>
-inline constexpr auto members<AlertStateNews> =
-    std::tuple{member("ruleUid", &AlertStateNews::ruleUid), member("node", &AlertStateNews::node),
-               member("transitions", &AlertStateNews::transitions), member("more", &AlertStateNews::more)};
+inline constexpr auto members<AlertStateEvent> =
+    std::tuple{member("ruleUid", &AlertStateEvent::ruleUid), member("node", &AlertStateEvent::node),
+               member("transitions", &AlertStateEvent::transitions), member("more", &AlertStateEvent::more)};
 
 } // namespace mdash

@@ -5,13 +5,13 @@
 
 namespace mdash {
 
-/// Answer of POST /api/dashboards/missing-datasources.
+/// Response of POST /api/dashboards/missing-datasources.
 struct MissingSourceList
 {
     std::vector<MissingSource> missing;
 };
 
-/// PUT /api/dashboards/uid/:uid/datasources: replaces all choices of the dashboard.
+/// PUT /api/dashboards/uid/:uid/datasources: replaces all data source choices of the dashboard.
 struct SourceChoiceList
 {
     std::vector<SourceChoice> choices;

@@ -3,16 +3,17 @@
 #include "api/cluster.h"
 #include "api/livereports.h"
 
-// What single nodes say of themselves, below /api/cluster.
+// What individual nodes report about themselves under /api/cluster.
 
 namespace mdash {
 
 /// The body of /readyz.
 struct ReadinessReport
 {
-    QString state, database, schema, waitingFor;
+    QString state, database, schema;
+    UserText waitingFor;
     double eventLagSeconds = 0;
-    /// Empty, starting, draining, stopping, or database- with unreachable, read-only, stalled, full or emptied. Older nodes omit it.
+    /// Empty, starting, draining, stopping, or "database-" plus unreachable, read-only, stalled, full or emptied. Older nodes omit it.
     QString reason = {};
 };
 template<>
@@ -25,8 +26,8 @@ inline constexpr auto members<ReadinessReport> = std::tuple{member("state", &Rea
 
 struct NodeLogLine
 {
-    qint64 number = 0; // grows with each line, also over restarts
-    qint64 time = 0; // epoch ms of the node's clock
+    qint64 number = 0; // increases with each line, also across restarts
+    qint64 time = 0; // epoch ms by the node's clock
     QString level, logger, message;
 };
 template<>
@@ -38,38 +39,39 @@ inline constexpr auto members<NodeLogLine> = std::tuple{member("number", &NodeLo
 struct NodeLogReport
 {
     std::vector<NodeLogLine> lines; // oldest first
-    bool skipped = false; // the limit left out older ones
+    bool skipped = false; // older lines were omitted because of the limit
 };
 template<>
 inline constexpr auto members<NodeLogReport> =
     std::tuple{member("lines", &NodeLogReport::lines), member("skipped", &NodeLogReport::skipped)};
 
-struct NodeReach
+struct NodeConnectivity
 {
-    std::optional<double> databaseMs; // absent: it does not answer
+    std::optional<double> databaseMs; // absent if the database does not respond
     QString redis;
-    QStringList hears; // ids of the other nodes whose messages came within the last 10 s
+    QStringList reachablePeers; // ids of the other nodes whose messages arrived in the last 10 s
 };
 template<>
-inline constexpr auto members<NodeReach> = std::tuple{
-    member("databaseMs", &NodeReach::databaseMs), member("redis", &NodeReach::redis, "off|ok|failing"), member("hears", &NodeReach::hears)};
+inline constexpr auto members<NodeConnectivity> =
+    std::tuple{member("databaseMs", &NodeConnectivity::databaseMs), member("redis", &NodeConnectivity::redis, "off|ok|failing"),
+               member("hears", &NodeConnectivity::reachablePeers)};
 
-struct ReachAtNode
+struct ConnectivityAtNode
 {
     QString id, name;
-    std::optional<NodeReach> answer;
+    std::optional<NodeConnectivity> result;
 };
 template<>
-inline constexpr auto members<ReachAtNode> =
-    std::tuple{member("id", &ReachAtNode::id), member("name", &ReachAtNode::name), member("answer", &ReachAtNode::answer)};
+inline constexpr auto members<ConnectivityAtNode> = std::tuple{
+    member("id", &ConnectivityAtNode::id), member("name", &ConnectivityAtNode::name), member("answer", &ConnectivityAtNode::result)};
 
 /// GET /api/cluster/reach.
-struct ClusterReach
+struct ClusterConnectivity
 {
-    std::vector<ReachAtNode> nodes;
+    std::vector<ConnectivityAtNode> nodes;
 };
 template<>
-inline constexpr auto members<ClusterReach> = std::tuple{member("nodes", &ClusterReach::nodes)};
+inline constexpr auto members<ClusterConnectivity> = std::tuple{member("nodes", &ClusterConnectivity::nodes)};
 
 struct ValueAtOtherNode
 {
@@ -83,7 +85,7 @@ struct NodeSettingReport
 {
     QString section, key, value, origin; // a secret's value is masked
     bool differs = false;
-    std::vector<ValueAtOtherNode> others; // live nodes that have another one
+    std::vector<ValueAtOtherNode> others; // live nodes that have a different value
 };
 template<>
 inline constexpr auto members<NodeSettingReport> =
@@ -110,17 +112,18 @@ inline constexpr auto members<NodeSettingsReport> =
     std::tuple{member("node", &NodeSettingsReport::node), member("updatedAt", &NodeSettingsReport::updatedAt),
                member("settings", &NodeSettingsReport::settings)};
 
-/// What of the diagnostics only the node itself knows.
-struct NodeInside
+/// The part of the diagnostics that only the node itself can provide.
+struct NodeInternals
 {
     ReadinessReport readiness;
-    NodeReach reach;
-    LiveFigures live;
+    NodeConnectivity connectivity;
+    LiveStats live;
     NodeLogReport log;
 };
 template<>
-inline constexpr auto members<NodeInside> = std::tuple{member("readiness", &NodeInside::readiness), member("reach", &NodeInside::reach),
-                                                       member("live", &NodeInside::live), member("log", &NodeInside::log)};
+inline constexpr auto members<NodeInternals> =
+    std::tuple{member("readiness", &NodeInternals::readiness), member("reach", &NodeInternals::connectivity),
+               member("live", &NodeInternals::live), member("log", &NodeInternals::log)};
 
 /// GET /api/cluster/nodes/:id/diagnostics.
 struct NodeDiagnostics
@@ -128,11 +131,11 @@ struct NodeDiagnostics
     NodeSettingsReport config;
     ClusterReport cluster;
     std::vector<EventReport> events;
-    std::optional<NodeInside> answer;
+    std::optional<NodeInternals> result;
 };
 template<>
 inline constexpr auto members<NodeDiagnostics> =
     std::tuple{member("config", &NodeDiagnostics::config), member("cluster", &NodeDiagnostics::cluster),
-               member("events", &NodeDiagnostics::events), member("answer", &NodeDiagnostics::answer)};
+               member("events", &NodeDiagnostics::events), member("answer", &NodeDiagnostics::result)};
 
 } // namespace mdash

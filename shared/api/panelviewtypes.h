@@ -5,7 +5,7 @@
 
 namespace mdash::view {
 
-// What JSON has in another form than panels/panelview.h.
+// Types whose JSON form differs from their form in panels/panelview.h.
 
 struct SingleTimes
 {
@@ -34,7 +34,7 @@ struct TextElement
 
 } // namespace mdash::view
 
-/// The JSON form of PanelView, and of all that is in it. The browser's types are made of it.
+/// The JSON form of PanelView and everything in it. The browser's types are generated from it.
 namespace mdash {
 
 template<>
@@ -70,7 +70,7 @@ struct OtherForm<view::SpansBody>
     }
 };
 
-/// A bare text where there is no element.
+/// A node without a tag is written as a plain string.
 template<>
 struct OtherForm<view::TextNode>
 {

@@ -10,13 +10,13 @@
 
 namespace mdash {
 
-/// An element of GET /api/org/users: somebody in the caller's organisation.
+/// An element of GET /api/org/users: a member of the caller's organisation.
 struct OrgUserReport
 {
     qint64 userId = 0;
     QString login, name, email;
     QString role; // Viewer, Editor, Admin or None
-    QString lastSeenAt; // ISO time; ten years ago stands for never
+    QString lastSeenAt; // ISO 8601; a time ten years ago means never
     bool isDisabled = false;
     friend bool operator==(const OrgUserReport &, const OrgUserReport &) = default;
 };
@@ -29,15 +29,15 @@ inline constexpr auto members<OrgUserReport> = std::tuple{member("userId", &OrgU
                                                           member("lastSeenAt", &OrgUserReport::lastSeenAt),
                                                           member("isDisabled", &OrgUserReport::isDisabled)};
 
-/// An element of GET /api/users: anybody, for server administrators.
+/// An element of GET /api/users: any user. Only for server administrators.
 struct UserReport
 {
     qint64 id = 0;
     QString uid, name, login, email;
     QString avatarUrl; // a path
-    bool isAdmin = false; // of the server
+    bool isAdmin = false; // server administrator
     bool isDisabled = false;
-    QString lastSeenAt; // as above
+    QString lastSeenAt; // as in OrgUserReport
     QString lastSeenAtAge; // in the largest whole unit, such as "2 days"
     QStringList authLabels;
     friend bool operator==(const UserReport &, const UserReport &) = default;
@@ -74,10 +74,10 @@ struct ProfileReport
     QString uid, email, name, login;
     QString theme;
     qint64 orgId = 0; // the active organisation
-    bool isGrafanaAdmin = false; // of the server
+    bool isGrafanaAdmin = false; // server administrator
     bool isDisabled = false, isExternal = false;
     QStringList authLabels;
-    QString updatedAt, createdAt; // ISO times
+    QString updatedAt, createdAt; // ISO 8601
     QString avatarUrl; // a path
     friend bool operator==(const ProfileReport &, const ProfileReport &) = default;
 };
@@ -107,13 +107,13 @@ template<>
 inline constexpr auto members<NewUser> = std::tuple{member("login", &NewUser::login), member("name", &NewUser::name),
                                                     member("email", &NewUser::email), member("password", &NewUser::password)};
 
-/// Its answer.
-struct MadeUser
+/// Response of POST /api/admin/users.
+struct CreatedUser
 {
     qint64 id = 0;
 };
 template<>
-inline constexpr auto members<MadeUser> = std::tuple{member("id", &MadeUser::id)};
+inline constexpr auto members<CreatedUser> = std::tuple{member("id", &CreatedUser::id)};
 
 /// PATCH /api/org/users/:userId.
 struct RoleChange

@@ -6,20 +6,20 @@
 
 #include <optional>
 
-// What server administrators learn of queries to data sources.
+// Reports on data source queries, for server administrators.
 
 namespace mdash {
 
-/// What one panel, rule or request asks of one data source.
+/// The queries that one panel, rule or request sends to one data source.
 struct QueryReport
 {
-    qint64 id = 0; // of its node; grows, also over restarts
+    qint64 id = 0; // increases per node, also across restarts
     qint64 orgId = 0;
     QString sourceType;
-    qint64 startedAt = 0; // epoch ms of the node's clock
-    qint64 ms = 0; // so far, while it runs
+    qint64 startedAt = 0; // epoch ms by the node's clock
+    qint64 ms = 0; // duration; the time so far if it is still running
     QString state;
-    QString sourceUid{}, sourceName{}, text{}; // only for administrators of its organisation
+    QString sourceUid{}, sourceName{}, text{}; // only for administrators of the query's organisation
 };
 template<>
 inline constexpr auto members<QueryReport> = std::tuple{member("id", &QueryReport::id),
@@ -35,8 +35,8 @@ inline constexpr auto members<QueryReport> = std::tuple{member("id", &QueryRepor
 struct NodeQueries
 {
     qint64 runningCount = 0;
-    std::vector<QueryReport> running; // the 50 that have run longest, in that order
-    std::vector<QueryReport> slow; // the 50 that ended last of those that took a second or more, or were cancelled
+    std::vector<QueryReport> running; // the 50 longest-running queries, longest first
+    std::vector<QueryReport> slow; // the latest 50 finished queries that took at least a second or were cancelled
 };
 template<>
 inline constexpr auto members<NodeQueries> = std::tuple{member("runningCount", &NodeQueries::runningCount),
@@ -45,11 +45,11 @@ inline constexpr auto members<NodeQueries> = std::tuple{member("runningCount", &
 struct QueriesAtNode
 {
     QString id, name;
-    std::optional<NodeQueries> answer;
+    std::optional<NodeQueries> result;
 };
 template<>
 inline constexpr auto members<QueriesAtNode> =
-    std::tuple{member("id", &QueriesAtNode::id), member("name", &QueriesAtNode::name), member("answer", &QueriesAtNode::answer)};
+    std::tuple{member("id", &QueriesAtNode::id), member("name", &QueriesAtNode::name), member("answer", &QueriesAtNode::result)};
 
 /// GET /api/cluster/queries.
 struct ClusterQueries

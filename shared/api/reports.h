@@ -9,16 +9,16 @@
 
 namespace mdash {
 
-/// When a report is sent. The names of fields are those of Grafana's reporting API, here and below.
+/// When a report is sent. Field names in this file are those of Grafana's reporting API.
 struct ReportSchedule
 {
     /// ISO 8601; without an offset, a local time in timeZone. The start gives the time of day, the weekday and the day of the month.
     QString startDate{}, endDate{};
     QString frequency{}; // once, hourly, daily, weekly, monthly, last (day of each month), custom or never
-    QString intervalFrequency{}; // of custom: hours, days, weeks or months
+    QString intervalFrequency{}; // for custom: hours, days, weeks or months
     int intervalAmount = 0;
     bool workdaysOnly = false;
-    QString timeZone{}; // empty: UTC
+    QString timeZone{}; // empty means UTC
     QString dayOfMonth{}; // "last" turns monthly into last; a number must be the day of startDate. Never returned
     friend bool operator==(const ReportSchedule &, const ReportSchedule &) = default;
 };
@@ -45,14 +45,14 @@ inline constexpr auto members<ReportOptions> =
 struct ReportDashboardName
 {
     QString uid{};
-    qint64 id = 0; // returned only, as is the name; both are missing if the dashboard is gone
+    qint64 id = 0; // read-only, like the name; both are missing if the dashboard was deleted
     QString name{};
 };
 template<>
 inline constexpr auto members<ReportDashboardName> = std::tuple{
     member("uid", &ReportDashboardName::uid), sparse("id", &ReportDashboardName::id), sparse("name", &ReportDashboardName::name)};
 
-/// Both empty: the dashboard's own.
+/// If both are empty, the dashboard's time range is used.
 struct ReportTimeRange
 {
     QString from{}, to{};
@@ -73,7 +73,7 @@ struct ReportDashboard
 {
     ReportDashboardName dashboard{};
     ReportTimeRange timeRange{};
-    std::map<std::string, ReportVariable> reportVariables{}; // the others have the values that are saved with the dashboard
+    std::map<std::string, ReportVariable> reportVariables{}; // other variables keep the values that are saved with the dashboard
 };
 template<>
 inline constexpr auto members<ReportDashboard> =
@@ -85,15 +85,15 @@ struct ReportDefinition
 {
     QString name{};
     QString recipients{}, replyTo{}; // addresses, separated by commas
-    QString subject{}; // empty: the name
+    QString subject{}; // empty uses the report's name
     QString message{};
     ReportSchedule schedule{};
     ReportOptions options{};
     bool enableDashboardUrl = false;
     std::vector<ReportDashboard> dashboards{}; // exactly one
     std::vector<QString> formats{}; // pdf
-    QString state{}; // scheduled, paused or draft; expired is returned for a schedule without further runs. Empty: unchanged
-    qint64 version = 0; // that was edited; 0 overwrites any
+    QString state{}; // scheduled, paused or draft; empty leaves it unchanged. Responses have expired for a schedule without further runs.
+    qint64 version = 0; // the version that was edited; 0 overwrites any version
 };
 template<>
 inline constexpr auto members<ReportDefinition> = std::tuple{member("name", &ReportDefinition::name),
@@ -113,13 +113,13 @@ inline constexpr auto members<ReportDefinition> = std::tuple{member("name", &Rep
 struct ReportRun
 {
     QString id{}; // the part of the Message-ID before the @
-    qint64 scheduledAt = 0; // what "now" means in its time range
-    QString requestedBy{}; // empty: the schedule
+    qint64 scheduledAt = 0; // the value of "now" in the report's time range
+    QString requestedBy{}; // empty for a scheduled run
     QString recipients{};
     QString state{}; // pending, sending, retrying, sent, partial (some addresses were refused) or failed
     int attempts = 0;
     bool mayBeDuplicate = false;
-    QString node{}; // of the last attempt
+    QString node{}; // node of the last attempt
     qint64 finishedAt = 0, retryAt = 0;
     QString error{};
     QString reason{}; // the mail server's reply or the connection error; for server administrators only
@@ -146,16 +146,16 @@ struct ReportRunList
 template<>
 inline constexpr auto members<ReportRunList> = std::tuple{member("runs", &ReportRunList::runs)};
 
-/// GET /api/reports/:id, and each of GET /api/reports.
+/// GET /api/reports/:id, and an element of GET /api/reports.
 struct Report : ReportDefinition
 {
     qint64 id = 0, orgId = 0;
-    qint64 userId = 0; // the owner: who saved it last
+    qint64 userId = 0; // the owner, who is the user that saved it last
     QString ownerLogin{}; // empty if the owner was deleted
     std::string created{}, updated{};
-    qint64 nextRunAt = 0; // epoch ms; 0: none
+    qint64 nextRunAt = 0; // epoch ms; 0 if there is no next run
     bool isUnlicensed = false; // paused until a valid licence is installed
-    QString problem{}; // why a run would fail now: its owner or its dashboard
+    UserText problem{}; // a problem with the owner or the dashboard that would make a run fail now
     std::optional<ReportRun> lastRun{};
 };
 template<>
@@ -177,19 +177,19 @@ inline constexpr auto members<ReportStateChange> = std::tuple{member("state", &R
 struct ReportSending
 {
     std::variant<qint64, QString> id;
-    QString emails{}; // in place of the report's recipients
+    QString emails{}; // overrides the report's recipients
     bool useEmailsFromReport = false;
 };
 template<>
 inline constexpr auto members<ReportSending> = std::tuple{member("id", &ReportSending::id), sparse("emails", &ReportSending::emails),
                                                           sparse("useEmailsFromReport", &ReportSending::useEmailsFromReport)};
 
-/// GET /api/reports/status, of the node that responds.
+/// GET /api/reports/status. Describes the responding node.
 struct ReportingStatus
 {
     bool isLicensed = false;
-    QString licenceMessage{};
-    QString problem{}; // why this node cannot send reports even with a licence
+    UserText licenceMessage{};
+    UserText problem{}; // why this node cannot send reports even with a licence
 };
 template<>
 inline constexpr auto members<ReportingStatus> =

@@ -10,8 +10,8 @@ namespace mdash {
 struct RouteReport
 {
     QString method;
-    QString path; // with `:name` for one part, `*rest` for all that follows
-    QString who; // may ask: a right such as users:read, or "signed in"
+    QString path; // `:name` matches one segment, and `*rest` all remaining ones
+    QString who; // who may call it: a permission such as users:read, or "signed in"
     QString withoutDatabase;
 };
 template<>

@@ -6,12 +6,13 @@ namespace mdash {
 
 struct SourceHealthAtNode
 {
-    QString name, status, message;
-    std::optional<double> ms{}; // that connecting took, where only that is tried
-    qint64 queries = 0, errors = 0, p95Ms = 0; // of that node to the data source, in the last 15 minutes
+    QString name, status;
+    UserText message;
+    std::optional<double> ms{}; // connection time, if only a connection is tested
+    qint64 queries = 0, errors = 0, p95Ms = 0; // queries from this node to the data source in the last 15 minutes
 };
 
-/// Answer of GET /api/datasources/uid/:uid/health/nodes.
+/// Response of GET /api/datasources/uid/:uid/health/nodes.
 struct SourceHealthReport
 {
     std::vector<SourceHealthAtNode> nodes;
@@ -22,11 +23,11 @@ struct SourceUser
     QString uid, title;
 };
 
-/// Answer of GET /api/datasources/uid/:uid/usage.
+/// Response of GET /api/datasources/uid/:uid/usage.
 struct SourceUsage
 {
     std::vector<SourceUser> dashboards, libraryPanels, rules;
-    bool more = false; // there may be others
+    bool more = false; // the lists may be incomplete
 };
 
 template<>

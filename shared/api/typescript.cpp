@@ -12,6 +12,11 @@ std::string TypeScript::text() const
     return all;
 }
 
+std::string TypeScript::translationType()
+{
+    return m_types.try_emplace("Translation", Declaration{{}, "{\n  id: string\n  args: (string | Translation)[]\n}"}).first->first;
+}
+
 std::string TypeScript::unionOf(std::string_view choices)
 {
     std::string all = "'";

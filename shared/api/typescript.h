@@ -2,6 +2,7 @@
 
 #include "api/described.h"
 #include "base/secret.h"
+#include "base/usertextjson.h"
 
 #include <QString>
 
@@ -21,7 +22,7 @@ constexpr std::string_view typeNameOf()
     return scope == std::string_view::npos ? text : text.substr(scope + 2);
 }
 
-/// Declares described types in TypeScript, each with all that it refers to.
+/// Generates TypeScript declarations for described types and all types that they refer to.
 class TypeScript
 {
 public:
@@ -30,7 +31,7 @@ public:
     {
         (static_cast<void>(typeOf<Types>()), ...);
     }
-    /// `export type Attempt = { node: string; … }` and so on, by name. Whole numbers are `integer`, which is not declared.
+    /// Returns declarations such as `export type Attempt = { node: string; … }`, sorted by name. They use `integer` without declaring it.
     [[nodiscard]] std::string text() const;
 
 private:
@@ -38,10 +39,11 @@ private:
     std::string typeOf(std::string_view choices = {});
     template<class Type>
     std::string bodyOf();
-    /// Declares @p Type under its name, as @p content says; once, so that types may refer to themselves.
+    /// Declares @p Type under its name with the body from @p content. Does so only once, so types may be recursive.
     template<class Type, class Content>
     std::string declared(Content content);
 
+    std::string translationType(); // declares the type and returns its name
     static std::string unionOf(std::string_view choices); // 'a' | 'b' for "a|b"
     static std::string listOf(const std::string &type);
 
@@ -51,7 +53,7 @@ private:
         std::string text;
     };
     std::map<std::string, Declaration, std::less<>> m_types;
-    void requireSame(const std::string &name, std::string_view origin) const; // ends the program: two types of one name
+    void requireSame(const std::string &name, std::string_view origin) const; // exits the program if two types have the same name
 };
 
 template<class Type, class Content>
@@ -59,7 +61,7 @@ std::string TypeScript::declared(Content content)
 {
     const std::string name(typeNameOf<Type>());
     const std::string_view origin = __PRETTY_FUNCTION__;
-    if (const auto [place, isNew] = m_types.try_emplace(name, Declaration{origin, {}}); isNew)
+    if (const auto [it, isNew] = m_types.try_emplace(name, Declaration{origin, {}}); isNew)
         m_types[name].text = content();
     else
         requireSame(name, origin);
@@ -79,6 +81,9 @@ std::string TypeScript::bodyOf()
             line(member.name, !member.isNullable, member.isNullable ? type + " | null" : type);
         } else {
             line(member.name, member.isSparse, member.isDrawn ? "(number | null)[]" : typeOf<Value>(member.choices));
+            if constexpr (Translatable<Value>)
+                line(translationFieldOf(member.name), true,
+                     DescribedList<Value> ? listOf(translationType() + " | null") : translationType());
         }
     };
     const auto oneOfMany =
@@ -104,7 +109,7 @@ std::string TypeScript::typeOf(std::string_view choices)
 {
     if constexpr (HasOtherForm<Value>) {
         using Form = typename OtherForm<Value>::Form;
-        if constexpr (isVariant<Value>) // which has no name
+        if constexpr (isVariant<Value>) // a variant has no name
             return typeOf<Form>();
         else if constexpr (Described<Form>)
             return declared<Value>([this] { return bodyOf<Form>(); });
@@ -138,7 +143,7 @@ std::string TypeScript::typeOf(std::string_view choices)
     } else if constexpr (std::is_arithmetic_v<Value>) {
         return std::is_integral_v<Value> ? "integer" : "number";
     } else {
-        static_assert(std::is_same_v<Value, QString> || std::is_same_v<Value, std::string> || std::is_same_v<Value, Secret>);
+        static_assert(std::is_base_of_v<QString, Value> || std::is_same_v<Value, std::string> || std::is_same_v<Value, Secret>);
         return choices.empty() ? "string" : unionOf(choices);
     }
 }

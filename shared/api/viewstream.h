@@ -3,7 +3,7 @@
 #include "api/missingsourcetypes.h"
 #include "api/panelviewtypes.h"
 
-/// POST /api/dashboards/uid/:uid/view: what a page asks for, and the lines of the answer. Times are epoch ms.
+/// POST /api/dashboards/uid/:uid/view: the request, and the lines of the response. Times are epoch ms.
 namespace mdash::view {
 
 struct WantedPanel
@@ -11,8 +11,8 @@ struct WantedPanel
     std::int64_t id = 0;
     std::optional<int> repeatIndex;
     double width = 640, height = 320; // pixels
-    std::string etag; // of the view that the page has
-    std::optional<int> frame{}; // that a table shows in place of the one that its options name
+    std::string etag; // etag of the view that the page already has
+    std::optional<int> frame{}; // the frame that a table shows instead of the one in its options
 };
 
 struct WindowSize
@@ -23,28 +23,28 @@ struct WindowSize
 struct ViewRequest
 {
     std::string from, to;
-    std::string timezone; // none: the dashboard's own
+    std::string timezone; // empty uses the dashboard's time zone
     std::optional<std::int64_t> loadedFrom, loadedTo; // the range when the page was loaded, for variables that refresh only on load
-    std::string browserZone; // what a dashboard means that says `browser` or nothing, since only the page knows
-    std::string weekStart; // where the dashboard names none: sunday, saturday, else Monday
+    std::string browserZone; // the browser's time zone, used if the dashboard's is `browser` or unset
+    std::string weekStart; // used if the dashboard sets none: sunday or saturday; anything else means Monday
     std::map<std::string, std::vector<std::string>>
-        variables; // what the user chose; `$__all` stands for All. Absent ones resolve by themselves
-    std::optional<std::vector<WantedPanel>> panels; // what is visible, in order. Absent: every panel instance
-    std::optional<WindowSize> window; // instead of panels, when the layout is not known yet: only what stands in the first window
-    std::map<std::string, bool> rows; // by id: those that the viewer opened or closed against what is saved
-    std::map<std::string, std::string> tabs; // the chosen ones: slugs by parameter, see PlacedTab
-    std::string reveal; // a panel, `7` or its clone `7-2`, whose rows and tabs of schema v2 are opened
-    bool everyTab = false; // all tabs as rows, one under another
+        variables; // the user's selection; `$__all` means All. Absent variables resolve automatically.
+    std::optional<std::vector<WantedPanel>> panels; // the visible panels, in order; absent means all panel instances
+    std::optional<WindowSize> window; // replaces `panels` before the layout is known: selects the panels that fit the first screen
+    std::map<std::string, bool> rows; // by id: rows that the viewer expanded or collapsed, overriding the saved state
+    std::map<std::string, std::string> tabs; // the selected tabs: slugs by URL parameter, see PlacedTab
+    std::string reveal; // a panel (`7`) or clone (`7-2`) whose enclosing schema v2 rows and tabs are opened
+    bool everyTab = false; // lay out all tabs as rows, one below the other
     bool inspect = false;
-    bool panelsOnly = false; // leave out the dashboard and variable lines: a refresh or a later part of the same page
-    bool reuse = false; // previews: what was asked before over the same range is not asked again
-    std::optional<std::int64_t> now; // with reuse: the moment from which relative times count, so that they stand still
-    bool stages = false; // previews: with the data before and after each transformation
+    bool panelsOnly = false; // omit the dashboard and variable lines, for a refresh or a later part of the same page
+    bool reuse = false; // for previews: reuse the results of earlier queries over the same range
+    std::optional<std::int64_t> now; // with `reuse`: a fixed "now", so that relative times do not move
+    bool stages = false; // for previews: include the data before and after each transformation
 };
 
 struct RawRange
 {
-    std::string from, to; // as the dashboard or the viewer said
+    std::string from, to; // as written in the dashboard or entered by the viewer
 };
 struct QuickRange
 {
@@ -63,11 +63,11 @@ struct PlacedRow
 };
 struct PlacedTab
 {
-    std::string parameter, slug; // that choose it in an address
+    std::string parameter, slug; // select the tab in a URL
 };
 struct PlacedAutoGrid
 {
-    int columns = 0, minWidth = 0, rowHeight = 0; // the most columns; pixels
+    int columns = 0, minWidth = 0, rowHeight = 0; // `columns` is a maximum; the others are in pixels
 };
 struct Placed
 {
@@ -76,11 +76,11 @@ struct Placed
     std::string type; // after upgrade; `row` for rows
     std::string title;
     int x = 0, y = 0, w = 0, h = 0;
-    std::optional<bool> collapsed; // rows: their panels are in the answer only when they are open
-    std::optional<int> panels; // how many a collapsed row hides
-    std::optional<PlacedRow> row; // that it stands under
+    std::optional<bool> collapsed; // for rows; the response has a row's panels only if it is expanded
+    std::optional<int> panels; // number of panels in a collapsed row
+    std::optional<PlacedRow> row; // the row that contains the panel
     bool transparent = false;
-    std::optional<PlacedTab> tab{}; // a row that is a tab; `collapsed` unless it is the chosen one
+    std::optional<PlacedTab> tab{}; // set for a row that is a tab; `collapsed` unless it is selected
     std::optional<PlacedAutoGrid> autoGrid{}; // how a row or tab arranges its panels
     bool fillScreen = false;
     std::optional<bool> shownWithData{}; // the panel is shown only if it has data, or only if it has none
@@ -98,7 +98,7 @@ struct SnapshotVariable
 struct SnapshotFacts
 {
     std::int64_t takenAt = 0;
-    std::vector<SnapshotVariable> variables; // the visible ones, as they were chosen
+    std::vector<SnapshotVariable> variables; // the visible variables with their selected values
 };
 
 struct DashboardLine
@@ -112,20 +112,20 @@ struct DashboardLine
     ShownRange range;
     std::string timezone, refresh;
     std::vector<std::string> refreshChoices;
-    std::vector<QuickRange> quickRanges; // offered instead of the usual ones
-    std::optional<int> weekStart; // 0 is Sunday; absent: Monday
+    std::vector<QuickRange> quickRanges; // offered instead of the default ranges
+    std::optional<int> weekStart; // 0 is Sunday; absent means Monday
     int fiscalStart = 0; // month in which fiscal years begin; 0 is January
     int graphTooltip = 0; // 1 shared crosshair, 2 shared tooltip
     bool hideTimePicker = false;
     Links links;
-    std::vector<std::string> variables; // whose lines follow, hidden ones too: the page is ready when all have come
-    std::vector<Placed> layout; // sent again when a repeat's variable resolves later; the newest counts
-    bool sections = false; // rows and tabs hold each other; one of height 0 has no heading
+    std::vector<std::string> variables; // Variables whose lines follow, including hidden ones. The page is ready when all have arrived.
+    std::vector<Placed> layout; // sent again when a repeat variable resolves later; the latest applies
+    bool sections = false; // rows and tabs can be nested; one with height 0 has no heading
     std::vector<Notice> notices;
     std::vector<MissingSource> missingSources;
     std::optional<DashboardFolder> folder;
     bool canEdit = false, starred = false;
-    std::optional<std::int64_t> staleSince; // the database is away, and this is what the node remembers
+    std::optional<std::int64_t> staleSince; // set if the database is unavailable and this is the node's cached copy
     std::optional<SnapshotFacts> snapshot;
 };
 
@@ -141,14 +141,14 @@ struct VariableLine
 {
     std::string kind = "variable";
     std::string name, label, type;
-    std::optional<std::int64_t> section; // the row or tab in which alone it holds
+    std::optional<std::int64_t> section; // the row or tab that the variable is scoped to
     int hide = 0; // 0 shown, 1 no label, 2 hidden
     std::string state = "loading";
     bool multi = false, includeAll = false;
     VariableChoice current;
     std::vector<VariableOption> options;
-    std::optional<std::size_t> more; // options beyond those
-    std::string error;
+    std::optional<std::size_t> more; // number of omitted options
+    UserText error;
 };
 
 struct PanelLine
@@ -157,7 +157,7 @@ struct PanelLine
     std::int64_t id = 0;
     std::optional<int> repeatIndex;
     std::string etag;
-    bool same = false; // as the view with this etag, which the page has
+    bool same = false; // the page already has the view with this etag
     std::optional<PanelView> view;
 };
 
@@ -168,16 +168,16 @@ struct Annotation
     std::string title, text;
     Colour colour;
     std::vector<std::string> tags;
-    std::vector<std::int64_t> panels; // where it shows; none: everywhere
+    std::vector<std::int64_t> panels; // panels that show it; empty means all
 };
 struct AnnotationsLine
 {
     std::string kind = "annotations";
     std::vector<Annotation> items;
-    std::vector<Notice> notices; // of queries that failed
+    std::vector<Notice> notices; // about queries that failed
 };
 
-/// The dashboard has another address now.
+/// The dashboard now has a different URL.
 struct MovedLine
 {
     std::string kind = "moved";
@@ -185,7 +185,8 @@ struct MovedLine
 struct ErrorLine
 {
     std::string kind = "error";
-    std::string messageId, message;
+    std::string messageId;
+    UserText message;
 };
 struct EndLine
 {

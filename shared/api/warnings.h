@@ -1,24 +1,18 @@
 #pragma once
 
-#include "base/json.h"
-
-#include <QStringList>
+#include "base/usertextjson.h"
 
 namespace mdash {
 
 /// Adds the field `warnings` to an open object, unless there are none. A warning names input that was accepted but has no effect.
-inline void writeWarnings(JsonWriter &json, const QStringList &warnings)
+inline void writeWarnings(JsonWriter &json, const UserTextList &warnings)
 {
-    if (warnings.isEmpty())
-        return;
-    json.key("warnings").beginArray();
-    for (const QString &warning : warnings)
-        json.value(warning);
-    json.endArray();
+    if (!warnings.isEmpty())
+        writeUserTexts(json, "warnings", warnings);
 }
 
 /// `{"message": …, "warnings": […]}`
-[[nodiscard]] inline std::string messageWithWarnings(std::string_view message, const QStringList &warnings)
+[[nodiscard]] inline std::string messageWithWarnings(std::string_view message, const UserTextList &warnings)
 {
     std::string text;
     JsonWriter json(text);

@@ -1,7 +1,7 @@
 mdash_add_library(mdash_base HOT
-    SOURCES badrequest.cpp csvtext.cpp duration.cpp error.cpp failpoint.cpp goregex.cpp json.cpp jsonsplice.cpp jsonsyntax.cpp
-            memorybudget.cpp network.cpp prometheusduration.cpp queryinterval.cpp regex.cpp regexwatch.cpp textfile.cpp timeformat.cpp
-            timerange.cpp timestamp.cpp timezone.cpp urlcredentials.cpp
+    SOURCES badrequest.cpp csvrow.cpp csvtext.cpp duration.cpp error.cpp failpoint.cpp goregex.cpp json.cpp jsonsplice.cpp jsonsyntax.cpp
+            memorybudget.cpp network.cpp prometheusduration.cpp queryinterval.cpp regex.cpp regexbudget.cpp textfile.cpp timeformat.cpp
+            timerange.cpp timestamp.cpp timezone.cpp urlcredentials.cpp usertext.cpp usertextjson.cpp
     LINKS Qt6::Core simdjson::simdjson tl::expected
     PRIVATE_LINKS pcre2-8 re2)
 mdash_precompile(<QByteArray> <QDateTime> <QFuture> <QHash> <QLoggingCategory> <QMap> <QPromise> <QSet> <QString> <QStringList> <QTimeZone>

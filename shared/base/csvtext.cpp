@@ -7,7 +7,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-// tests/vectors/formulas.json holds the browser's copy to the same results.
+// tests/vectors/formulas.json checks that the browser's implementation gives the same results.
 constexpr QLatin1StringView cellStart(R"((^|[;\t\r\n]))"), formulaStart(R"((?='*[ "]*[=+@-]))");
 
 } // namespace
@@ -24,9 +24,11 @@ QString withFormulasAgain(QString text)
     return text.replace(guard, uR"(\1)"_s);
 }
 
-QString csvCell(const QString &text)
+QString csvRowText(QStringList cells, qsizetype plainCells)
 {
-    return u'"' + withoutFormulas(text).replace(u'"', u"\"\""_s) + u'"';
+    for (qsizetype i = plainCells; i < cells.size(); ++i)
+        cells[i] = u'"' + withoutFormulas(cells[i]).replace(u'"', u"\"\""_s) + u'"';
+    return cells.join(u',') + u"\r\n"_s;
 }
 
 } // namespace mdash

@@ -22,8 +22,9 @@ constexpr double longest = 9e15; // ms; above it a double no longer counts singl
 tl::unexpected<Error> notADuration(std::string_view text)
 {
     return fail(ErrorCode::InvalidInput,
-                u"\"%1\" is not a duration: expected a number with a unit, such as 30s, 5m or 1h30m"_s.arg(
-                    QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()))));
+                userText("validation.invalidDuration",
+                         u"\"%1\" is not a valid duration: expected a number with a unit, such as 30s, 5m or 1h30m"_s,
+                         QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()))));
 }
 
 const Unit *unitAt(std::string_view text)

@@ -4,7 +4,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-tl::unexpected<Error> fail(ErrorCode code, QString detail, QString messageId, std::string extra)
+tl::unexpected<Error> fail(ErrorCode code, UserText detail, QString messageId, std::string extra)
 {
     return tl::unexpected(Error{code, std::move(detail), std::move(messageId), std::move(extra)});
 }

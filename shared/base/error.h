@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/usertext.h"
+
 #include <QString>
 
 #include <tl/expected.hpp>
@@ -31,10 +33,10 @@ enum class ErrorCode {
 struct Error
 {
     ErrorCode code = ErrorCode::Internal;
-    QString detail;
+    UserText detail;
     QString messageId; // "area.kind"; empty means the code's own, see defaultMessageId()
     std::string extra;  // more members of the answer's JSON object, without braces, e.g. `"status":"not-found"`; may be empty
-    QString reason; // why a connection failed (refused, unknown host, TLS, the SMTP reply); for server administrators only
+    UserText reason; // why a connection failed (refused, unknown host, TLS, the SMTP reply); for server administrators only
 
     friend bool operator==(const Error &, const Error &) = default;
 };
@@ -43,7 +45,7 @@ template<class T>
 using Result = tl::expected<T, Error>;
 
 /// `return fail(ErrorCode::NotFound, u"Dashboard not found"_s);`
-[[nodiscard]] tl::unexpected<Error> fail(ErrorCode code, QString detail, QString messageId = {}, std::string extra = {});
+[[nodiscard]] tl::unexpected<Error> fail(ErrorCode code, UserText detail, QString messageId = {}, std::string extra = {});
 
 /// "notFound" for ErrorCode::NotFound, and so on.
 [[nodiscard]] QString defaultMessageId(ErrorCode code);

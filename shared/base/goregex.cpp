@@ -1,6 +1,6 @@
 #include "base/goregex.h"
 
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "base/utf8.h"
 
 #include <re2/re2.h>
@@ -13,7 +13,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t longestGoPattern = 64 * 1024;
+constexpr std::size_t maxGoPatternLength = 64 * 1024;
 constexpr std::int64_t maxRe2Memory = 32 << 20;
 constexpr std::size_t maxRe2Work = 1'000'000'000; // instructions × bytes of the subject
 
@@ -27,10 +27,10 @@ std::unique_ptr<RE2> compileRe2(const std::string &source, std::int64_t memory)
 
 std::unique_ptr<RE2> compileAsGo(std::string source)
 {
-    // The automaton may grow to this size while it matches, and thousands of patterns are kept.
-    const auto usualMemory = static_cast<std::int64_t>((128u << 10) + 2'048 * source.size());
-    auto regex = compileRe2(source, usualMemory);
-    if (regex->error_code() == RE2::ErrorBadPerlOp) { // Go also reads (?<name>…), which Debian's RE2 spells (?P<name>…)
+    // The automaton may grow to this size during matching, and thousands of patterns are cached.
+    const auto defaultMemory = static_cast<std::int64_t>((128u << 10) + 2'048 * source.size());
+    auto regex = compileRe2(source, defaultMemory);
+    if (regex->error_code() == RE2::ErrorBadPerlOp) { // Go also accepts (?<name>…), but Debian's RE2 needs (?P<name>…)
         static const RE2 upToNamedGroup(R"(((?s:\\Q.*?\\E|\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]])*\]))|(\(\?)<\w)");
         re2::StringPiece rest(source), skipped, opening;
         std::vector<std::size_t> places;
@@ -38,17 +38,17 @@ std::unique_ptr<RE2> compileAsGo(std::string source)
             if (!opening.empty())
                 places.push_back(static_cast<std::size_t>(opening.data() - source.data()) + opening.size());
         }
-        std::for_each(places.rbegin(), places.rend(), [&](std::size_t place) { source.insert(place, 1, 'P'); });
-        regex = compileRe2(source, usualMemory);
+        std::for_each(places.rbegin(), places.rend(), [&](std::size_t position) { source.insert(position, 1, 'P'); });
+        regex = compileRe2(source, defaultMemory);
     }
     return regex->error_code() == RE2::ErrorPatternTooLarge ? compileRe2(source, maxRe2Memory) : std::move(regex);
 }
 
-/// Keeps a pattern that backtracks on every alert from occupying its threads: slow matches share two seconds a minute.
+/// Stops a pattern that backtracks on every alert from occupying its threads. Slow matches share a budget of two seconds per minute.
 class BacktrackingAllowance
 {
 public:
-    [[nodiscard]] RegexWatch::Micros remaining()
+    [[nodiscard]] RegexBudget::Micros remaining()
     {
         const std::lock_guard lock(m_mutex);
         if (const auto now = std::chrono::steady_clock::now(); now >= m_renewal) {
@@ -57,7 +57,7 @@ public:
         }
         return m_remaining;
     }
-    void spend(RegexWatch::Micros time)
+    void spend(RegexBudget::Micros time)
     {
         constexpr std::chrono::milliseconds slow(5);
         const std::lock_guard lock(m_mutex);
@@ -68,7 +68,7 @@ public:
 private:
     std::mutex m_mutex;
     std::chrono::steady_clock::time_point m_renewal;
-    RegexWatch::Micros m_remaining{};
+    RegexBudget::Micros m_remaining{};
 };
 
 } // namespace
@@ -76,7 +76,7 @@ private:
 struct GoRegex::Compiled
 {
     std::string pattern;
-    std::unique_ptr<RE2> re2; // null with a fallback
+    std::unique_ptr<RE2> re2; // null if the fallback is used
     std::optional<Regex> fallback;
     mutable BacktrackingAllowance allowance;
 
@@ -85,8 +85,8 @@ struct GoRegex::Compiled
 
     [[nodiscard]] Result<std::optional<RegexMatch>> matchByFallback(std::string_view subject, std::size_t from) const
     {
-        const RegexWatch::Micros budget = allowance.remaining();
-        RegexWatch watch(budget);
+        const RegexBudget::Micros budget = allowance.remaining();
+        RegexBudget watch(budget);
         auto found = fallback->match(subject, from);
         allowance.spend(budget - watch.remaining());
         if (watch.hasFailed())
@@ -97,8 +97,9 @@ struct GoRegex::Compiled
 
 Result<GoRegex> GoRegex::compile(std::string_view pattern, Extent extent)
 {
-    if (pattern.size() > longestGoPattern)
-        return fail(ErrorCode::InvalidInput, u"regular expression: at most %1 bytes are accepted"_s.arg(longestGoPattern));
+    if (pattern.size() > maxGoPatternLength)
+        return fail(ErrorCode::InvalidInput,
+                    userText("regex.tooLong", u"regular expression: at most %1 bytes are accepted"_s, maxGoPatternLength));
     auto compiled = std::make_shared<Compiled>();
     compiled->pattern = pattern;
     const std::string source = extent == Extent::WholeSubject ? "^(?:" + compiled->pattern + ")$" : compiled->pattern;
@@ -108,7 +109,7 @@ Result<GoRegex> GoRegex::compile(std::string_view pattern, Extent extent)
     else if (auto fallback = Regex::compile(source))
         compiled->fallback = *std::move(fallback);
     else
-        return fail(ErrorCode::InvalidInput, u"regular expression: %1"_s.arg(fromUtf8(regex->error()).left(120)));
+        return fail(ErrorCode::InvalidInput, userText("regex.invalid", u"regular expression: %1"_s, fromUtf8(regex->error()).left(120)));
     return GoRegex(std::move(compiled));
 }
 

@@ -4,14 +4,15 @@
 
 namespace mdash {
 
-/// A regular expression that Grafana, Alertmanager or Prometheus run in Go. RE2 runs it, in linear time. A pattern that RE2 refuses but
-/// Regex accepts, such as a lookahead, runs there, since earlier releases accepted it. Copies share the compiled form; any thread.
+/// A regular expression that Grafana, Alertmanager or Prometheus would run in Go. RE2 runs it in linear time. A pattern that RE2 rejects
+/// but Regex accepts, such as a lookahead, falls back to Regex, because earlier releases accepted it. Copies share the compiled form.
+/// Thread-safe.
 class GoRegex
 {
 public:
     enum class Extent { Anywhere, WholeSubject };
 
-    /// Fails with InvalidInput that says what is wrong.
+    /// Fails with InvalidInput, describing the error.
     [[nodiscard]] static Result<GoRegex> compile(std::string_view pattern, Extent extent = Extent::Anywhere);
 
     /// These two fail with regexLimitError() when a limit is reached.
@@ -20,9 +21,9 @@ public:
     [[nodiscard]] Result<std::optional<RegexMatch>> match(std::string_view subject, std::size_t from = 0) const;
 
     [[nodiscard]] std::optional<std::size_t> groupNamed(std::string_view name) const;
-    /// Whether it is not valid in Go, and runs on PCRE2.
+    /// Whether the pattern is invalid in Go and runs on PCRE2.
     [[nodiscard]] bool usesFallback() const;
-    /// About the bytes that it takes in memory.
+    /// Approximate memory use in bytes.
     [[nodiscard]] std::size_t weight() const;
 
 private:

@@ -122,7 +122,8 @@ simdjson::error_code makeRoom(Parser &parser, std::size_t bytes, const JsonLimit
 Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits &limits)
 {
     if (text.size() > limits.bytes)
-        return fail(ErrorCode::TooLarge, u"JSON of %1 bytes: at most %2 are accepted"_s.arg(text.size()).arg(limits.bytes));
+        return fail(ErrorCode::TooLarge,
+                    userText("json.tooLarge", u"JSON of %1 bytes: at most %2 are accepted"_s, text.size(), limits.bytes));
     auto parser = takeParser(text.size(), limits);
     if (const auto error = makeRoom(*parser, text.size(), limits))
         return fail(ErrorCode::Internal, u"JSON parser: %1"_s.arg(QLatin1StringView(simdjson::error_message(error))));
@@ -135,8 +136,8 @@ Result<JsonDocument> JsonDocument::parse(std::string_view text, const JsonLimits
             error = parser->parse(repaired.data(), repaired.size()).get(root);
     }
     if (error) {
-        const QString mistake = firstJsonMistake(text, limits.depth).value_or(QString::fromLatin1(simdjson::error_message(error)));
-        return fail(ErrorCode::InvalidInput, u"not valid JSON: %1"_s.arg(mistake));
+        const QString mistake = firstJsonSyntaxError(text, limits.depth).value_or(QString::fromLatin1(simdjson::error_message(error)));
+        return fail(ErrorCode::InvalidInput, userText("json.invalid", u"not valid JSON: %1"_s, mistake));
     }
     return JsonDocument(std::move(parser), root);
 }

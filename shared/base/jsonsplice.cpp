@@ -72,7 +72,7 @@ Result<std::string> withTopLevelMembers(std::string_view json,
     if (!document)
         return tl::unexpected(document.error());
     if (!document->root().isObject())
-        return fail(ErrorCode::InvalidInput, u"expected a JSON object"_s);
+        return fail(ErrorCode::InvalidInput, userText("json.notObject", u"expected a JSON object"_s));
     return withMembersOfObject(json, replacements);
 }
 

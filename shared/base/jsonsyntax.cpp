@@ -1,5 +1,7 @@
 #include "base/jsonsyntax.h"
 
+#include "base/usertext.h"
+
 #include <simdjson.h>
 
 #include <algorithm>
@@ -16,21 +18,21 @@ bool isUtf8Continuation(char c)
     return (static_cast<unsigned char>(c) & 0xC0) == 0x80;
 }
 
-/// Walks JSON without recursion. Each step returns what it expected at position(), or an empty text.
+/// Scans JSON without recursion. Each step returns what it expected at position(), or an empty text on success.
 class JsonSyntaxCheck
 {
 public:
     JsonSyntaxCheck(std::string_view text, std::size_t maxDepth) : m_text(text), m_maxDepth(maxDepth) {}
 
     [[nodiscard]] std::size_t position() const { return m_at; }
-    QString run()
+    UserText run()
     {
         for (bool wantsValue = true; wantsValue || !m_closers.empty();) {
-            if (QString expected = wantsValue ? value(wantsValue) : afterValue(wantsValue); !expected.isEmpty())
+            if (UserText expected = wantsValue ? value(wantsValue) : afterValue(wantsValue); !expected.isEmpty())
                 return expected;
         }
         skipSpace();
-        return m_at == m_text.size() ? QString() : u"the end of the text"_s;
+        return m_at == m_text.size() ? UserText() : userText("expected.endOfInput", u"the end of the input"_s);
     }
 
 private:
@@ -38,9 +40,9 @@ private:
     void skipSpace() { m_at = std::min(m_text.find_first_not_of(" \t\r\n", m_at), m_text.size()); }
     bool take(std::string_view word)
     {
-        const bool isThere = m_text.substr(m_at).starts_with(word);
-        m_at += isThere ? word.size() : 0;
-        return isThere;
+        const bool exists = m_text.substr(m_at).starts_with(word);
+        m_at += exists ? word.size() : 0;
+        return exists;
     }
     bool takeDigits()
     {
@@ -50,7 +52,7 @@ private:
     }
 
     /// @p wantsValue stays true after the start of an object or array that is not empty.
-    QString value(bool &wantsValue)
+    UserText value(bool &wantsValue)
     {
         skipSpace();
         const char first = next();
@@ -60,7 +62,7 @@ private:
         if (first == '-' || (first >= '0' && first <= '9'))
             return number();
         if (first != '{' && first != '[')
-            return take("true") || take("false") || take("null") ? QString() : u"a value"_s;
+            return take("true") || take("false") || take("null") ? UserText() : userText("expected.value", u"a value"_s);
         const std::size_t start = m_at++;
         const char closer = first == '{' ? '}' : ']';
         skipSpace();
@@ -68,70 +70,70 @@ private:
             return {};
         if (m_closers.size() + 1 >= m_maxDepth) {
             m_at = start;
-            return u"at most %1 levels of nesting"_s.arg(m_maxDepth);
+            return userText("expected.maxNesting", u"at most %1 levels of nesting"_s, m_maxDepth);
         }
         m_closers += closer;
         wantsValue = true;
-        return first == '{' ? name() : QString();
+        return first == '{' ? name() : UserText();
     }
 
-    QString afterValue(bool &wantsValue)
+    UserText afterValue(bool &wantsValue)
     {
         skipSpace();
         const char closer = m_closers.back();
         wantsValue = take(",");
         if (wantsValue)
-            return closer == '}' ? name() : QString();
+            return closer == '}' ? name() : UserText();
         if (!take({&closer, 1}))
-            return u"a comma or %1"_s.arg(QLatin1Char(closer));
+            return userText("expected.commaOr", u"a comma or %1"_s, QLatin1Char(closer));
         m_closers.pop_back();
         return {};
     }
 
-    QString name()
+    UserText name()
     {
         skipSpace();
         if (next() != '"')
-            return u"a field name in double quotes"_s;
-        if (QString expected = string(); !expected.isEmpty())
+            return userText("expected.quotedFieldName", u"a field name in double quotes"_s);
+        if (UserText expected = string(); !expected.isEmpty())
             return expected;
         skipSpace();
-        return take(":") ? QString() : u"a colon"_s;
+        return take(":") ? UserText() : userText("expected.colon", u"a colon"_s);
     }
 
-    QString number()
+    UserText number()
     {
         const std::size_t start = m_at;
         take("-");
-        bool isGood = take("0") || takeDigits();
-        if (isGood && take("."))
-            isGood = takeDigits();
-        if (isGood && (take("e") || take("E"))) {
+        bool isValid = take("0") || takeDigits();
+        if (isValid && take("."))
+            isValid = takeDigits();
+        if (isValid && (take("e") || take("E"))) {
             std::ignore = take("+") || take("-");
-            isGood = takeDigits();
+            isValid = takeDigits();
         }
-        if (!isGood)
-            return u"a digit"_s;
+        if (!isValid)
+            return userText("expected.digit", u"a digit"_s);
         const std::string_view digits = m_text.substr(start, m_at - start);
         double parsed = 0;
-        const bool isTiny = digits.find('-', 1) != digits.npos; // the parser takes it as 0
+        const bool isTiny = digits.find('-', 1) != digits.npos; // the parser reads it as 0
         if (std::from_chars(digits.data(), digits.data() + digits.size(), parsed).ec == std::errc::result_out_of_range && !isTiny) {
             m_at = start;
-            return u"a number below 1.8e308"_s;
+            return userText("expected.finiteNumber", u"a number below 1.8e308"_s);
         }
         return {};
     }
 
-    QString string()
+    UserText string()
     {
         for (++m_at; !take("\"");) {
             const auto c = static_cast<unsigned char>(next());
             if (c < 0x20)
-                return u"a closing double quote, or an escaped control character"_s;
+                return userText("expected.closingDoubleQuote", u"a closing double quote, or an escaped control character"_s);
             if (c == '\\' && !takeEscape())
-                return u"a valid escape sequence"_s;
+                return userText("expected.escapeSequence", u"a valid escape sequence"_s);
             if (c != '\\' && !takeCharacter())
-                return u"text in UTF-8"_s;
+                return userText("expected.utf8", u"valid UTF-8"_s);
         }
         return {};
     }
@@ -140,18 +142,18 @@ private:
     {
         const auto lead = static_cast<unsigned char>(next());
         const std::size_t size = lead < 0x80 ? 1 : lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : 4;
-        const bool isGood = size == 1 || (m_at + size <= m_text.size() && simdjson::validate_utf8(m_text.data() + m_at, size));
-        m_at += isGood ? size : 0;
-        return isGood;
+        const bool isValid = size == 1 || (m_at + size <= m_text.size() && simdjson::validate_utf8(m_text.data() + m_at, size));
+        m_at += isValid ? size : 0;
+        return isValid;
     }
 
-    /// Of the escape `\uXXXX` at @p at; -1 if there is none.
+    /// Returns the value of the escape `\uXXXX` at @p at, or -1 if there is none.
     [[nodiscard]] int codeUnitAt(std::size_t at) const
     {
         const std::string_view escape = m_text.substr(std::min(at, m_text.size()), 6);
-        const bool isGood =
+        const bool isValid =
             escape.size() == 6 && escape.starts_with("\\u") && escape.find_first_not_of("0123456789abcdefABCDEF", 2) == escape.npos;
-        return isGood ? std::stoi(std::string(escape.substr(2)), nullptr, 16) : -1;
+        return isValid ? std::stoi(std::string(escape.substr(2)), nullptr, 16) : -1;
     }
 
     bool takeEscape()
@@ -171,15 +173,15 @@ private:
     const std::string_view m_text;
     const std::size_t m_maxDepth;
     std::size_t m_at = 0;
-    std::string m_closers; // of the open objects and arrays
+    std::string m_closers; // closing brackets of the open objects and arrays
 };
 
 } // namespace
 
-std::optional<QString> firstJsonMistake(std::string_view text, std::size_t maxDepth)
+std::optional<UserText> firstJsonSyntaxError(std::string_view text, std::size_t maxDepth)
 {
     JsonSyntaxCheck check(text, maxDepth);
-    const QString expected = check.run();
+    const UserText expected = check.run();
     if (expected.isEmpty())
         return std::nullopt;
     qint64 line = 1, column = 1;
@@ -188,7 +190,7 @@ std::optional<QString> firstJsonMistake(std::string_view text, std::size_t maxDe
         line += endsLine;
         column = endsLine ? 1 : column + !isUtf8Continuation(text[at]);
     }
-    return u"line %1, column %2: expected %3"_s.arg(line).arg(column).arg(expected);
+    return userText("json.syntaxError", u"line %1, column %2: expected %3"_s, line, column, expected);
 }
 
 } // namespace mdash

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/usertext.h"
+
 #include <QString>
 
 #include <optional>
@@ -7,8 +9,8 @@
 
 namespace mdash {
 
-/// The first mistake in @p text, as `line 3, column 7: expected a value`; none if it is valid JSON of at most @p maxDepth levels. Never
-/// quotes the text, which may hold secrets. Slower than parsing: call it only after the parser has failed.
-[[nodiscard]] std::optional<QString> firstJsonMistake(std::string_view text, std::size_t maxDepth);
+/// Returns the first syntax error in @p text, such as `line 3, column 7: expected a value`, or nothing if it is valid JSON with at most @p
+/// maxDepth levels. Never quotes the text, which may contain secrets. Slower than parsing, so call it only after the parser has failed.
+[[nodiscard]] std::optional<UserText> firstJsonSyntaxError(std::string_view text, std::size_t maxDepth);
 
 } // namespace mdash

@@ -12,15 +12,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Bytes in use, of which the last eighth is reserved for small jobs.
+/// Counts the bytes in use. The last eighth of the pool is reserved for small jobs.
 class MemoryPool
 {
 public:
     [[nodiscard]] bool take(std::size_t bytes, std::size_t limit, bool isSmallJob)
     {
-        const std::size_t most = isSmallJob ? limit : limit - limit / 8;
+        const std::size_t maximum = isSmallJob ? limit : limit - limit / 8;
         std::size_t used = m_used;
-        while (used + bytes <= most) {
+        while (used + bytes <= maximum) {
             if (m_used.compare_exchange_weak(used, used + bytes))
                 return true;
         }
@@ -60,7 +60,7 @@ public:
     ~Account()
     {
 #ifdef __GLIBC__
-        if (m_wasLarge) // else each thread's arena keeps what its largest job has freed
+        if (m_wasLarge) // otherwise each thread's arena keeps the memory that its largest job freed
             malloc_trim(0);
 #endif
     }
@@ -80,9 +80,12 @@ public:
         m_used -= bytes;
         if (isExceeded)
             return fail(ErrorCode::TooLarge,
-                        u"More than %1 MiB of memory are needed ([memory] request_limit_mb): use less data"_s.arg(memoryLimits.each >> 20),
+                        userText("memory.requestLimit",
+                                 u"The request needs more than %1 MiB of memory ([memory] request_limit_mb): query less data"_s,
+                                 memoryLimits.each >> 20),
                         u"memory.requestLimit"_s);
-        return fail(ErrorCode::TooManyRequests, u"The node has no memory left for this at present ([memory] node_limit_mb): try again"_s,
+        return fail(ErrorCode::TooManyRequests,
+                    userText("memory.nodeLimit", u"The node has reached its memory limit ([memory] node_limit_mb): try again later"_s),
                     MemoryCharge::nodeIsFull);
     }
 

@@ -6,8 +6,8 @@
 
 namespace mdash {
 
-/// The memory that one request, rule evaluation or parsed file may hold, within the memory that all of them may hold together. Sizes are
-/// estimates that the code charges before or while it allocates. Copies share one account. Thread-safe.
+/// The memory limit of one request, rule evaluation or parsed file, within the node's limit for all of them. Sizes are estimates that the
+/// code charges before or while it allocates. Copies share one account. Thread-safe.
 class MemoryBudget
 {
 public:
@@ -20,12 +20,12 @@ public:
         std::size_t each = 256u << 20, node = 768u << 20; // bytes
     };
 
-    /// Counts and refuses nothing.
+    /// Tracks nothing and has no limit.
     MemoryBudget() = default;
     /// @p held bytes of the same job are charged to another budget. They count toward this budget's limit, but not twice for the node.
     explicit MemoryBudget(Owner owner, std::size_t held = 0);
 
-    /// For the whole process. Call it before other threads use a budget.
+    /// Sets the limits for the whole process. Call it before other threads use a budget.
     static void setLimits(Limits limits);
     [[nodiscard]] static std::size_t usedByNode();
 
@@ -36,22 +36,22 @@ private:
     std::shared_ptr<Account> m_account;
 };
 
-/// A part of a budget, kept beside the data that it stands for and released with its last copy. Thread-safe.
+/// A part of a budget. Store it beside the data that it accounts for. It is released with its last copy. Thread-safe.
 class MemoryCharge
 {
 public:
-    /// The messageId of a refusal that is caused by other jobs, so another attempt may succeed.
+    /// The messageId of a rejection that other jobs caused, so a retry may succeed.
     static constexpr QLatin1StringView nodeIsFull{"memory.nodeLimit"};
 
-    /// Counts and refuses nothing.
+    /// Tracks nothing and has no limit.
     MemoryCharge() = default;
     explicit MemoryCharge(const MemoryBudget &budget);
 
     [[nodiscard]] explicit operator bool() const { return m_part != nullptr; }
     [[nodiscard]] std::size_t bytes() const;
 
-    /// Fails with TooLarge over the budget's own limit, and from then on for any size, so that the rest of the job ends quickly.
-    /// Fails with TooManyRequests over the node's limit. A refused size is not charged.
+    /// Fails with TooLarge over the budget's own limit, and from then on for any size, so that the rest of the job ends quickly. Fails with
+    /// TooManyRequests over the node's limit. A rejected size is not charged.
     [[nodiscard]] Result<void> add(std::size_t bytes) const;
     /// Releases at most what is charged.
     void release(std::size_t bytes) const;

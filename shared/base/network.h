@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// An IP address in network order. IPv4 is kept as IPv4-mapped IPv6, so both compare.
+/// An IP address in network byte order. IPv4 is stored as IPv4-mapped IPv6, so the two are comparable.
 using IpBytes = std::array<std::uint8_t, 16>;
 [[nodiscard]] std::optional<IpBytes> parseIp(std::string_view address);
 

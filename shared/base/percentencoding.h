@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// @p text with everything as %XX but unreserved characters (RFC 3986) and those of @p kept.
+/// Percent-encodes everything in @p text except unreserved characters (RFC 3986) and those in @p kept.
 [[nodiscard]] inline std::string percentEncode(std::string_view text, const char *kept = "")
 {
     return QByteArray::fromRawData(text.data(), static_cast<qsizetype>(text.size())).toPercentEncoding(kept).toStdString();

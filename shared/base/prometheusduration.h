@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// As Prometheus and the alerting APIs of Grafana write a duration: `1d`, `1d12h`, and `2w` or `1y` where that leaves no rest.
+/// Formats a duration like Prometheus and Grafana's alerting APIs: `1d`, `1d12h`, and `2w` or `1y` only for exact multiples.
 [[nodiscard]] std::string formatPrometheusDuration(Millis duration);
 
 } // namespace mdash

@@ -1,6 +1,6 @@
 #include "base/regex.h"
 
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include <pcre2.h>
@@ -42,18 +42,18 @@ MatchLimits limitsOf(std::uint32_t steps)
     return limits;
 }
 
-RegexWatch::Micros threadTime()
+RegexBudget::Micros threadTime()
 {
     timespec used{};
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
-    return std::chrono::seconds(used.tv_sec) + RegexWatch::Micros(used.tv_nsec / 1'000);
+    return std::chrono::seconds(used.tv_sec) + RegexBudget::Micros(used.tv_nsec / 1'000);
 }
 
 /// Ends a match that has used up its processor time.
 struct MatchDeadline
 {
-    RegexWatch::Micros budget;
-    RegexWatch::Micros begin = threadTime();
+    RegexBudget::Micros budget;
+    RegexBudget::Micros begin = threadTime();
     std::chrono::steady_clock::time_point earliest = std::chrono::steady_clock::now() + budget; // this clock is cheaper to read
 
     static int check(pcre2_callout_block *, void *self)
@@ -66,9 +66,9 @@ struct MatchDeadline
 
 /// Calls @p match with the full step limit, and charges its time to @p watch, which may be null.
 template<class Match>
-int matchTimed(RegexWatch *watch, const Match &match)
+int matchTimed(RegexBudget *watch, const Match &match)
 {
-    MatchDeadline deadline{watch ? watch->remaining() : RegexWatch::defaultBudget};
+    MatchDeadline deadline{watch ? watch->remaining() : RegexBudget::defaultBudget};
     const MatchLimits limits = limitsOf(matchLimit);
     pcre2_set_callout(limits.get(), &MatchDeadline::check, &deadline);
     const int found = match(limits);
@@ -90,7 +90,7 @@ Result<Regex> Regex::compile(std::string_view pattern, std::string_view flags)
 {
     if (pattern.size() > longestPattern)
         return fail(ErrorCode::InvalidInput,
-                    u"regular expression: at most %1 bytes are accepted"_s.arg(longestPattern));
+                    userText("regex.tooLong", u"regular expression: at most %1 bytes are accepted"_s, longestPattern));
     int error = 0;
     PCRE2_SIZE offset = 0;
     auto compiled = std::make_shared<Compiled>();
@@ -105,8 +105,8 @@ Result<Regex> Regex::compile(std::string_view pattern, std::string_view flags)
     if (!compiled->code) {
         std::array<PCRE2_UCHAR, 256> message{};
         pcre2_get_error_message(error, message.data(), message.size());
-        return fail(ErrorCode::InvalidInput, u"regular expression, at character %1: %2"_s.arg(offset).arg(
-                                                 QString::fromLatin1(reinterpret_cast<const char *>(message.data()))));
+        return fail(ErrorCode::InvalidInput, userText("regex.syntaxError", u"regular expression, at character %1: %2"_s, offset,
+                                                      QString::fromLatin1(reinterpret_cast<const char *>(message.data()))));
     }
     return Regex(std::move(compiled), flags.find('g') != std::string_view::npos);
 }
@@ -125,7 +125,7 @@ Result<Regex> Regex::fromDashboard(std::string_view text)
 std::optional<RegexMatch> Regex::match(std::string_view subject, std::size_t from) const
 {
     const MatchData data(pcre2_match_data_create_from_pattern(m_compiled->code.get(), nullptr), &pcre2_match_data_free);
-    RegexWatch *const watch = RegexWatch::current();
+    RegexBudget *const watch = RegexBudget::current();
     if (!data || from > subject.size() || (watch && watch->hasFailed()))
         return std::nullopt;
     const char *text = subject.data() ? subject.data() : "";

@@ -25,7 +25,7 @@ struct RegexMatch
 };
 
 /// A regular expression that Grafana runs in the browser: JavaScript's syntax, as far as PCRE2 agrees with it. One match may take
-/// 10^7 steps from each starting position, 16 MiB, and the time that the thread's RegexWatch has left. Beyond that it reports "no match"
+/// 10^7 steps from each starting position, 16 MiB, and the time that the thread's RegexBudget has left. Beyond that it reports "no match"
 /// here and an error to the watch, so run users' patterns under one. Copies share the compiled form; any thread.
 class Regex
 {

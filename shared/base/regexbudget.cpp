@@ -1,4 +1,4 @@
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 
 #include "base/utf8.h"
 
@@ -9,30 +9,30 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-thread_local RegexWatch *innermostRegexWatch = nullptr;
+thread_local RegexBudget *innermostRegexBudget = nullptr;
 
 } // namespace
 
-RegexWatch::RegexWatch(Micros budget) : m_outer(std::exchange(innermostRegexWatch, this)), m_remaining(budget) {}
+RegexBudget::RegexBudget(Micros budget) : m_outer(std::exchange(innermostRegexBudget, this)), m_remaining(budget) {}
 
-RegexWatch::~RegexWatch()
+RegexBudget::~RegexBudget()
 {
-    innermostRegexWatch = m_outer;
+    innermostRegexBudget = m_outer;
 }
 
-Result<void> RegexWatch::result() const
+Result<void> RegexBudget::result() const
 {
     if (m_error)
         return tl::unexpected(*m_error);
     return {};
 }
 
-RegexWatch *RegexWatch::current()
+RegexBudget *RegexBudget::current()
 {
-    return innermostRegexWatch;
+    return innermostRegexBudget;
 }
 
-void RegexWatch::report(const Error &error)
+void RegexBudget::report(const Error &error)
 {
     if (!m_error)
         m_error = error;
@@ -40,9 +40,10 @@ void RegexWatch::report(const Error &error)
 
 Error regexLimitError(std::string_view pattern)
 {
-    constexpr std::size_t longestShown = 60;
-    const QString shown = fromUtf8(pattern.substr(0, longestShown)) + (pattern.size() > longestShown ? u"…"_s : QString());
-    return fail(ErrorCode::Unprocessable, u"the regular expression \"%1\" exceeds the matching limit: simplify it"_s.arg(shown),
+    constexpr std::size_t maxShownLength = 60;
+    const QString shown = fromUtf8(pattern.substr(0, maxShownLength)) + (pattern.size() > maxShownLength ? u"…"_s : QString());
+    return fail(ErrorCode::Unprocessable,
+                userText("regex.matchLimit", u"the regular expression \"%1\" exceeds the matching limit: simplify it"_s, shown),
                 u"regex.limit"_s)
         .value();
 }

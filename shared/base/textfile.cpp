@@ -1,5 +1,6 @@
 #include "base/textfile.h"
 
+#include "base/commontexts.h"
 #include "base/utf8.h"
 
 #include <QFile>
@@ -10,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// By the mark; else by the zero bytes of the first character, which is ASCII in every format that is read.
+/// Detects the encoding by the byte order mark, or else by the zero bytes of the first character, which is ASCII in all supported formats.
 std::optional<QStringConverter::Encoding> wideEncodingOf(std::string_view bytes)
 {
     if (const auto marked = QStringConverter::encodingForData(QByteArrayView(bytes)))
@@ -29,7 +30,8 @@ Result<std::string> decodeWide(std::string_view bytes, QStringConverter::Encodin
     const QString text = decoder(QByteArrayView(bytes));
     if (decoder.hasError() || bytes.size() % unit != 0 || !text.isValidUtf16())
         return fail(ErrorCode::InvalidInput,
-                    u"the text begins as %1 and does not go on so: expected it saved as UTF-8"_s.arg(QLatin1StringView(decoder.name())));
+                    userText("files.inconsistentEncoding", u"the text starts as %1 but is not valid in that encoding: save it as UTF-8"_s,
+                             QLatin1StringView(decoder.name())));
     return text.toStdString();
 }
 
@@ -38,13 +40,13 @@ bool isBeyondAscii(char byte)
     return static_cast<unsigned char>(byte) >= 0x80;
 }
 
-/// Nothing if code pages differ about a byte, or if such bytes stand in a row, as words of other scripts do.
+/// Returns nothing if the code pages disagree on a byte, or if non-ASCII bytes are consecutive, as in words of non-Latin scripts.
 std::optional<std::string> decodeLatin(std::string_view line)
 {
     constexpr std::u16string_view asInLatin1 = u"\u00a0§©«®°±µ·»ÁÂÄÇÉËÍÎÓÔÖ×ÚÜßáâäçéëíîóôö÷úü";
     constexpr std::string_view signBytes = "\x80\x84\x85\x91\x92\x93\x94\x95\x96\x97";
     constexpr std::u16string_view signs = u"€„…‘’“”•–—";
-    constexpr int longestRow = 2;
+    constexpr int maxRowLength = 2;
     QString text;
     int row = 0;
     for (const char byte : line) {
@@ -52,14 +54,14 @@ std::optional<std::string> decodeLatin(std::string_view line)
         const bool isSign = sign != std::string_view::npos;
         const char16_t character = isSign ? signs[sign] : static_cast<unsigned char>(byte);
         row = isBeyondAscii(byte) ? row + 1 : 0;
-        if (row > longestRow || (row > 0 && !isSign && asInLatin1.find(character) == std::u16string_view::npos))
+        if (row > maxRowLength || (row > 0 && !isSign && asInLatin1.find(character) == std::u16string_view::npos))
             return std::nullopt;
         text += character;
     }
     return text.toStdString();
 }
 
-/// Whether all of @p line that is not ASCII stands in a comment.
+/// Whether all non-ASCII bytes of @p line are inside a comment.
 bool isAsciiButForComment(std::string_view line, std::string_view marks)
 {
     char quote = 0, before = ' ';
@@ -77,7 +79,7 @@ bool isAsciiButForComment(std::string_view line, std::string_view marks)
     return true;
 }
 
-/// Line by line, for editors add lines in their code page to a file in UTF-8.
+/// Decodes line by line, because editors add lines in their own code page to UTF-8 files.
 Result<std::string> decodeCodePage(std::string_view bytes, std::string_view commentMarks)
 {
     std::string text;
@@ -92,8 +94,10 @@ Result<std::string> decodeCodePage(std::string_view bytes, std::string_view comm
         else if (isAsciiButForComment(line, commentMarks))
             text += repairedUtf8(line);
         else
-            return fail(ErrorCode::InvalidInput, u"line %1 is not in the encoding UTF-8 but in a code page such as Windows-1252, and does "
-                                                 "not tell in which: expected it saved as UTF-8"_s.arg(number));
+            return fail(ErrorCode::InvalidInput,
+                        userText("files.notUtf8",
+                                 u"line %1 is not valid UTF-8 and may use a code page such as Windows-1252: save the file as UTF-8"_s,
+                                 number));
     }
     return text;
 }
@@ -117,16 +121,16 @@ QByteArray decodeMarked(const QByteArray &bytes)
     return decodeText(bytes.toStdString()).map(QByteArray::fromStdString).value_or(bytes);
 }
 
-Result<std::string> readTextFile(const QString &path, qint64 mostMebibytes, std::string_view commentMarks)
+Result<std::string> readTextFile(const QString &path, qint64 maxMebibytes, std::string_view commentMarks)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
-        return fail(ErrorCode::InvalidInput, u"%1 cannot be read: %2"_s.arg(path, file.errorString()));
-    if (file.size() > mostMebibytes << 20)
-        return fail(ErrorCode::InvalidInput, u"%1 is larger than %2 MiB"_s.arg(path, QString::number(mostMebibytes)));
+        return fail(ErrorCode::InvalidInput, userText("files.unreadable", u"%1 cannot be read: %2"_s, path, file.errorString()));
+    if (file.size() > maxMebibytes << 20)
+        return fail(ErrorCode::InvalidInput, userText("files.tooLarge", u"%1 is larger than %2 MiB"_s, path, maxMebibytes));
     const auto text = decodeText(file.readAll().toStdString(), commentMarks);
     if (!text)
-        return fail(ErrorCode::InvalidInput, u"%1: %2"_s.arg(path, text.error().detail));
+        return fail(ErrorCode::InvalidInput, withLabel(path, text.error().detail));
     return QByteArray::fromStdString(*text).replace("\r\n", "\n").replace('\r', '\n').toStdString();
 }
 

@@ -7,15 +7,15 @@
 
 namespace mdash {
 
-/// @p bytes as UTF-8 without a byte order mark. Reads UTF-8, UTF-16 and UTF-32 in either byte order, and of Windows code pages the
-/// characters that the Western and the Central European one agree on. Fails with InvalidInput that names the line and the
-/// encoding for anything else, unless it stands in a comment, which begins with one of @p commentMarks.
+/// Returns @p bytes as UTF-8 without a byte order mark. Reads UTF-8, UTF-16 and UTF-32 in either byte order, and the characters that the
+/// Western and Central European Windows code pages have in common. Anything else fails with InvalidInput, naming the line and the encoding,
+/// unless it is in a comment. A comment starts with one of @p commentMarks.
 [[nodiscard]] Result<std::string> decodeText(std::string_view bytes, std::string_view commentMarks = {});
 
-/// For passwords and tokens, whose bytes need not be text: only a byte order mark has them decoded.
+/// Decodes @p bytes only if they have a byte order mark. For passwords and tokens, which need not be text.
 [[nodiscard]] QByteArray decodeMarked(const QByteArray &bytes);
 
-/// The decoded text of a file, each line ending with \n. Fails with InvalidInput that begins with @p path.
-[[nodiscard]] Result<std::string> readTextFile(const QString &path, qint64 mostMebibytes, std::string_view commentMarks = {});
+/// Returns the decoded text of a file, with LF line endings. Fails with InvalidInput, whose message starts with @p path.
+[[nodiscard]] Result<std::string> readTextFile(const QString &path, qint64 maxMebibytes, std::string_view commentMarks = {});
 
 } // namespace mdash

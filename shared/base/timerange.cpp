@@ -1,5 +1,6 @@
 #include "base/timerange.h"
 
+#include "base/commontexts.h"
 #include "base/duration.h"
 #include "base/utf8.h"
 
@@ -21,7 +22,7 @@ QString quoted(std::string_view text)
 
 tl::unexpected<Error> notATime(std::string_view text)
 {
-    return fail(ErrorCode::InvalidInput, u"Expected a time like now-6h, got \"%1\""_s.arg(quoted(text)));
+    return fail(ErrorCode::InvalidInput, userText("timeRange.invalidTime", u"Expected a time such as now-6h, got \"%1\""_s, quoted(text)));
 }
 
 TimePoint toTimePoint(const QDateTime &when)
@@ -195,7 +196,8 @@ Result<TimePoint> parseTime(std::string_view text, TimePoint now, const Calendar
     const QStringList readings = readingsOf(fromUtf8(text));
     if (readings.size() > 1)
         return fail(ErrorCode::InvalidInput,
-                    u"\"%1\" does not tell day from month: expected %2"_s.arg(quoted(text), readings.join(u" or "_s)));
+                    userText("timeRange.ambiguousDate", u"\"%1\" is ambiguous, because day and month could be swapped: expected %2"_s,
+                             quoted(text), joinWithOr(readings)));
     return notATime(text);
 }
 
@@ -208,7 +210,8 @@ Result<TimeRange> parseTimeRange(std::string_view from, std::string_view to, Tim
     if (!end)
         return tl::unexpected(end.error());
     if (*start > *end)
-        return fail(ErrorCode::InvalidInput, u"The range ends (%1) before it begins (%2)"_s.arg(quoted(to), quoted(from)));
+        return fail(ErrorCode::InvalidInput,
+                    userText("timeRange.endBeforeStart", u"The time range ends (%1) before it starts (%2)"_s, quoted(to), quoted(from)));
     return TimeRange{*start, *end};
 }
 

@@ -10,8 +10,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// The names of the machine's zone files, by their lower case. Qt's own list lacks links, and its constructor takes any word
-/// for a POSIX rule.
+/// The names of the machine's zone files, keyed by their lower-case form. Qt's own list lacks links, and QTimeZone's constructor accepts
+/// any word as a POSIX rule.
 QHash<QByteArray, QByteArray> installedZoneNames()
 {
     const QDir root(u"/usr/share/zoneinfo"_s);
@@ -29,7 +29,8 @@ QHash<QByteArray, QByteArray> installedZoneNames()
 tl::unexpected<Error> unknownZone(std::string_view name)
 {
     const QString shown = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())).left(60);
-    return fail(ErrorCode::InvalidInput, u"expected a time zone such as Europe/Berlin or UTC, got \"%1\""_s.arg(shown));
+    return fail(ErrorCode::InvalidInput,
+                userText("timeRange.invalidTimeZone", u"expected a time zone such as Europe/Berlin or UTC, got \"%1\""_s, shown));
 }
 
 } // namespace

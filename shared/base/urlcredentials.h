@@ -5,13 +5,13 @@
 
 namespace mdash {
 
-/// Stands for a secret in what people read, and means "keep the stored value" in what they send back.
+/// Replaces a secret in output. In input it means "keep the stored value".
 inline constexpr std::string_view redacted = "[REDACTED]";
 
 /// Whether a query parameter, header or setting of this name usually holds a credential: `token`, `sig`, `X-Api-Key`.
 [[nodiscard]] bool isCredentialName(std::string_view name);
 
-/// @p text with @p mask for the user info of each URL in it, and for the value of each credential parameter. The rest stays as it is.
+/// Replaces the user info and the credential parameter values of each URL in @p text with @p mask. The rest is unchanged.
 [[nodiscard]] std::string withoutUrlCredentials(std::string_view text, std::string_view mask = redacted);
 
 } // namespace mdash

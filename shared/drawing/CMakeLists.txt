@@ -1,5 +1,5 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Gui)
-# The node writes views and never reads one, so their reader is no part of mdash_api.
+# The server writes views but never reads them, so the reader is not part of mdash_api.
 mdash_add_library(mdash_viewreader SOURCES ../api/dashboardcontent.cpp LINKS mdash_api)
 mdash_add_library(mdash_drawing
     SOURCES bars.cpp canvas.cpp diagrams.cpp legend.cpp marks.cpp panel.cpp pie.cpp plot.cpp seriesparts.cpp stacking.cpp stats.cpp

@@ -6,7 +6,7 @@ namespace mdash::drawing {
 
 inline constexpr double tableRow = 26, tableNote = 14, logRow = 18; // heights
 
-// One for each kind of view::Body.
+// One overload for each kind of view::Body.
 void drawBody(const Canvas &canvas, QRectF area, const view::TimeSeriesBody &body);
 void drawBody(const Canvas &canvas, QRectF area, const view::TrendBody &body);
 void drawBody(const Canvas &canvas, QRectF area, const view::StatsBody &body);
@@ -22,7 +22,7 @@ void drawBody(const Canvas &canvas, QRectF area, const view::MapBody &body);
 void drawBody(const Canvas &canvas, QRectF area, const view::GraphBody &body);
 void drawBody(const Canvas &canvas, QRectF area, const view::CanvasBody &body);
 
-/// @p values over the whole of @p area, without axes.
+/// Draws @p values across the whole of @p area, without axes.
 void drawSparkline(const Canvas &canvas, const QRectF &area, const view::Numbers &values, const QColor &colour);
 
 } // namespace mdash::drawing

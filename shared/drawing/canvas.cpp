@@ -9,8 +9,8 @@ namespace {
 
 QString oneLine(std::string_view text)
 {
-    constexpr std::size_t longest = 2'000; // bytes; no line is so wide
-    return fromUtf8(text.substr(0, longest)).replace(u'\n', u' ');
+    constexpr std::size_t maxLength = 2'000; // bytes; more than fits on any line
+    return fromUtf8(text.substr(0, maxLength)).replace(u'\n', u' ');
 }
 
 } // namespace
@@ -25,7 +25,7 @@ QFont fontOf(const TextStyle &style)
     QFont font;
     font.setPixelSize(static_cast<int>(std::clamp(style.size, 1.0, 400.0)));
     font.setBold(style.isBold);
-    font.setHintingPreference(QFont::PreferVerticalHinting); // so that widths hold at any scale
+    font.setHintingPreference(QFont::PreferVerticalHinting); // keeps text widths the same at any scale
     font.setStyleStrategy(QFont::NoSubpixelAntialias);
     return font;
 }
@@ -76,7 +76,7 @@ void Canvas::text(const QRectF &box, std::string_view words, const TextStyle &st
                      QFontMetricsF(font).elidedText(oneLine(words), Qt::ElideRight, box.width()));
 }
 
-void Canvas::sentence(const QRectF &box, const QString &words, const QColor &colour) const
+void Canvas::message(const QRectF &box, const QString &words, const QColor &colour) const
 {
     painter.setFont(fontOf({13}));
     painter.setPen(colour);
@@ -88,14 +88,14 @@ void Canvas::line(const QPolygonF &points, const QPen &pen) const
     painter.setPen(pen);
     if (pen.style() != Qt::SolidLine || painter.paintEngine()->type() != QPaintEngine::Raster)
         return painter.drawPolyline(points);
-    // A wide polyline is filled as one outline, in a time that grows with the square of its crossings.
+    // Qt fills a wide polyline as one outline, which takes time quadratic in the number of its crossings.
     for (qsizetype i = 1; i < points.size(); ++i)
         painter.drawLine(points[i - 1], points[i]);
 }
 
 void Canvas::area(const QPolygonF &outline, const QBrush &brush) const
 {
-    painter.setRenderHint(QPainter::Antialiasing, false); // its line covers the edge
+    painter.setRenderHint(QPainter::Antialiasing, false); // the line drawn on top covers the edge
     painter.setPen(Qt::NoPen);
     painter.setBrush(brush);
     painter.drawPolygon(outline);

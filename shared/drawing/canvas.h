@@ -12,42 +12,42 @@ namespace mdash::drawing {
 struct TextStyle
 {
     double size = 12; // pixels
-    QColor colour{}; // none: the theme's
+    QColor colour{}; // unset uses the theme's colour
     Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter;
     bool isBold = false;
 };
 
 inline constexpr Qt::Alignment alignedRight = Qt::AlignRight | Qt::AlignVCenter;
-/// Of `left`, `center` or `right`.
+/// Converts `left`, `center` or `right`.
 [[nodiscard]] Qt::Alignment alignmentNamed(std::string_view name);
 [[nodiscard]] QFont fontOf(const TextStyle &style);
 [[nodiscard]] double textWidth(std::string_view text, const TextStyle &style = {});
 /// @p dash is in pixels.
 [[nodiscard]] QPen strokeOf(const QBrush &brush, double width, const std::vector<double> &dash = {});
 
-/// Takes a strip of @p size away from @p area, and gives it.
+/// Removes a strip of @p size from @p area and returns the strip.
 QRectF cut(QRectF &area, Qt::Edge edge, double size);
 
-/// What is drawn on, in the pixels of a page.
+/// The drawing surface. Coordinates are in page pixels.
 struct Canvas
 {
-    /// One line, shortened to fit.
+    /// Draws one line, elided to fit.
     void text(const QRectF &box, std::string_view words, const TextStyle &style = {}) const;
-    /// Wrapped, in the middle.
-    void sentence(const QRectF &box, const QString &words, const QColor &colour) const;
+    /// Draws wrapped, centred text.
+    void message(const QRectF &box, const QString &words, const QColor &colour) const;
     void line(const QPolygonF &points, const QPen &pen) const;
     void area(const QPolygonF &outline, const QBrush &brush) const;
 
     QPainter &painter;
     Theme theme;
     QTimeZone zone;
-    std::vector<view::Annotation> annotations{}; // of the panel that is drawn
-    std::size_t firstRow = 0; // of a table or log that is scrolled
+    std::vector<view::Annotation> annotations{}; // of the panel being drawn
+    std::size_t firstRow = 0; // scroll position of a table or log
 
     Q_DECLARE_TR_FUNCTIONS(Canvas)
 };
 
-/// While it lives nothing is drawn outside of a box; then the painter is as before.
+/// Clips drawing to a box during its lifetime, and then restores the painter.
 class Clip
 {
 public:

@@ -45,7 +45,7 @@ QPointF rimTowards(const view::GraphNode &node, QPointF other)
     return centre + QLineF::fromPolar(node.radius + 3, QLineF(centre, other).angle()).p2();
 }
 
-/// One that leads back or far is bent, so that it covers neither its opposite nor the nodes between.
+/// An edge that points backwards or spans a long distance is curved, so that it covers neither the reverse edge nor the nodes in between.
 void drawEdge(const Canvas &canvas, const view::GraphEdge &edge, const view::GraphNode &source, const view::GraphNode &target)
 {
     const QLineF direct(source.x, source.y, target.x, target.y);
@@ -79,10 +79,10 @@ void drawElement(const Canvas &canvas, QRectF box, const view::CanvasElement &el
         painter.drawPolygon(QPolygonF{box.bottomLeft(), box.topLeft() + slant, box.topRight(), box.bottomRight() - slant});
     else
         painter.drawRoundedRect(box, element.radius, element.radius);
-    const auto upright = element.valign == "top" ? Qt::AlignTop : element.valign == "bottom" ? Qt::AlignBottom : Qt::AlignVCenter;
+    const auto vertical = element.valign == "top" ? Qt::AlignTop : element.valign == "bottom" ? Qt::AlignBottom : Qt::AlignVCenter;
     canvas.text(box, element.text,
                 {element.size, element.colour.empty() ? canvas.theme.on(element.background) : canvas.theme.fill(element.colour),
-                 alignmentNamed(element.align) | upright});
+                 alignmentNamed(element.align) | vertical});
     painter.restore();
 }
 
@@ -106,14 +106,14 @@ void drawBody(const Canvas &canvas, QRectF area, const view::GraphBody &body)
 
 void drawBody(const Canvas &canvas, QRectF area, const view::CanvasBody &body)
 {
-    QSizeF room = area.size().expandedTo({1, 1});
+    QSizeF remaining = area.size().expandedTo({1, 1});
     const auto place = [&](const view::CanvasPoint &point) {
-        return QPointF(point.x.pixels + point.x.share * room.width(), point.y.pixels + point.y.share * room.height());
+        return QPointF(point.x.pixels + point.x.share * remaining.width(), point.y.pixels + point.y.share * remaining.height());
     };
-    double excess = 1; // what was made for a larger panel is shrunk
+    double excess = 1; // content designed for a larger panel is scaled down
     for (const view::CanvasElement &element : body.elements)
-        excess = std::max({excess, place(element.to).x() / room.width(), place(element.to).y() / room.height()});
-    room *= excess;
+        excess = std::max({excess, place(element.to).x() / remaining.width(), place(element.to).y() / remaining.height()});
+    remaining *= excess;
     const Clip clip(canvas, area);
     canvas.painter.fillRect(area, canvas.theme.fill(body.background));
     canvas.painter.translate(area.topLeft());

@@ -11,7 +11,7 @@ void drawEntry(const Canvas &canvas, QRectF box, const QColor &colour, std::stri
     canvas.text(box.adjusted(swatchRoom, 0, 0, 0), text, {12, canvas.theme.token("text2")});
 }
 
-void drawLeftOut(const Canvas &canvas, const QRectF &box, std::size_t count)
+void drawSkipped(const Canvas &canvas, const QRectF &box, std::size_t count)
 {
     if (count > 0)
         canvas.text(box, Canvas::tr("%1 more").arg(count).toStdString(), {12, canvas.theme.token("text3"), alignedRight});
@@ -26,7 +26,7 @@ void drawLegendTable(const Canvas &canvas, QRectF box, const view::Legend &legen
     for (std::size_t left = entries.size(); const LegendEntry &entry : entries) {
         QRectF row = cut(box, Qt::TopEdge, legendLine);
         if (left > 1 && box.height() < legendLine - 1)
-            return drawLeftOut(canvas, row, left);
+            return drawSkipped(canvas, row, left);
         --left;
         for (std::size_t i = entry.values.size(); i-- > 0;)
             canvas.text(cut(row, Qt::RightEdge, width), entry.values[i], {.align = alignedRight});
@@ -43,9 +43,9 @@ void drawLegendList(const Canvas &canvas, QRectF &area, const view::Legend &lege
         for (std::size_t i = 0; i < std::min(entry.values.size(), legend.columns.size()); ++i)
             text += "  " + legend.columns[i].title + ": " + entry.values[i];
         const bool isLastLine = at.y() + 2 * legendLine > area.height() * legendShare;
-        const double room = area.width() - (isLastLine && &entry != &entries.back() ? legendColumn : 0);
-        const double width = std::min(swatchRoom + textWidth(text), room);
-        if (at.x() + width > room) {
+        const double remaining = area.width() - (isLastLine && &entry != &entries.back() ? legendColumn : 0);
+        const double width = std::min(swatchRoom + textWidth(text), remaining);
+        if (at.x() + width > remaining) {
             if (isLastLine)
                 break;
             at = {0, at.y() + legendLine};
@@ -56,7 +56,7 @@ void drawLegendList(const Canvas &canvas, QRectF &area, const view::Legend &lege
     QRectF box = cut(area, Qt::BottomEdge, at.y() + legendLine);
     for (std::size_t i = 0; i < placed.size(); ++i)
         drawEntry(canvas, placed[i].first.translated(box.topLeft()), entries[i].colour, placed[i].second);
-    drawLeftOut(canvas, cut(box, Qt::BottomEdge, legendLine), entries.size() - placed.size());
+    drawSkipped(canvas, cut(box, Qt::BottomEdge, legendLine), entries.size() - placed.size());
 }
 
 } // namespace
@@ -66,8 +66,8 @@ void drawLegend(const Canvas &canvas, QRectF &area, const view::Legend &legend, 
     if (!legend.shown || entries.empty())
         return;
     if (legend.placement == "right") {
-        const auto longest = std::ranges::max_element(entries, {}, [](const LegendEntry &each) { return each.name.size(); });
-        const double wanted = 2 * swatchRoom + textWidth(longest->name) + legendColumn * static_cast<double>(legend.columns.size());
+        const auto maxLength = std::ranges::max_element(entries, {}, [](const LegendEntry &each) { return each.name.size(); });
+        const double wanted = 2 * swatchRoom + textWidth(maxLength->name) + legendColumn * static_cast<double>(legend.columns.size());
         const QRectF box = cut(area, Qt::RightEdge, std::min(legend.width.value_or(wanted), area.width() * 0.55));
         drawLegendTable(canvas, box.adjusted(10, 0, 0, 0), legend, entries);
     } else if (legend.mode == "table") {

@@ -8,12 +8,12 @@ struct LegendEntry
 {
     std::string name;
     QColor colour;
-    std::vector<std::string> values{}; // one a column
+    std::vector<std::string> values{}; // one per column
 };
 
-/// Takes its room from @p area. Entries that do not fit are counted.
+/// Draws the legend and removes its space from @p area. Entries that do not fit are shown as a count.
 void drawLegend(const Canvas &canvas, QRectF &area, const view::Legend &legend, const std::vector<LegendEntry> &entries);
-/// A legend that says what colours mean.
+/// Draws a legend that explains the colours.
 void drawKey(const Canvas &canvas, QRectF &area, const view::Legend &legend, const std::vector<view::LegendItem> &items);
 
 } // namespace mdash::drawing

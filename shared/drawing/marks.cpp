@@ -28,7 +28,7 @@ void drawMarks(const Canvas &canvas, const view::MarkLayer &layer, const std::fu
     canvas.line(path, strokeOf(canvas.theme.ink(layer.colour), layer.line, layer.dash));
 }
 
-/// The world is 1 wide.
+/// The world map has a width of 1.
 QPointF mercator(double longitude, double latitude)
 {
     return {longitude / 360, -std::asinh(std::tan(qDegreesToRadians(std::clamp(latitude, -85.0, 85.0)))) / (2 * M_PI)};

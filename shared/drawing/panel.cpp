@@ -29,17 +29,19 @@ void drawPanel(const Canvas &canvas, QRectF area, const PanelView &view, bool ha
     if (!view.title.empty()) {
         area.adjust(0, -6, 0, 0);
         QRectF head = cut(area, Qt::TopEdge, 28);
-        canvas.text(cut(head, Qt::RightEdge, std::min(textWidth(view.timeInfo), head.width() / 2)), view.timeInfo, {12, quiet});
+        canvas.text(cut(head, Qt::RightEdge, std::min(textWidth(view.timeInfo.toStdString()), head.width() / 2)),
+                    view.timeInfo.toStdString(), {12, quiet});
         canvas.text(head, view.title, {.size = 13, .isBold = true});
     }
     const bool isEmpty = std::holds_alternative<std::monostate>(view.body) || view.state == view::PanelState::NoData;
     if (view.error && isEmpty)
-        return canvas.sentence(area, fromUtf8(view.error->message), canvas.theme.ink("red"));
+        return canvas.message(area, view.error->message, canvas.theme.ink("red"));
     const auto warning = std::find_if(view.notices.begin(), view.notices.end(), [](const Notice &each) { return each.severity != "info"; });
     if (view.error || warning != view.notices.end())
-        canvas.text(cut(area, Qt::BottomEdge, 16), view.error ? view.error->message : warning->text, {11, canvas.theme.ink("orange")});
+        canvas.text(cut(area, Qt::BottomEdge, 16), (view.error ? view.error->message : warning->text).toStdString(),
+                    {11, canvas.theme.ink("orange")});
     if (isEmpty)
-        return canvas.sentence(area, view.noValue.empty() ? Canvas::tr("No data") : fromUtf8(view.noValue), quiet);
+        return canvas.message(area, view.noValue.empty() ? Canvas::tr("No data") : fromUtf8(view.noValue), quiet);
     if (area.isEmpty())
         return;
     std::visit(
@@ -47,7 +49,7 @@ void drawPanel(const Canvas &canvas, QRectF area, const PanelView &view, bool ha
             if constexpr (requires { drawBody(canvas, area, body); })
                 drawBody(canvas, area, body);
             else
-                canvas.sentence(area, Canvas::tr("This list is shown in the browser only."), quiet);
+                canvas.message(area, Canvas::tr("This list is shown in the browser only."), quiet);
         },
         view.body);
 }

@@ -4,17 +4,17 @@
 
 namespace mdash::drawing {
 
-/// Around the body of a panel without a title.
+/// Margins around the body of a panel without a title.
 inline constexpr QMarginsF untitledMargins(10, 8, 10, 6);
 
 struct RowCounts
 {
     int all = 0, fitting = 0;
 };
-/// Of a table or log whose body is @p height high; none for other bodies.
+/// Row counts of a table or log whose body has the given @p height. Zero for other bodies.
 [[nodiscard]] RowCounts rowsOf(const view::Body &body, double height);
 
-/// With its frame and title; one without frame stands on what is behind it.
+/// Draws a panel with its frame and title. A panel without a frame has a transparent background.
 void drawPanel(const Canvas &canvas, QRectF area, const PanelView &view, bool hasFrame);
 
 } // namespace mdash::drawing

@@ -7,7 +7,7 @@ namespace mdash::drawing {
 
 void drawBody(const Canvas &canvas, QRectF area, const view::SlicesBody &body)
 {
-    constexpr double leastLabelled = 0.05, labelLine = 14;
+    constexpr double minLabelled = 0.05, labelLine = 14;
     std::vector<LegendEntry> entries;
     for (const view::Slice &slice : body.items)
         entries.push_back({slice.name, canvas.theme.fill(slice.colour), slice.legend});
@@ -23,7 +23,7 @@ void drawBody(const Canvas &canvas, QRectF area, const view::SlicesBody &body)
         QRectF label(0, 0, radius * 0.7, labelLine * static_cast<double>(body.labels.size()));
         label.moveCenter(area.center() + QLineF::fromPolar(radius * 0.65 + hole * 0.22, angle + sweep / 2).p2());
         angle += sweep;
-        if (slice.ratio < leastLabelled)
+        if (slice.ratio < minLabelled)
             continue;
         for (const std::string &kind : body.labels) {
             const std::string text = kind == "name"    ? slice.name

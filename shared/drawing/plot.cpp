@@ -19,7 +19,7 @@ double warped(const view::Scale &scale, double value)
     return scale.kind == "symlog" ? std::asinh(value / scale.linear.value_or(1)) : value;
 }
 
-/// What values up to @p size are counted in, such as GiB or hours; ticks are round numbers of it.
+/// Returns the display unit for values up to @p size, such as GiB or hours. Ticks are round multiples of it.
 double countedIn(const Unit &unit, double size)
 {
     if (unit.kernel == "binary")
@@ -55,10 +55,10 @@ QString tickText(const ValueFormat &format, double number)
     return fromUtf8(prefix) + fromUtf8(text).replace(endingZeros, u"\\1"_s) + fromUtf8(suffix);
 }
 
-/// Exact where three decimals are enough (102.5), else with as many decimals as it takes to tell neighbours apart.
+/// Labels are exact if three decimals are enough (102.5). Otherwise they have as many decimals as needed to distinguish adjacent ticks.
 std::vector<Tick> valueTicks(const QTimeZone &zone, const view::Axis &axis, const std::vector<double> &numbers)
 {
-    constexpr int mostDecimals = 6;
+    constexpr int maxDecimals = 6;
     const auto formatWith = [&](std::optional<int> decimals) { return ValueFormat(axis.unit.id, decimals, {zone, {}}); };
     const ValueFormat brief = formatWith(3), precise = formatWith(9);
     const bool hasDecimals = axis.unit.kernel != "duration" && axis.unit.kernel != "clock";
@@ -70,12 +70,12 @@ std::vector<Tick> valueTicks(const QTimeZone &zone, const view::Axis &axis, cons
             const bool isExact = decimals == 0 && hasDecimals && tickText(brief, number) == tickText(precise, number);
             ticks.push_back({number, word != axis.words.end() ? fromUtf8(word->second) : tickText(isExact ? brief : format, number)});
         }
-        if (decimals == mostDecimals || std::ranges::adjacent_find(ticks, {}, &Tick::text) == ticks.end())
+        if (decimals == maxDecimals || std::ranges::adjacent_find(ticks, {}, &Tick::text) == ticks.end())
             return ticks;
     }
 }
 
-void drawUprightAxis(const Canvas &canvas, QRectF &area, const Scale &scale)
+void drawVerticalAxis(const Canvas &canvas, QRectF &area, const Scale &scale)
 {
     const Qt::Edge edge = scale.axis.side == "right" ? Qt::RightEdge : Qt::LeftEdge;
     TextStyle style{axisTextSize, canvas.theme.token("axisText"), Qt::AlignCenter};
@@ -107,7 +107,7 @@ Extent &Extent::add(const view::Numbers &numbers)
 {
     for (const double number : numbers) {
         if (std::isfinite(number))
-            *this = {std::min(low, number), std::max(high, number), number > 0 ? std::min(leastPositive, number) : leastPositive};
+            *this = {std::min(low, number), std::max(high, number), number > 0 ? std::min(minPositive, number) : minPositive};
     }
     return *this;
 }
@@ -126,13 +126,13 @@ Scale valueScale(const QTimeZone &zone, const view::Axis &axis, const Extent &ex
         high = std::max(-low, high);
         low = -high;
     }
-    if (high <= low) { // a flat line stands in the middle
-        const double room = low == 0 ? 1 : std::abs(low);
-        high = low + room;
-        low -= axis.min || low == 0 ? 0 : room;
+    if (high <= low) { // centre a flat line
+        const double remaining = low == 0 ? 1 : std::abs(low);
+        high = low + remaining;
+        low -= axis.min || low == 0 ? 0 : remaining;
     }
     if (axis.scale.kind == "log" && low <= 0) {
-        low = std::isfinite(extent.leastPositive) ? extent.leastPositive : 1;
+        low = std::isfinite(extent.minPositive) ? extent.minPositive : 1;
         high = std::max(high, 2 * low);
     }
     std::vector<double> numbers = roundValues(axis, low, high, std::clamp(static_cast<int>(tickCount), 2, 10));
@@ -177,7 +177,7 @@ QRectF drawAxes(const Canvas &canvas, QRectF area, const Scale &x, const std::ve
     QRectF free = cut(area, Qt::BottomEdge, x.axis.side == "hidden" ? 0 : axisLine + 6);
     for (const Scale &y : ys) {
         if (y.axis.side != "hidden")
-            drawUprightAxis(canvas, area, y);
+            drawVerticalAxis(canvas, area, y);
     }
     if (!ys.empty() && ys.front().axis.grid) {
         for (const Tick &tick : ys.front().ticks)

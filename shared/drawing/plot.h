@@ -7,19 +7,19 @@
 
 namespace mdash::drawing {
 
-/// Of finite numbers.
+/// The range of the finite numbers.
 struct Extent
 {
     Extent &add(const view::Numbers &numbers);
     [[nodiscard]] bool isEmpty() const { return low > high; }
 
-    double low = HUGE_VAL, high = -HUGE_VAL, leastPositive = HUGE_VAL;
+    double low = HUGE_VAL, high = -HUGE_VAL, minPositive = HUGE_VAL;
 };
 
-/// An axis with its ends and ticks decided.
+/// An axis with its final range and ticks.
 struct Scale
 {
-    /// 0 at `low`, 1 at `high`; bounded, so that what lies far outside can be drawn.
+    /// 0 at `low` and 1 at `high`. Clamped, so that values far outside the range can still be drawn.
     [[nodiscard]] double share(double value) const;
 
     double low = 0, high = 1;
@@ -27,13 +27,13 @@ struct Scale
     view::Axis axis{};
 };
 
-/// With about @p tickCount ticks.
+/// Returns a scale with about @p tickCount ticks.
 [[nodiscard]] Scale valueScale(const QTimeZone &zone, const view::Axis &axis, const Extent &extent, double tickCount);
 [[nodiscard]] Scale timeScale(const Canvas &canvas, const view::Range &range, double width);
-/// Band i reaches from i to i + 1.
+/// Band i spans from i to i + 1.
 [[nodiscard]] Scale bandScale(const std::vector<std::string> &names, bool isReversed = false);
 
-/// Where data is drawn, by one scale a direction.
+/// The area in which data is drawn, with one scale per direction.
 struct Plot
 {
     [[nodiscard]] QPointF at(double across, double up) const;
@@ -43,7 +43,7 @@ struct Plot
     const Scale &x, &y;
 };
 
-/// Draws axes and grid; gives what is left of @p area.
+/// Draws the axes and the grid, and returns the remaining part of @p area.
 QRectF drawAxes(const Canvas &canvas, QRectF area, const Scale &x, const std::vector<Scale> &ys);
 
 } // namespace mdash::drawing

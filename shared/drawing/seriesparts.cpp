@@ -15,8 +15,8 @@ view::Numbers timesOf(const view::Times &times)
 
 std::vector<Run> runsOf(const view::Series &series, const view::Numbers &x, const view::Numbers &values)
 {
-    const double *most = std::get_if<double>(&series.spanNulls);
-    const double bridged = most ? *most : std::get<bool>(series.spanNulls) ? HUGE_VAL : -1;
+    const double *limit = std::get_if<double>(&series.spanNulls);
+    const double bridged = limit ? *limit : std::get<bool>(series.spanNulls) ? HUGE_VAL : -1;
     std::vector<Run> runs;
     for (std::size_t i = 0, last = 0; i < x.size(); ++i) {
         if (!std::isfinite(values[i]))

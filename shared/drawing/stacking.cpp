@@ -7,7 +7,8 @@ namespace mdash::drawing {
 
 std::vector<Layer> stacked(const std::vector<view::Series> &series, std::size_t count)
 {
-    std::map<std::pair<std::string, std::string>, std::vector<std::array<double, 2>>> piles; // by axis and group: above and below 0
+    // by axis and group: the stacks above and below 0
+    std::map<std::pair<std::string, std::string>, std::vector<std::array<double, 2>>> piles;
     std::vector<Layer> layers;
     for (const view::Series &each : series) {
         auto &[top, base] = layers.emplace_back(Layer{each.hidden.viz ? view::Numbers() : each.values, {}});

@@ -7,10 +7,10 @@ namespace mdash::drawing {
 /// Values as they are drawn.
 struct Layer
 {
-    view::Numbers top, base; // no base: it stands on the axis
+    view::Numbers top, base; // an empty base means that the layer starts at the axis
 };
 
-/// A layer of @p count values for each series. Negative values make a pile of their own; percentages are ratios.
+/// Returns a layer of @p count values for each series. Negative values are stacked separately. Percentages are ratios.
 [[nodiscard]] std::vector<Layer> stacked(const std::vector<view::Series> &series, std::size_t count);
 
 } // namespace mdash::drawing

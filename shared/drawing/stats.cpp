@@ -10,7 +10,7 @@ std::string figureOf(const view::StatItem &item)
     return item.prefix + item.text + item.suffix;
 }
 
-/// As large as fits. In a narrow box the unit goes below the number.
+/// Draws the value as large as fits. In a narrow box the unit goes below the number.
 void drawFigure(const Canvas &canvas, QRectF box, const std::string &text, const QColor &colour, std::optional<double> size)
 {
     constexpr double smallest = 9, readable = 12, twoLines = 28;
@@ -69,15 +69,15 @@ void drawGauge(const Canvas &canvas, QRectF box, const view::StatsBody &body, co
 
 void drawBarGauge(const Canvas &canvas, QRectF box, const view::StatsBody &body, const view::StatItem &item)
 {
-    const bool isUpright = body.orientation == "vertical";
+    const bool isVertical = body.orientation == "vertical";
     const double third = box.width() / 3;
     if (showsNames(body))
-        canvas.text(isUpright ? cut(box, Qt::BottomEdge, 18) : cut(box, Qt::LeftEdge, third), item.name,
-                    {.align = isUpright ? Qt::AlignCenter : TextStyle().align});
-    drawFigure(canvas, isUpright ? cut(box, Qt::TopEdge, 20) : cut(box, Qt::RightEdge, std::min(80.0, third)), figureOf(item),
+        canvas.text(isVertical ? cut(box, Qt::BottomEdge, 18) : cut(box, Qt::LeftEdge, third), item.name,
+                    {.align = isVertical ? Qt::AlignCenter : TextStyle().align});
+    drawFigure(canvas, isVertical ? cut(box, Qt::TopEdge, 20) : cut(box, Qt::RightEdge, std::min(80.0, third)), figureOf(item),
                canvas.theme.ink(item.colour), 14);
-    const double length = item.ratio.value_or(0) * (isUpright ? box.height() : box.width());
-    canvas.painter.fillRect(cut(box, isUpright ? Qt::BottomEdge : Qt::LeftEdge, length), canvas.theme.fill(item.colour));
+    const double length = item.ratio.value_or(0) * (isVertical ? box.height() : box.width());
+    canvas.painter.fillRect(cut(box, isVertical ? Qt::BottomEdge : Qt::LeftEdge, length), canvas.theme.fill(item.colour));
     if (body.showUnfilled)
         canvas.painter.fillRect(box, canvas.theme.token("hover"));
 }
@@ -86,17 +86,17 @@ void drawBarGauge(const Canvas &canvas, QRectF box, const view::StatsBody &body,
 
 void drawBody(const Canvas &canvas, QRectF area, const view::StatsBody &body)
 {
-    constexpr double leastRow = 14;
+    constexpr double minRow = 14;
     const auto count = static_cast<double>(body.items.size());
     double rows = std::max(1.0, std::min(count, std::round(std::sqrt(count * 1.5 * area.height() / area.width()))));
     if (body.orientation != "auto" || body.kind == "bargauge")
         rows = body.orientation == "vertical" ? 1 : count;
-    const QSizeF cell(area.width() / std::ceil(count / rows), std::max(leastRow, area.height() / rows));
+    const QSizeF cell(area.width() / std::ceil(count / rows), std::max(minRow, area.height() / rows));
     const auto draw = body.kind == "gauge" ? drawGauge : body.kind == "bargauge" ? drawBarGauge : drawStat;
     for (QRectF row; const view::StatItem &item : body.items) {
         if (row.width() < cell.width() / 2)
             row = cut(area, Qt::TopEdge, cell.height());
-        if (row.height() < leastRow - 1)
+        if (row.height() < minRow - 1)
             return;
         draw(canvas, cut(row, Qt::LeftEdge, cell.width()).adjusted(1, 1, -1, -1), body, item);
     }

@@ -8,8 +8,8 @@ namespace {
 using Cells = std::vector<view::Cell>;
 constexpr double cellPadding = 6;
 
-/// At most @p most in the table's order, after the first @p skipped.
-std::vector<const Cells *> firstRows(const view::TableBody &body, std::size_t skipped, std::size_t most)
+/// Returns at most @p limit rows in table order, after the first @p skipped.
+std::vector<const Cells *> firstRows(const view::TableBody &body, std::size_t skipped, std::size_t limit)
 {
     std::vector<const Cells *> rows;
     for (const Cells &row : body.rows)
@@ -22,21 +22,21 @@ std::vector<const Cells *> firstRows(const view::TableBody &body, std::size_t sk
         });
     }
     rows.erase(rows.begin(), rows.begin() + static_cast<std::ptrdiff_t>(std::min(rows.size(), skipped)));
-    rows.resize(std::min(rows.size(), most));
+    rows.resize(std::min(rows.size(), limit));
     return rows;
 }
 
-std::vector<double> columnWidths(const view::TableBody &body, const std::vector<const Cells *> &rows, double room)
+std::vector<double> columnWidths(const view::TableBody &body, const std::vector<const Cells *> &rows, double remaining)
 {
-    constexpr double narrowest = 48, widest = 400;
+    constexpr double narrowest = 48, maxWidth = 400;
     std::vector<double> widths;
     for (const view::TableColumn &column : body.columns) {
         double width = std::max(narrowest, textWidth(column.name));
         for (const Cells *row : rows)
             width = std::max(width, textWidth(row->at(widths.size()).text));
-        widths.push_back(column.width.value_or(std::min(width, widest) + 2 * cellPadding));
+        widths.push_back(column.width.value_or(std::min(width, maxWidth) + 2 * cellPadding));
     }
-    const double stretch = room / std::accumulate(widths.begin(), widths.end(), 0.0);
+    const double stretch = remaining / std::accumulate(widths.begin(), widths.end(), 0.0);
     for (double &width : widths)
         width = std::max(narrowest, width * stretch);
     return widths;

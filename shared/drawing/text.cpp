@@ -11,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::drawing {
 namespace {
 
-/// Without attributes and pictures, by which Qt would read files.
+/// Omits attributes and images, which could make Qt read files.
 QString markupOf(const std::vector<view::TextNode> &nodes)
 {
     QString markup;
@@ -28,14 +28,14 @@ QString markupOf(const std::vector<view::TextNode> &nodes)
 
 void drawBody(const Canvas &canvas, QRectF area, const view::TextBody &body)
 {
-    constexpr qsizetype longest = 100'000;
+    constexpr qsizetype maxLength = 100'000;
     QTextDocument document;
     document.setDefaultFont(fontOf({13}));
     document.setDocumentMargin(0);
     document.setTextWidth(area.width());
     document.setDefaultStyleSheet(u"table { border-collapse: collapse; margin: 4px 0 } th { text-align: left }"
                                   " th, td { padding: 4px 8px; border: 1px solid %1 }"_s.arg(canvas.theme.token("borderSubtle").name()));
-    document.setHtml(markupOf(body.nodes).left(longest));
+    document.setHtml(markupOf(body.nodes).left(maxLength));
     QAbstractTextDocumentLayout::PaintContext context;
     context.palette.setColor(QPalette::Text, canvas.theme.token("text"));
     context.clip = {{}, area.size()};

@@ -39,7 +39,7 @@ QColor Theme::fill(std::string_view colour) const
         return numbered(tokens()["ramp"][colour.starts_with("heat-") ? "sequential" : "diverging"]);
     if (colour == "transparent")
         return Qt::transparent;
-    if (colour.starts_with('#')) { // Qt has the alpha first
+    if (colour.starts_with('#')) { // Qt expects the alpha channel first
         const QString hex = fromUtf8(colour);
         return QColor(u'#' + hex.mid(7) + hex.mid(1, 6));
     }

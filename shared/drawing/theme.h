@@ -6,24 +6,24 @@
 
 namespace mdash::drawing {
 
-/// A JSON file that is built into the program.
+/// Reads a JSON file that is embedded in the program.
 [[nodiscard]] JsonDocument builtInJson(const QString &path);
 /// resources/tokens.json.
 [[nodiscard]] JsonValue tokens();
 
-/// The colours of `light`, `dark` or `contrast`.
+/// The colours of the theme `light`, `dark` or `contrast`.
 class Theme
 {
 public:
     explicit Theme(std::string_view name) : m_name(name) {}
 
-    /// By its name in the tokens, such as `surface`.
+    /// Returns the colour of a design token, such as `surface`.
     [[nodiscard]] QColor token(std::string_view name) const;
-    /// A view::Colour for areas.
+    /// Resolves a view::Colour for filled areas.
     [[nodiscard]] QColor fill(std::string_view colour) const;
-    /// A view::Colour for lines and figures on a panel.
+    /// Resolves a view::Colour for lines and numbers on a panel.
     [[nodiscard]] QColor ink(std::string_view colour) const;
-    /// For words on an area of @p colour.
+    /// Returns the text colour for a background of @p colour.
     [[nodiscard]] QColor on(std::string_view colour) const;
 
 private:

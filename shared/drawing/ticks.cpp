@@ -21,7 +21,8 @@ constexpr std::array steps{second,      5 * second,  15 * second, 30 * second, m
 
 std::vector<double> roundNumbers(double low, double high, int count)
 {
-    if (!std::isfinite(high - low) || high - low <= std::max(std::abs(high) * 1e-12, 1e-300)) // no steps of a double lie between
+    // the range is too narrow for the precision of a double
+    if (!std::isfinite(high - low) || high - low <= std::max(std::abs(high) * 1e-12, 1e-300))
         return {low, high > low ? high : low + 1};
     const double rough = (high - low) / std::max(1, count);
     const double power = std::pow(10, std::floor(std::log10(rough)));
@@ -38,13 +39,13 @@ std::vector<Tick> timeTicks(qint64 from, qint64 to, int count, const QTimeZone &
 {
     const auto fitting = std::find_if(steps.begin(), steps.end(), [&](qint64 step) { return (to - from) / step <= count; });
     const qint64 step = fitting == steps.end() ? steps.back() * ((to - from) / steps.back() / count + 1) : *fitting;
-    const qint64 offset = QDateTime::fromMSecsSinceEpoch(from, zone).offsetFromUtc() * second; // so that days begin at midnight there
+    const qint64 offset = QDateTime::fromMSecsSinceEpoch(from, zone).offsetFromUtc() * second; // aligns days with midnight in the zone
     const QString pattern = step > 30 * day   ? u"MMM yyyy"_s
                             : step >= day     ? u"d MMM"_s
                             : to - from > day ? u"ddd HH:mm"_s
                             : step >= minute  ? u"HH:mm"_s
                                               : u"HH:mm:ss"_s;
-    const qint64 intoDay = step >= day ? hour : 0; // clocks may have been set back since `from`
+    const qint64 intoDay = step >= day ? hour : 0; // clocks may have gone back since `from`
     std::vector<Tick> ticks;
     for (qint64 at = ((from + offset + step - 1) / step) * step - offset; at <= to; at += step)
         ticks.push_back({static_cast<double>(at), QLocale().toString(QDateTime::fromMSecsSinceEpoch(at + intoDay, zone), pattern)});

@@ -65,16 +65,16 @@ void drawSeries(const Canvas &canvas, const Plot &plot, const view::Numbers &x, 
 void drawCandles(const Canvas &canvas, const Plot &plot, const view::Numbers &x, const view::Candles &candles,
                  const std::vector<Layer> &layers)
 {
-    const double half = halfBarOf(plot, x), mostVolume = candles.volume ? Extent().add(layers.at(*candles.volume).top).high : 0;
+    const double half = halfBarOf(plot, x), maxVolume = candles.volume ? Extent().add(layers.at(*candles.volume).top).high : 0;
     for (std::size_t i = 0; i < x.size(); ++i) {
-        const auto value = [&](std::size_t place) { return layers.at(place).top[i]; };
+        const auto value = [&](std::size_t position) { return layers.at(position).top[i]; };
         const double open = value(candles.open), close = value(candles.close);
         if (!std::isfinite(open + close))
             continue;
         const double before = candles.sincePrevious && i > 0 ? layers[candles.close].top[i - 1] : open;
         const QColor colour = canvas.theme.fill(close >= before ? candles.up : candles.down);
-        if (QRectF column = plot.between(x[i] - half, plot.y.low, x[i] + half, plot.y.high); mostVolume > 0)
-            canvas.painter.fillRect(cut(column, Qt::BottomEdge, column.height() * 0.2 * value(*candles.volume) / mostVolume),
+        if (QRectF column = plot.between(x[i] - half, plot.y.low, x[i] + half, plot.y.high); maxVolume > 0)
+            canvas.painter.fillRect(cut(column, Qt::BottomEdge, column.height() * 0.2 * value(*candles.volume) / maxVolume),
                                     faded(colour, 0.4));
         if (candles.style == "none")
             continue;
@@ -96,16 +96,16 @@ std::vector<LegendEntry> seriesLegend(const Canvas &canvas, const view::TimeSeri
     }
     std::vector<LegendEntry> entries;
     for (const auto &[rank, series] : sorted) {
-        const auto place = static_cast<std::size_t>(series - body.series.data());
+        const auto position = static_cast<std::size_t>(series - body.series.data());
         const auto &candles = body.candles;
-        const bool isOfCandles = candles && (place == candles->open || place == candles->high || place == candles->low ||
-                                             place == candles->close || place == candles->volume);
+        const bool isOfCandles = candles && (position == candles->open || position == candles->high || position == candles->low ||
+                                             position == candles->close || position == candles->volume);
         entries.push_back({series->name, canvas.theme.ink(isOfCandles ? candles->up : series->colour), series->legend});
     }
     return entries;
 }
 
-/// Gives where the data is.
+/// Returns the area of the data.
 QRectF drawChart(const Canvas &canvas, QRectF area, const view::TimeSeriesBody &body, const view::Numbers &x, const Scale &across)
 {
     drawLegend(canvas, area, body.legend, seriesLegend(canvas, body));

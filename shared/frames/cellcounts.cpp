@@ -9,19 +9,19 @@
 namespace mdash {
 namespace {
 
-/// The greatest of 1, 1.5, 2 … 9.5 times a power of ten that is not above @p most; from 1 on, a whole number.
-double roundValueSize(double most)
+/// Returns the largest of 1, 1.5, 2 … 9.5 times a power of ten that does not exceed @p limit. Results of 1 or more are integers.
+double roundValueSize(double limit)
 {
-    if (!(most > 1e-16) || !std::isfinite(most))
+    if (!(limit > 1e-16) || !std::isfinite(limit))
         return 1;
-    const double exponent = std::floor(std::log10(most));
+    const double exponent = std::floor(std::log10(limit));
     const double power = std::pow(10, std::abs(exponent));
-    const double halves = std::max(std::floor(2 * (exponent < 0 ? most * power : most / power)), 2.0);
+    const double halves = std::max(std::floor(2 * (exponent < 0 ? limit * power : limit / power)), 2.0);
     return exponent < 0 ? halves / 2 / power : std::floor(halves / 2 * power);
 }
 
-/// The greatest of Grafana's round lengths of time that is not above @p most milliseconds.
-double roundTimeSize(double most)
+/// Returns the largest of Grafana's round durations that does not exceed @p limit milliseconds.
+double roundTimeSize(double limit)
 {
     constexpr double day = 86'400'000;
     static const std::vector<std::pair<double, std::vector<double>>> lengths{{1, {1, 2, 4, 5, 10, 20, 25, 40, 50, 100, 200, 250, 400, 500}},
@@ -33,55 +33,55 @@ double roundTimeSize(double most)
     double size = 1;
     for (const auto &[unit, counts] : lengths) {
         for (const double count : counts)
-            size = unit * count <= most ? unit * count : size;
+            size = unit * count <= limit ? unit * count : size;
     }
     return size;
 }
 
-/// Stretches of @p size, or wider ones where those would be more than @p mostStretches.
-Spread spreadOver(double least, double greatest, double size, std::size_t mostStretches)
+/// Returns buckets of @p size, or wider ones if there would be more than @p maxStretches.
+Spread spreadOver(double minimum, double greatest, double size, std::size_t maxStretches)
 {
-    size = std::max(size, (greatest - least) / static_cast<double>(mostStretches - 1));
-    const double first = std::floor(least / size);
-    const double further = std::fmin(std::fmax(std::floor(greatest / size) - first, 0), static_cast<double>(mostStretches));
+    size = std::max(size, (greatest - minimum) / static_cast<double>(maxStretches - 1));
+    const double first = std::floor(minimum / size);
+    const double further = std::fmin(std::fmax(std::floor(greatest / size) - first, 0), static_cast<double>(maxStretches));
     return {first * size, size, static_cast<std::size_t>(further) + 1};
 }
 
 Spread timeSpread(const JsonValue &buckets, double from, double to)
 {
     const bool counts = buckets["mode"].string() == "count";
-    double asked = numberIn(buckets["value"]).value_or(0);
-    if (const auto length = parseDuration(buckets["value"].string()); length && asked == 0 && !counts)
-        asked = static_cast<double>(length->count());
-    const double size =
-        asked > 0 && !counts ? std::max(asked, 1.0) : roundTimeSize((to - from) / std::max((asked > 0 ? asked : 20) - 1, 1.0));
-    return spreadOver(from, to, std::min(size, 1e15), mostBucketColumns);
+    double requested = numberIn(buckets["value"]).value_or(0);
+    if (const auto length = parseDuration(buckets["value"].string()); length && requested == 0 && !counts)
+        requested = static_cast<double>(length->count());
+    const double size = requested > 0 && !counts ? std::max(requested, 1.0)
+                                                 : roundTimeSize((to - from) / std::max((requested > 0 ? requested : 20) - 1, 1.0));
+    return spreadOver(from, to, std::min(size, 1e15), maxBucketColumns);
 }
 
-/// On a logarithmic scale `value` is the number of buckets for each power, and values that are not above zero are left out.
+/// On a logarithmic scale, `value` is the number of buckets per power, and values that are not positive are omitted.
 Spread valueSpread(const JsonValue &buckets, const std::vector<std::pair<double, double>> &points)
 {
     Spread scale;
     if (buckets["scale"]["type"].string() == "log")
         scale.logBase = numberIn(buckets["scale"]["log"]).value_or(2) == 2 ? 2 : 10;
-    double least = INFINITY;
-    double greatest = -least;
+    double minimum = INFINITY;
+    double greatest = -minimum;
     for (const auto &[time, value] : points) {
         if (const double scaled = scale.scaled(value); std::isfinite(scaled)) {
-            least = std::min(least, scaled);
+            minimum = std::min(minimum, scaled);
             greatest = std::max(greatest, scaled);
         }
     }
-    if (least > greatest)
+    if (minimum > greatest)
         return scale;
     const double written = numberIn(buckets["value"]).value_or(0);
-    const double asked = std::isfinite(written) ? written : 0;
-    double size = asked;
+    const double requested = std::isfinite(written) ? written : 0;
+    double size = requested;
     if (scale.logBase != 0)
-        size = asked > 0 ? 1 / asked : 1;
-    else if (asked <= 0 || buckets["mode"].string() == "count")
-        size = roundValueSize((greatest - least) / std::max((asked > 0 ? asked : 10) - 1, 1.0));
-    Spread spread = spreadOver(least, greatest, size, mostBucketRows);
+        size = requested > 0 ? 1 / requested : 1;
+    else if (requested <= 0 || buckets["mode"].string() == "count")
+        size = roundValueSize((greatest - minimum) / std::max((requested > 0 ? requested : 10) - 1, 1.0));
+    Spread spread = spreadOver(minimum, greatest, size, maxBucketRows);
     spread.logBase = scale.logBase;
     return spread;
 }

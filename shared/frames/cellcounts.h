@@ -8,10 +8,10 @@
 
 namespace mdash {
 
-inline constexpr std::size_t mostBucketRows = 400;
-inline constexpr std::size_t mostBucketColumns = 1'000;
+inline constexpr std::size_t maxBucketRows = 400;
+inline constexpr std::size_t maxBucketColumns = 1'000;
 
-/// Where values are counted: equal stretches from `start`, `size` wide. With a `logBase`, both are exponents.
+/// Buckets of equal width `size`, beginning at `start`. With a `logBase`, both are exponents.
 struct Spread
 {
     double start = 0;
@@ -19,13 +19,13 @@ struct Spread
     std::size_t count = 1;
     double logBase = 0; // 2, 10, or 0 for a linear scale
 
-    /// Not finite for a value that a logarithmic scale does not have.
+    /// Not finite for a value that a logarithmic scale cannot represent.
     [[nodiscard]] double scaled(double value) const { return logBase == 0 ? value : logBase == 2 ? std::log2(value) : std::log10(value); }
 
-    /// Where stretch number @p place begins.
-    [[nodiscard]] double boundAt(std::size_t place) const
+    /// Returns the lower bound of bucket number @p position.
+    [[nodiscard]] double boundAt(std::size_t position) const
     {
-        const double bound = start + size * static_cast<double>(place);
+        const double bound = start + size * static_cast<double>(position);
         return logBase == 0 ? bound : std::pow(logBase, bound);
     }
 
@@ -42,11 +42,11 @@ struct CellCounts
 {
     Spread across;
     Spread up;
-    std::vector<double> counts; // column by column
+    std::vector<double> counts; // in column-major order
 };
 
-/// How many of @p points (time, finite value; at least one) lie in each cell of a heatmap between two times. @p calculation has `xBuckets`
-/// and `yBuckets`.
+/// Counts the @p points in each cell of a heatmap between two times. There must be at least one point, and each is a time and a finite
+/// value. @p calculation has `xBuckets` and `yBuckets`.
 [[nodiscard]] CellCounts countedCells(const std::vector<std::pair<double, double>> &points, const JsonValue &calculation, double from,
                                       double to);
 

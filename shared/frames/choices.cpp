@@ -5,9 +5,11 @@
 
 #include <algorithm>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
-bool isAmong(std::string_view word, std::string_view list)
+bool isListedIn(std::string_view word, std::string_view list)
 {
     while (!list.empty()) {
         const std::size_t bar = std::min(list.find('|'), list.size());
@@ -37,16 +39,17 @@ std::vector<JsonValue> valuesAtPath(const JsonValue &json, std::string_view path
     return found;
 }
 
-std::string unknownChoiceText(const OptionChoice &choice, std::string_view value)
+UserText unknownChoiceText(const OptionChoice &choice, std::string_view value)
 {
-    constexpr std::size_t longestValue = 100;
-    if (choice.known.empty() ? isReducer(value) : isAmong(value, choice.known))
+    constexpr std::size_t maxValueLength = 100;
+    if (choice.known.empty() ? isReducer(value) : isListedIn(value, choice.known))
         return {};
     const QString known = fromUtf8(choice.known).replace(u'|', QStringLiteral(", "));
-    const QString text = known.isEmpty() ? QStringLiteral("%1 is \"%2\", expected a calculation such as last, mean or max")
-                                         : QStringLiteral("%1 is \"%2\", expected one of ") + known;
     const std::string_view name = choice.path.substr(0, choice.path.size() - (choice.path.ends_with(".*") ? 2 : 0));
-    return text.arg(fromUtf8(name), fromUtf8(value.substr(0, longestValue))).toStdString();
+    const std::string_view shown = value.substr(0, maxValueLength);
+    return known.isEmpty() ? userText("transformations.unknownCalculation",
+                                      u"%1 is \"%2\", expected a calculation such as last, mean or max"_s, name, shown)
+                           : userText("transformations.invalidOption", u"%1 is \"%2\", expected one of %3"_s, name, shown, known);
 }
 
 } // namespace mdash

@@ -33,7 +33,7 @@ bool contains(const std::vector<std::string> &names, std::string_view name)
 
 } // namespace
 
-std::optional<FieldMatcher> FieldMatcher::read(const JsonValue &json, std::string &error)
+std::optional<FieldMatcher> FieldMatcher::read(const JsonValue &json, UserText &error)
 {
     const std::string_view id = json["id"].string();
     const JsonValue options = json["options"];
@@ -48,7 +48,7 @@ std::optional<FieldMatcher> FieldMatcher::read(const JsonValue &json, std::strin
         const std::string_view pattern = options.isObject() ? options["pattern"].string() : options.string();
         const auto regex = Regex::fromDashboard(pattern);
         if (!regex)
-            error = regex.error().detail.toStdString();
+            error = regex.error().detail;
         else
             matcher.m_kind = Kind::Pattern, matcher.m_regex = *regex;
         for (const JsonValue &name : options["names"].elements())
@@ -87,15 +87,15 @@ FieldMatcher FieldMatcher::ofNames(std::vector<std::string> names)
     return matcher;
 }
 
-void FieldMatcher::readValueTest(const JsonValue &options, std::string &error)
+void FieldMatcher::readValueTest(const JsonValue &options, UserText &error)
 {
     m_reducer = options["reducer"].string("last");
     m_operator = options["op"].string("eq");
     m_value = numberIn(options["value"]).value_or(0);
-    std::string problem = unknownChoiceText({{}, "matcher.options.reducer", {}}, m_reducer);
-    if (problem.empty())
+    UserText problem = unknownChoiceText({{}, "matcher.options.reducer", {}}, m_reducer);
+    if (problem.isEmpty())
         problem = unknownChoiceText({{}, "matcher.options.op", "eq|neq|gt|gte|lt|lte|==|!=|>|>=|<|<="}, m_operator);
-    if (problem.empty())
+    if (problem.isEmpty())
         m_kind = Kind::Value;
     else
         error = std::move(problem);
@@ -173,7 +173,7 @@ Result<RefIdMatcher> RefIdMatcher::read(std::string text)
 
 bool RefIdMatcher::matches(const std::string &refId) const
 {
-    return m_regex ? m_regex->matches(refId) : isAmong(refId, m_text);
+    return m_regex ? m_regex->matches(refId) : isListedIn(refId, m_text);
 }
 
 FrameMatcher::FrameMatcher(const JsonValue &json)

@@ -17,7 +17,7 @@ class FieldMatcher
 public:
     /// Reads `{"id":"byName","options":"cpu"}`; nullopt if there is no id, or an unknown one, which also sets @p error.
     /// A regular expression that is wrong gives a matcher that matches nothing and sets @p error.
-    [[nodiscard]] static std::optional<FieldMatcher> read(const JsonValue &json, std::string &error);
+    [[nodiscard]] static std::optional<FieldMatcher> read(const JsonValue &json, UserText &error);
     /// As byNames.
     [[nodiscard]] static FieldMatcher ofNames(std::vector<std::string> names);
 
@@ -27,7 +27,7 @@ public:
 private:
     enum class Kind { Pattern, Names, NotNames, Type, RefId, Value, First, FirstTime, Nothing };
 
-    void readValueTest(const JsonValue &options, std::string &error);
+    void readValueTest(const JsonValue &options, UserText &error);
     [[nodiscard]] bool matchesName(const Frame &frame, const Field &field, const std::string &name) const;
     [[nodiscard]] bool matchesValue(const Column &column) const;
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "base/usertext.h"
 
 #include <cstdint>
 #include <map>
@@ -119,7 +120,7 @@ struct Field
 struct Notice
 {
     std::string severity; // info, warning, error
-    std::string text;
+    UserText text;
     friend bool operator==(const Notice &, const Notice &) = default;
 };
 

@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// A number, or a text that is one.
+/// Reads a number or a numeric string.
 [[nodiscard]] inline std::optional<double> numberIn(const JsonValue &json)
 {
     if (json.isNumber())

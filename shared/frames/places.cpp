@@ -1,6 +1,7 @@
 #include "frames/places.h"
 
 #include "base/asciitext.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "frames/fieldnames.h"
 #include "frames/placesjson.h"
@@ -30,20 +31,20 @@ Gazetteer readGazetteer(std::string_view name)
     return places;
 }
 
-/// Each bit halves a range, those of longitude and latitude in turn.
+/// Each bit halves a range, alternating between longitude and latitude.
 std::optional<GeoPoint> centreOfGeohash(std::string_view hash)
 {
     constexpr std::string_view alphabet = "0123456789bcdefghjkmnpqrstuvwxyz";
     std::array<double, 2> centre{0, 0};
-    std::array<double, 2> reach{180, 90};
+    std::array<double, 2> connectivity{180, 90};
     std::size_t turn = 0;
     for (const char letter : lowered(hash)) {
         const std::size_t bits = alphabet.find(letter);
         if (bits == std::string_view::npos)
             return std::nullopt;
         for (std::size_t bit = 16; bit > 0; bit /= 2, turn = 1 - turn) {
-            reach[turn] /= 2;
-            centre[turn] += bits & bit ? reach[turn] : -reach[turn];
+            connectivity[turn] /= 2;
+            centre[turn] += bits & bit ? connectivity[turn] : -connectivity[turn];
         }
     }
     return hash.empty() ? std::nullopt : std::optional(GeoPoint{centre[0], centre[1]});
@@ -65,7 +66,8 @@ Result<std::vector<const GazetteerEntry *>> lookUpPlaces(std::string_view gazett
     const bool ofStates = gazetteer.ends_with("usa-states.json");
     if (!ofStates && !gazetteer.empty() && !gazetteer.ends_with("countries.json"))
         return fail(ErrorCode::NotFound,
-                    u"the gazetteer %1 is not built in, only countries.json and usa-states.json are"_s.arg(fromUtf8(gazetteer)));
+                    userText("transformations.unknownGazetteer",
+                             u"the gazetteer %1 is not built in, only countries.json and usa-states.json are"_s, gazetteer));
     const Gazetteer &places = ofStates ? states : countries;
     std::vector<const GazetteerEntry *> entries;
     for (std::size_t row = 0; row < keys.size(); ++row) {
@@ -79,14 +81,16 @@ Result<GeoPoints> locateRows(const Frame &frame, const JsonValue &location)
 {
     const std::vector<std::string> shown = fieldDisplayNames(frame);
     const std::string_view mode = location["mode"].string("auto");
-    // The first of the usual names is also that of the option.
-    const auto column = [&](std::string_view ofMode, std::initializer_list<std::string_view> usual) -> const Column * {
+    // The first default name is also the name of the option.
+    const auto column = [&](std::string_view ofMode, std::initializer_list<std::string_view> defaultValue) -> const Column * {
         if (mode != "auto" && mode != ofMode)
             return nullptr;
-        if (const auto asked = fieldNamed(frame, shown, std::string(location[*usual.begin()].string())); asked && mode == ofMode)
-            return &frame.fields[*asked].values;
+        if (const auto requested = fieldNamed(frame, shown, std::string(location[*defaultValue.begin()].string()));
+            requested && mode == ofMode)
+            return &frame.fields[*requested].values;
         for (std::size_t i = 0; i < shown.size(); ++i) {
-            if (std::ranges::count(usual, lowered(shown[i])) > 0 || std::ranges::count(usual, lowered(frame.fields[i].name)) > 0)
+            if (std::ranges::count(defaultValue, lowered(shown[i])) > 0 ||
+                std::ranges::count(defaultValue, lowered(frame.fields[i].name)) > 0)
                 return &frame.fields[i].values;
         }
         return nullptr;
@@ -100,13 +104,12 @@ Result<GeoPoints> locateRows(const Frame &frame, const JsonValue &location)
         for (std::size_t row = 0; row < frame.rows(); ++row)
             points.push_back(centreOfGeohash(wordOf(*hashes, row)));
     } else if (const Column *keys = column("lookup", {"lookup", "country"})) {
-        const auto entries = lookUpPlaces(location["gazetteer"].string(), *keys);
-        if (!entries)
-            return tl::unexpected(entries.error());
-        for (const GazetteerEntry *entry : *entries)
+        const auto entries = TRY(lookUpPlaces(location["gazetteer"].string(), *keys));
+        for (const GazetteerEntry *entry : entries)
             points.push_back(entry ? std::optional(entry->point) : std::nullopt);
     } else {
-        return fail(ErrorCode::NotFound, u"no fields have latitude and longitude, a geohash or a place to look up"_s);
+        return fail(ErrorCode::NotFound, userText("transformations.noLocationFields",
+                                                  u"no fields contain latitude and longitude, a geohash or a location to look up"_s));
     }
     return points;
 }

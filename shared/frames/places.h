@@ -19,13 +19,13 @@ struct GazetteerEntry
     std::string name;
 };
 
-/// The place that each of @p keys names by code or English name, in any case; else nullptr. @p gazetteer is a path as dashboards write it,
-/// or empty for countries. Fails for one that is not built in.
+/// Returns the place for each of @p keys, or nullptr if it is unknown. A key is a code or an English name, in any letter case. @p gazetteer
+/// is a path as used in dashboards, or empty for countries. Fails if that gazetteer is not built in.
 [[nodiscard]] Result<std::vector<const GazetteerEntry *>> lookUpPlaces(std::string_view gazetteer, const Column &keys);
 
 using GeoPoints = std::vector<std::optional<GeoPoint>>;
 
-/// Where each row of @p frame lies, by a `location` of a map's layer. Fails if the frame lacks the fields for it.
+/// Returns the position of each row of @p frame, using the `location` of a map layer. Fails if the frame lacks the required fields.
 [[nodiscard]] Result<GeoPoints> locateRows(const Frame &frame, const JsonValue &location);
 
 } // namespace mdash

@@ -15,7 +15,7 @@ std::vector<double> alphabeticalRanks(const std::vector<std::string> &texts, Dig
     QCollator collator{QLocale(QLocale::English)};
     collator.setCaseSensitivity(Qt::CaseInsensitive);
     collator.setNumericMode(digits == Digits::AsNumbers);
-    std::unordered_map<std::string_view, std::size_t> places; // in distinct
+    std::unordered_map<std::string_view, std::size_t> places; // indexes into `distinct`
     std::vector<QString> distinct;
     for (const std::string &text : texts) {
         if (places.emplace(text, distinct.size()).second)

@@ -5,10 +5,10 @@
 
 namespace mdash {
 
-/// How digits within strings are compared: web10 comes before web2, or after it.
+/// How digits in strings are compared: web10 sorts before web2 as characters, and after it as numbers.
 enum class Digits { AsCharacters, AsNumbers };
 
-/// The rank of each string in the English alphabet, ignoring case. Equal strings have equal ranks.
+/// Returns the rank of each string in English alphabetical order, ignoring case. Equal strings have equal ranks.
 [[nodiscard]] std::vector<double> alphabeticalRanks(const std::vector<std::string> &texts, Digits digits);
 
 } // namespace mdash

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <array>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -114,8 +116,8 @@ Result<Frames> onFilteredFrames(const Frames &frames, const Known &step, const J
     if (wanted.empty())
         return step.transform(frames, context);
     const std::string_view id = filter["id"].string();
-    if (const std::string problem = unknownChoiceText({{}, "filter.id", "byRefId|byName"}, id); !problem.empty())
-        return fail(ErrorCode::InvalidInput, QString::fromStdString(problem));
+    if (const UserText problem = unknownChoiceText({{}, "filter.id", "byRefId|byName"}, id); !problem.isEmpty())
+        return fail(ErrorCode::InvalidInput, problem);
     const auto refIds = RefIdMatcher::read(wanted);
     if (!refIds)
         return tl::unexpected(refIds.error());
@@ -144,9 +146,10 @@ Frames afterStep(Frames frames, const Known &step, const JsonValue &json, const 
     auto result = checkStepChoices(step.id, context).and_then([&] { return onFilteredFrames(frames, step, json["filter"], context); });
     if (result && cellsIn(*result) <= std::max(mostCells, cellsIn(frames)))
         return *std::move(result);
-    const std::string reason = result ? "it would give more than " + std::to_string(mostCells) + " cells"
-                                      : result.error().detail.toStdString();
-    notices.push_back({"warning", "Transformation " + std::string(step.id) + " is left out: " + reason + "."});
+    const UserText reason =
+        result ? userText("transformations.tooManyCells", u"the result would have more than %1 cells"_s, mostCells) : result.error().detail;
+    notices.push_back(
+        {"warning", userText("transformations.skipped", u"Transformation %1 was skipped: %2."_s, std::string(step.id), reason)});
     return frames;
 }
 
@@ -161,14 +164,15 @@ Frames transformed(Frames frames, const std::vector<JsonValue> &steps, const Rep
             continue;
         if (done++ == mostSteps) {
             notices.push_back(
-                {"warning", "Only the first " + std::to_string(mostSteps) + " transformations are carried out."});
+                {"warning", userText("transformations.tooMany", u"Only the first %1 transformations are applied."_s, mostSteps)});
             break;
         }
         const std::string_view id = json["id"].string();
         if (const Known *step = find(id))
             frames = afterStep(std::move(frames), *step, json, replace, zone, notices);
         else
-            notices.push_back({"warning", "Transformation " + std::string(id) + " is unknown and left out."});
+            notices.push_back(
+                {"warning", userText("transformations.unknown", u"Transformation %1 is unknown and was skipped."_s, std::string(id))});
     }
     return frames;
 }

@@ -71,7 +71,8 @@ Result<Column> binaryColumn(const Column &left, std::string_view op, const Colum
         }
         result.append(wordOf(left, row) + wordOf(right, row));
         if (bytes += result.strings().back().size(); bytes > mostJoinedBytes)
-            return fail(ErrorCode::TooLarge, u"the joined strings would be longer than 64 MiB"_s);
+            return fail(ErrorCode::TooLarge,
+                        userText("transformations.joinedStringsTooLarge", u"the joined strings would be longer than 64 MiB"_s));
     }
     return result;
 }
@@ -256,7 +257,8 @@ Result<std::pair<std::size_t, std::size_t>> windowOf(const JsonValue &options, c
     if (!size)
         return tl::unexpected(size.error());
     if (*size <= 0)
-        return fail(ErrorCode::InvalidInput, u"window.windowSize is %1, expected a number above 0"_s.arg(*size));
+        return fail(ErrorCode::InvalidInput,
+                    userText("transformations.invalidWindowSize", u"window.windowSize is %1, expected a number above 0"_s, *size));
     const auto all = static_cast<double>(std::max<std::size_t>(input.frame.rows(), 1));
     const bool isFixed = options["windowSizeMode"].string() == "fixed";
     const auto width = static_cast<std::size_t>(std::clamp(std::ceil(isFixed ? *size : *size * all), 1.0, 2 * all));

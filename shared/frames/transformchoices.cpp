@@ -56,12 +56,12 @@ constexpr auto stepChoices = std::to_array<OptionChoice>({
 Result<void> checkStepChoices(std::string_view id, const TransformContext &context)
 {
     for (const OptionChoice &choice : stepChoices) {
-        if (!isAmong(id, choice.owners))
+        if (!isListedIn(id, choice.owners))
             continue;
         for (const JsonValue &value : valuesAtPath(context.options, choice.path)) {
-            const std::string problem = unknownChoiceText(choice, value.isString() ? context.replaced(value) : value.json());
-            if (!problem.empty())
-                return fail(ErrorCode::InvalidInput, QString::fromStdString(problem));
+            const UserText problem = unknownChoiceText(choice, value.isString() ? context.replaced(value) : value.json());
+            if (!problem.isEmpty())
+                return fail(ErrorCode::InvalidInput, problem);
         }
     }
     return {};

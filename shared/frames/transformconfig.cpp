@@ -56,7 +56,7 @@ std::vector<Setting> settingsIn(Frame &frame, const JsonValue &mappings)
         const JsonValue mapping = found == given.end() ? JsonValue() : *found;
         const std::string own = lowered(names[i]);
         const std::string_view usual =
-            !mapping.exists() && isAmong(own, "unit|min|max|decimals|color|threshold1") ? std::string_view(own) : std::string_view();
+            !mapping.exists() && isListedIn(own, "unit|min|max|decimals|color|threshold1") ? std::string_view(own) : std::string_view();
         settings.push_back({std::string(mapping["handlerKey"].string(usual)), names[i], &frame.fields[i].values, mapping});
     }
     return settings;

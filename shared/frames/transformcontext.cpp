@@ -40,15 +40,16 @@ Result<double> TransformContext::number(const JsonValue &json, std::string_view 
         return fallback;
     if (const double value = leadingNumber(written); !std::isnan(value))
         return value;
-    return fail(ErrorCode::InvalidInput, u"%1 is \"%2\", expected a number"_s.arg(fromUtf8(name), fromUtf8(written).left(100)));
+    return fail(ErrorCode::InvalidInput,
+                userText("transformations.optionNotNumber", u"%1 is \"%2\", expected a number"_s, name, fromUtf8(written).left(100)));
 }
 
 Result<std::optional<FieldMatcher>> optionalMatcher(const JsonValue &json)
 {
-    std::string error;
+    UserText error;
     auto matcher = FieldMatcher::read(json, error);
-    if (!error.empty())
-        return fail(ErrorCode::InvalidInput, fromUtf8(error));
+    if (!error.isEmpty())
+        return fail(ErrorCode::InvalidInput, error);
     return matcher;
 }
 
@@ -64,8 +65,8 @@ Result<void> checkSize(std::size_t rows, std::size_t columns)
 {
     if (columns > 0 && rows > mostCells / columns)
         return fail(ErrorCode::TooLarge,
-                    u"it would give %1 rows of %2 columns; at most %3 cells are possible"_s.arg(rows).arg(columns).arg(
-                        mostCells));
+                    userText("transformations.resultTooLarge", u"the result would have %1 rows of %2 columns; the limit is %3 cells"_s,
+                             rows, columns, mostCells));
     return {};
 }
 

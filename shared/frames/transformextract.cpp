@@ -59,7 +59,7 @@ Parts fromJson(const JsonValue &json, const JsonPaths &paths)
     Parts parts;
     for (const auto &[name, path] : paths) {
         const JsonValue value = atPath(json, path);
-        parts.emplace_back(name, value.isNull() ? Reduced(std::string("Not Found")) : valueOf(value));
+        parts.emplace_back(name, value.isNull() ? Reduced("Not Found") : valueOf(value));
     }
     if (!paths.empty())
         return parts;

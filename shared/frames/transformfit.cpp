@@ -1,3 +1,4 @@
+#include "base/try.h"
 #include "base/utf8.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
@@ -15,8 +16,8 @@ namespace {
 
 using FitPoints = std::vector<std::pair<double, double>>;
 
-/// The least squares polynomial through @p points at the places @p at, which ascend from their least x to their greatest. It is summed from
-/// polynomials that are orthogonal on the points (Forsythe): normal equations would lose all digits on epoch times.
+/// Evaluates the least-squares polynomial through @p points at the positions @p at, which ascend from the smallest x to the largest. Uses
+/// polynomials that are orthogonal on the points (Forsythe), because normal equations would lose all precision on epoch times.
 std::vector<double> fittedPolynomial(const FitPoints &points, int degree, const std::vector<double> &at)
 {
     std::vector<double> x = at;
@@ -35,7 +36,7 @@ std::vector<double> fittedPolynomial(const FitPoints &points, int degree, const 
             weight += basis[i] * points[i - at.size()].second;
             centre += basis[i] * basis[i] * x[i];
         }
-        if (norm < 1e-12) // fewer different x than the degree needs
+        if (norm < 1e-12) // too few distinct x values for this degree
             break;
         for (std::size_t i = 0; i < at.size(); ++i)
             fitted[i] += weight / norm * basis[i];
@@ -58,14 +59,15 @@ Result<Frame> regressionOf(const Field &x, const Field &y, const std::string &na
     FitPoints points = finitePairs(x.values, y.values);
     std::ranges::sort(points);
     if (points.empty() || points.front().first == points.back().first)
-        return fail(ErrorCode::InvalidInput, u"%1 needs numbers at two different x or more"_s.arg(fromUtf8(name)));
+        return fail(ErrorCode::InvalidInput,
+                    userText("transformations.tooFewPoints", u"%1 needs values for at least two different x values"_s, name));
     const auto count = static_cast<int>(std::clamp(context.options["predictionCount"].number(100), 2.0, 10'000.0));
     const bool isLine = context.text("modelType") != "polynomial";
     const int degree = isLine ? 1 : static_cast<int>(std::clamp(context.options["degree"].number(2), 1.0, 10.0));
-    const auto [least, greatest] = std::ranges::minmax(finitePairs(x.values, x.values)); // also of rows without y
+    const auto [minimum, greatest] = std::ranges::minmax(finitePairs(x.values, x.values)); // includes rows without y
     std::vector<double> at;
     for (int i = 0; i < count; ++i)
-        at.push_back(std::lerp(least.first, greatest.first, i / (count - 1.0)));
+        at.push_back(std::lerp(minimum.first, greatest.first, i / (count - 1.0)));
     Field predicted = plainField(name, Column::numbers(fittedPolynomial(points, degree, at)));
     predicted.config.unit = y.config.unit;
     Field along = plainField(x.name, columnOf(std::vector<Reduced>(at.begin(), at.end()), x.type()));
@@ -76,17 +78,17 @@ Result<Frame> regressionOf(const Field &x, const Field &y, const std::string &na
     return fitted;
 }
 
-/// Of each @p step th run of @p window points, the middle of its x and the mean of its y.
+/// For every @p step points, returns the centre x and the mean y of a window of @p window points.
 FitPoints windowMeans(const FitPoints &points, std::size_t window, std::size_t step = 1)
 {
-    FitPoints means;
+    FitPoints deps;
     double sum = 0;
     for (std::size_t last = 0; last < points.size(); ++last) {
         sum += points[last].second - (last >= window ? points[last - window].second : 0);
         if (last + 1 >= window && (last + 1 - window) % step == 0)
-            means.emplace_back((points[last + 1 - window].first + points[last].first) / 2, sum / static_cast<double>(window));
+            deps.emplace_back((points[last + 1 - window].first + points[last].first) / 2, sum / static_cast<double>(window));
     }
-    return means;
+    return deps;
 }
 
 std::vector<double> deviationsOfCurve(const FitPoints &points)
@@ -100,8 +102,8 @@ std::vector<double> deviationsOfCurve(const FitPoints &points)
 
 struct CurveShape
 {
-    double roughness = 0; // the standard deviation of the steps
-    double kurtosis = 0; // NaN for a constant
+    double roughness = 0; // standard deviation of the differences between adjacent points
+    double kurtosis = 0; // NaN for a constant series
 };
 
 CurveShape shapeOfCurve(const FitPoints &points)
@@ -118,7 +120,7 @@ CurveShape shapeOfCurve(const FitPoints &points)
     return {std::sqrt(steps / (count - 1)), count * fourth / (second * second)};
 }
 
-/// By lag, up to a tenth of the curve. It wraps around at the next power of two, as Grafana's Fourier transform does.
+/// Indexed by lag, up to a tenth of the curve's length. Wraps around at the next power of two, like Grafana's Fourier transform.
 std::vector<double> autocorrelations(const FitPoints &points)
 {
     std::vector<double> deviations = deviationsOfCurve(points);
@@ -139,7 +141,7 @@ struct CurvePeriods
     double strongest = 0;
 };
 
-/// The peaks of @p correlations; with fewer than two, every lag follows them.
+/// Returns the peaks of @p correlations. If there are fewer than two, all lags are appended.
 CurvePeriods periodsOfCurve(const std::vector<double> &correlations)
 {
     CurvePeriods periods;
@@ -155,7 +157,8 @@ CurvePeriods periodsOfCurve(const std::vector<double> &correlations)
     return periods;
 }
 
-/// ASAP (Rong and Bailis): the window that is least rough while outliers stand out as before. It tries periods, then bisects what is left.
+/// ASAP (Rong and Bailis): returns the window with the least roughness that preserves outliers. Tries the periods first, then bisects the
+/// remaining range.
 std::size_t smoothingWindow(const FitPoints &points)
 {
     CurveShape best = shapeOfCurve(points);
@@ -171,30 +174,30 @@ std::size_t smoothingWindow(const FitPoints &points)
     const std::vector<double> correlations = autocorrelations(points);
     const auto expectedRoughness = [&](std::size_t window) { return std::sqrt(1 - correlations[window]) / static_cast<double>(window); };
     const auto [lags, strongest] = periodsOfCurve(correlations);
-    double least = 1;
+    double minimum = 1;
     double greatest = static_cast<double>(points.size()) / 10;
-    std::size_t longest = 0; // index of the longest period that keeps outliers
-    for (std::size_t i = lags.size(); i-- > 0 && static_cast<double>(lags[i]) >= least;) {
+    std::size_t maxLength = 0; // index of the longest period that preserves outliers
+    for (std::size_t i = lags.size(); i-- > 0 && static_cast<double>(lags[i]) >= minimum;) {
         if (expectedRoughness(lags[i]) > expectedRoughness(chosen) || !keepsOutliers(lags[i]))
             continue;
-        least = std::round(std::fmax(least, static_cast<double>(lags[i]) * std::sqrt((1 - strongest) / (1 - correlations[lags[i]]))));
-        longest = std::max(longest, i);
+        minimum = std::round(std::fmax(minimum, static_cast<double>(lags[i]) * std::sqrt((1 - strongest) / (1 - correlations[lags[i]]))));
+        maxLength = std::max(maxLength, i);
     }
-    if (longest > 0) {
-        least = std::max(least, static_cast<double>(lags[longest] + 1));
-        greatest = longest + 2 < lags.size() ? static_cast<double>(lags[longest + 1]) : greatest;
+    if (maxLength > 0) {
+        minimum = std::max(minimum, static_cast<double>(lags[maxLength] + 1));
+        greatest = maxLength + 2 < lags.size() ? static_cast<double>(lags[maxLength + 1]) : greatest;
     }
-    while (least <= greatest) {
-        const double middle = std::round((least + greatest) / 2);
+    while (minimum <= greatest) {
+        const double middle = std::round((minimum + greatest) / 2);
         if (keepsOutliers(static_cast<std::size_t>(middle)))
-            least = middle + 1;
+            minimum = middle + 1;
         else
             greatest = middle - 1;
     }
     return chosen;
 }
 
-/// The smoothed curve of @p points, which are not empty, at each of @p times. It is level beyond its ends.
+/// Evaluates the smoothed curve of @p points at each of @p times. The points must not be empty. The curve is flat beyond its ends.
 Column smoothedColumn(FitPoints points, const Column &times, std::size_t resolution)
 {
     if (const std::size_t stride = points.size() / resolution; stride > 1)
@@ -232,7 +235,7 @@ Frame smoothedFrame(const Frame &frame, const Field &time, std::size_t resolutio
     return smooth;
 }
 
-/// The field called @p name; without a name the first of a type but @p taken.
+/// Returns the field called @p name. If the name is empty, returns the first field of @p type other than @p taken.
 const Field *fieldToFit(const Frame &frame, const std::vector<std::string> &shown, const std::string &name, FieldType type,
                         const Field *taken)
 {
@@ -255,16 +258,14 @@ Result<Frames> regression(Frames frames, const TransformContext &context)
         const Field *y = fieldToFit(frames[i], shown[i], yName, FieldType::Number, x);
         if (!x || !y)
             continue;
-        auto fitted = regressionOf(*x, *y, shown[i][static_cast<std::size_t>(y - frames[i].fields.data())], context);
-        if (!fitted)
-            return tl::unexpected(fitted.error());
-        frames.push_back(*std::move(fitted));
+        auto fitted = TRY(regressionOf(*x, *y, shown[i][static_cast<std::size_t>(y - frames[i].fields.data())], context));
+        frames.push_back(std::move(fitted));
         return frames;
     }
     if (frames.empty())
         return frames;
     return fail(ErrorCode::InvalidInput,
-                u"no frame has both xFieldName \"%1\" and yFieldName \"%2\""_s.arg(fromUtf8(xName), fromUtf8(yName)));
+                userText("transformations.fieldsNotFound", uR"(no frame has both xFieldName "%1" and yFieldName "%2")"_s, xName, yName));
 }
 
 Result<Frames> smoothing(Frames frames, const TransformContext &context)

@@ -1,3 +1,4 @@
+#include "base/try.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -8,10 +9,10 @@ namespace {
 
 using RowGroups = std::vector<std::vector<std::size_t>>;
 
-/// What is done with one field.
+/// How one field is grouped or aggregated.
 struct GroupingRule
 {
-    std::string name; // that the results start with
+    std::string name; // prefix of the result names
     bool isKey = false;
     std::vector<std::string> reducers{};
     bool staysNested = false;
@@ -24,16 +25,14 @@ struct GroupingEntry
     JsonValue json;
 };
 
-/// The entries that are found by a matcher: all `rules`, and the keys among `fields`.
+/// Returns the entries that use a matcher: all `rules`, and the keys among `fields`.
 Result<std::vector<GroupingEntry>> groupingEntries(const JsonValue &options)
 {
     std::vector<GroupingEntry> entries;
     for (const JsonValue &rule : options["rules"].elements()) {
-        const auto matcher = optionalMatcher(rule["matcher"]);
-        if (!matcher)
-            return tl::unexpected(matcher.error());
-        if (*matcher)
-            entries.push_back({**matcher, rule});
+        const auto matcher = TRY(optionalMatcher(rule["matcher"]));
+        if (matcher)
+            entries.push_back({*matcher, rule});
     }
     for (const auto &[name, json] : options["fields"].members()) {
         if (json["operation"].string() == "groupby")
@@ -42,7 +41,7 @@ Result<std::vector<GroupingEntry>> groupingEntries(const JsonValue &options)
     return entries;
 }
 
-/// Among several frames Grafana names results without labels and the data source's name, so that they are alike in all frames.
+/// With several frames, Grafana names results without labels and without the data source's name, so that names match across frames.
 GroupingRule groupingRuleOf(const Frame &frame, std::size_t index, const std::string &shown, const std::vector<GroupingEntry> &entries,
                             const TransformContext &context)
 {
@@ -78,7 +77,7 @@ void addAggregates(Frame &result, const Column &column, const GroupingRule &rule
     }
 }
 
-/// The number of rows of each group, behind which they stand with the fields that were neither grouped by nor aggregated.
+/// Returns a field with the row count of each group. Its nested frames hold the rows, with the fields that were not grouped or aggregated.
 Field nestedRows(const Frame &frame, const std::vector<GroupingRule> &rules, const RowGroups &groups)
 {
     Frame rest{{}, frame.refId, {}, {}};
@@ -97,7 +96,7 @@ Field nestedRows(const Frame &frame, const std::vector<GroupingRule> &rules, con
     return field;
 }
 
-/// No fields if @p frame has no key.
+/// The result has no fields if @p frame has no key.
 Result<Frame> groupedFrame(const Frame &frame, const std::vector<GroupingRule> &rules, bool nests)
 {
     std::vector<std::size_t> keys;
@@ -111,8 +110,7 @@ Result<Frame> groupedFrame(const Frame &frame, const std::vector<GroupingRule> &
     if (keys.empty())
         return result;
     const RowGroups groups = rowsByValues(frame, keys);
-    if (const auto fits = checkSize(groups.size(), columns); !fits)
-        return tl::unexpected(fits.error());
+    TRY(checkSize(groups.size(), columns));
     std::vector<std::size_t> firsts;
     for (const std::vector<std::size_t> &rows : groups)
         firsts.push_back(rows.front());
@@ -128,22 +126,18 @@ Result<Frame> groupedFrame(const Frame &frame, const std::vector<GroupingRule> &
 
 Result<Frames> groupedFrames(Frames frames, const TransformContext &context, bool nests)
 {
-    const auto entries = groupingEntries(context.options);
-    if (!entries)
-        return tl::unexpected(entries.error());
-    if (std::ranges::none_of(*entries, [](const GroupingEntry &entry) { return entry.json["operation"].string() == "groupby"; }))
+    const auto entries = TRY(groupingEntries(context.options));
+    if (std::ranges::none_of(entries, [](const GroupingEntry &entry) { return entry.json["operation"].string() == "groupby"; }))
         return frames;
     const auto names = rememberedNames(frames);
     Frames grouped;
     for (std::size_t i = 0; i < frames.size(); ++i) {
         std::vector<GroupingRule> rules;
         for (std::size_t k = 0; k < names[i].size(); ++k)
-            rules.push_back(groupingRuleOf(frames[i], k, names[i][k], *entries, context));
-        auto frame = groupedFrame(frames[i], rules, nests);
-        if (!frame)
-            return tl::unexpected(frame.error());
-        if (!frame->fields.empty())
-            grouped.push_back(*std::move(frame));
+            rules.push_back(groupingRuleOf(frames[i], k, names[i][k], entries, context));
+        auto frame = TRY(groupedFrame(frames[i], rules, nests));
+        if (!frame.fields.empty())
+            grouped.push_back(std::move(frame));
     }
     return grouped;
 }

@@ -1,3 +1,4 @@
+#include "base/try.h"
 #include "frames/numbertext.h"
 #include "frames/transformcontext.h"
 
@@ -19,7 +20,7 @@ std::vector<double> finiteNumbers(const Column &column)
     return numbers;
 }
 
-/// A round bucket width that gives about @p wanted buckets, and none between numbers that are next to each other.
+/// Returns a round bucket width that gives about @p wanted buckets, with no empty bucket between the two closest values.
 double roundSize(const std::vector<const Field *> &fields, double wanted)
 {
     std::vector<double> sorted;
@@ -31,14 +32,14 @@ double roundSize(const std::vector<const Field *> &fields, double wanted)
         if (sorted[i] > sorted[i - 1])
             nearest = std::min(nearest, sorted[i] - sorted[i - 1]);
     }
-    const double least = sorted.empty() ? 0 : (sorted.back() - sorted.front()) / std::max(wanted, 1.0);
-    if (!(least > 0) || !std::isfinite(least))
+    const double minimum = sorted.empty() ? 0 : (sorted.back() - sorted.front()) / std::max(wanted, 1.0);
+    if (!(minimum > 0) || !std::isfinite(minimum))
         return 1;
-    const double exponent = std::max(std::floor(std::log10(std::max(least, nearest))), -9.0);
+    const double exponent = std::max(std::floor(std::log10(std::max(minimum, nearest))), -9.0);
     const double power = std::pow(10, std::abs(exponent));
     for (const double step : {1.0, 2.0, 2.5, 4.0, 5.0}) {
         const double size = exponent < 0 ? step / power : step * power;
-        if (size > least && size >= nearest && size != 2.5)
+        if (size > minimum && size >= nearest && size != 2.5)
             return size;
     }
     return exponent < 0 ? 10 / power : 10 * power;
@@ -51,7 +52,7 @@ double bucketOf(double number, double size, double offset)
     return std::trunc(start) == start ? start : std::round(start * precision) / precision;
 }
 
-/// The bounds of buckets have the unit of the counted fields, and the decimals of their size.
+/// Bucket bounds have the unit of the counted fields, and as many decimals as the bucket size.
 Field boundField(std::string name, std::vector<double> bounds, const std::vector<const Field *> &fields, double size)
 {
     Field bound = plainField(std::move(name), Column::numbers(std::move(bounds)));
@@ -63,7 +64,7 @@ Field boundField(std::string name, std::vector<double> bounds, const std::vector
     return bound;
 }
 
-/// Only buckets with a value in them are rows.
+/// Only non-empty buckets become rows.
 Result<Frames> bucketsOf(const std::vector<const Field *> &fields, double size, double offset, bool combines)
 {
     const std::size_t columns = combines ? 1 : fields.size();
@@ -71,8 +72,7 @@ Result<Frames> bucketsOf(const std::vector<const Field *> &fields, double size, 
     for (std::size_t i = 0; i < fields.size(); ++i) {
         for (const double number : finiteNumbers(fields[i]->values)) {
             counts.try_emplace(bucketOf(number, size, offset), columns, 0.0).first->second[combines ? 0 : i] += 1;
-            if (const auto fits = checkSize(counts.size(), columns + 2); !fits)
-                return tl::unexpected(fits.error());
+            TRY(checkSize(counts.size(), columns + 2));
         }
     }
     std::vector<double> from, to;
@@ -104,12 +104,10 @@ Result<Frames> histogram(Frames frames, const TransformContext &context)
     }
     if (fields.empty())
         return Frames{};
-    const auto size = context.number(context.options["bucketSize"], "bucketSize", 0);
-    const auto count = context.number(context.options["bucketCount"], "bucketCount", 30);
-    const auto offset = context.number(context.options["bucketOffset"], "bucketOffset", 0);
-    if (!size || !count || !offset)
-        return tl::unexpected(!size ? size.error() : !count ? count.error() : offset.error());
-    return bucketsOf(fields, *size > 0 && std::isfinite(*size) ? *size : roundSize(fields, *count), std::isfinite(*offset) ? *offset : 0,
+    const auto size = TRY(context.number(context.options["bucketSize"], "bucketSize", 0));
+    const auto count = TRY(context.number(context.options["bucketCount"], "bucketCount", 30));
+    const auto offset = TRY(context.number(context.options["bucketOffset"], "bucketOffset", 0));
+    return bucketsOf(fields, size > 0 && std::isfinite(size) ? size : roundSize(fields, count), std::isfinite(offset) ? offset : 0,
                      context.options["combine"].boolean());
 }
 

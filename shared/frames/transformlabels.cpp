@@ -170,7 +170,8 @@ Result<Frames> joinByLabels(Frames frames, const TransformContext &context)
 {
     const std::string valueLabel = context.text("value");
     if (valueLabel.empty())
-        return fail(ErrorCode::InvalidInput, u"it needs the name of the label whose values become columns"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("transformations.labelMissing", u"it needs the name of the label whose values become columns"_s));
     std::vector<const Field *> fields;
     for (const Frame &frame : frames) {
         for (const Field &field : frame.fields) {
@@ -181,7 +182,7 @@ Result<Frames> joinByLabels(Frames frames, const TransformContext &context)
     if (std::ranges::none_of(frames, [](const Frame &frame) { return frame.rows() > 0; }))
         return frames;
     if (fields.empty())
-        return fail(ErrorCode::InvalidInput, u"no series has the label %1"_s.arg(fromUtf8(valueLabel)));
+        return fail(ErrorCode::InvalidInput, userText("transformations.labelNotFound", u"no series has the label %1"_s, valueLabel));
     std::vector<std::string> join = context.texts(context.options["join"]);
     if (join.empty())
         join = labelNamesOf(fields);

@@ -46,7 +46,8 @@ public:
             if (const auto fits = checkSize(m_rows, m_fields.size()); !fits)
                 return fits;
             if (m_comparisons > mostComparisons)
-                return fail(ErrorCode::TooLarge, u"too many rows are equal in the fields that all frames have"_s);
+                return fail(ErrorCode::TooLarge, userText("transformations.tooManyDuplicates",
+                                                          u"too many rows have equal values in the fields that all frames share"_s));
         }
         return {};
     }

@@ -1,3 +1,4 @@
+#include "base/try.h"
 #include "frames/fieldnames.h"
 #include "frames/transformcontext.h"
 
@@ -8,7 +9,7 @@
 namespace mdash {
 namespace {
 
-/// The frame's name, else those of its fields that are not times.
+/// Returns the frame's name, or else the names of its non-time fields.
 std::string seriesNameOf(Frame &frame)
 {
     if (!frame.name.empty())
@@ -22,7 +23,7 @@ std::string seriesNameOf(Frame &frame)
     return name;
 }
 
-/// A field of @p cells with the options of @p model, except its name.
+/// Creates a field from @p cells with the options of @p model, except its name.
 Field fieldLike(const Field &model, std::string name, const std::vector<SourceCell> &cells)
 {
     Field field{std::move(name), std::nullopt, gatheredColumn(cells, model.type()), model.config};
@@ -31,7 +32,7 @@ Field fieldLike(const Field &model, std::string name, const std::vector<SourceCe
     return field;
 }
 
-/// Groups of rows by the first key, within these by the second, and so on, each in the order of first appearance.
+/// Groups rows by the first key, then by the second, and so on. Groups are in order of first appearance.
 std::vector<std::vector<std::size_t>> nestedParts(const Frame &frame, const std::vector<std::size_t> &keys)
 {
     std::vector<std::vector<std::size_t>> parts = rowsByValues(frame, keys);
@@ -45,7 +46,7 @@ std::vector<std::vector<std::size_t>> nestedParts(const Frame &frame, const std:
     return parts;
 }
 
-/// The name that a field was given stands in for its own, so that labels are added to it.
+/// A display name replaces the field's own name, so that labels are appended to it.
 const std::string &givenNameOf(const Field &field)
 {
     const FieldConfig &config = field.config;
@@ -80,7 +81,7 @@ Frame partOf(const Frame &frame, const std::vector<std::size_t> &rows, const std
     return part;
 }
 
-/// Fields that were given a name would be alike in all @p parts: they get the labels or the frame's name added to it.
+/// Appends the labels or the frame name to display names, which would otherwise be the same in all @p parts.
 void distinguishGivenNames(Frames &parts)
 {
     Frames renamed = parts;
@@ -104,8 +105,7 @@ Result<void> addParts(Frames &result, const Frame &frame, const std::vector<std:
         return {};
     }
     const auto groups = nestedParts(frame, keys);
-    if (const auto fits = checkSize(result.size() + groups.size(), frame.fields.size() * cellsPerField); !fits)
-        return fits;
+    TRY(checkSize(result.size() + groups.size(), frame.fields.size() * cellsPerField));
     Frames parts;
     for (const std::vector<std::size_t> &rows : groups)
         parts.push_back(partOf(frame, rows, keys, options));
@@ -124,7 +124,7 @@ std::vector<std::size_t> fieldsOfType(const Frame &frame, FieldType type)
     return found;
 }
 
-/// The fields of a frame, as the long format needs them.
+/// The fields of a frame, arranged for conversion to the long format.
 struct WideFields
 {
     std::map<std::string, FieldType> valueTypes; // by name
@@ -148,12 +148,11 @@ struct WideFields
     }
 };
 
-/// A row for each time and set of labels: the time, the values, and then labels and strings, both ordered by name.
+/// Creates one row per time and label set. Columns are the time, then the values, then labels and strings. Both groups are sorted by name.
 Result<Frame> longFrame(const Frame &frame, std::size_t time)
 {
     const WideFields wide(frame, time);
-    if (const auto fits = checkSize(frame.rows() * wide.series.size(), 1 + wide.valueTypes.size() + wide.factors.size()); !fits)
-        return tl::unexpected(fits.error());
+    TRY(checkSize(frame.rows() * wide.series.size(), 1 + wide.valueTypes.size() + wide.factors.size()));
     const Field &times = frame.fields[time];
     const std::vector<std::size_t> order = orderOfNumbers(times.values);
     std::vector<std::size_t> rows;
@@ -189,8 +188,7 @@ Result<void> addSeriesFrames(Frames &result, const Frame &frame)
     const auto groups = rowsByValues(frame, texts);
     for (const std::size_t number : fieldsOfType(frame, FieldType::Number)) {
         const Field &field = frame.fields[number];
-        if (const auto fits = checkSize(result.size() + groups.size(), 2 * cellsPerField); !fits)
-            return fits;
+        TRY(checkSize(result.size() + groups.size(), 2 * cellsPerField));
         for (std::vector<std::size_t> rows : groups) {
             std::erase_if(rows, [&](std::size_t row) { return field.values.isAbsent(row) || frame.fields[0].values.isNull(row); });
             if (rows.empty())
@@ -214,22 +212,21 @@ Result<Frames> wideFrames(const Frames &frames)
     Frames series;
     for (const Frame &frame : frames) {
         const auto keys = frame.meta.type == "timeseries-long" ? fieldsOfType(frame, FieldType::String) : std::vector<std::size_t>();
-        if (const auto added = addParts(series, frame, keys, {}); !added)
-            return tl::unexpected(added.error());
+        TRY(addParts(series, frame, keys, {}));
     }
     auto wide = joinedFrames(std::move(series), {}, "outer");
     const auto time = wide && !wide->empty() ? firstFieldOf(wide->front(), FieldType::Time) : std::nullopt;
     if (time) {
         Frame &frame = wide->front() = withRows(wide->front(), orderOfNumbers(wide->front().fields[*time].values));
         frame.fields[*time].labels.reset();
-        const auto place = frame.fields.begin() + static_cast<std::ptrdiff_t>(*time);
-        std::rotate(frame.fields.begin(), place, place + 1);
+        const auto it = frame.fields.begin() + static_cast<std::ptrdiff_t>(*time);
+        std::rotate(frame.fields.begin(), it, it + 1);
         frame.meta.type = "timeseries-wide";
     }
     return wide;
 }
 
-/// A row for each number field of @p frames, which are the time series of one query.
+/// Creates one row per number field of @p frames, which are the time series of one query.
 Result<Frame> trendTable(const std::vector<const Frame *> &frames, const TransformContext &context)
 {
     const std::string &refId = frames.front()->refId;
@@ -249,8 +246,7 @@ Result<Frame> trendTable(const std::vector<const Frame *> &frames, const Transfo
         }
     }
     const std::vector<std::string> labels = labelNamesOf(fields);
-    if (const auto fits = checkSize(fields.size(), labels.size()); !fits)
-        return tl::unexpected(fits.error());
+    TRY(checkSize(fields.size(), labels.size()));
     Frame table{{}, refId, {}, {}};
     for (const std::string &label : labels)
         table.fields.push_back(labelField(fields, label));
@@ -274,8 +270,7 @@ Result<Frames> seriesToRows(Frames frames, const TransformContext &)
     std::vector<SourceCell> times, values;
     Column metrics(FieldType::String);
     for (Frame &frame : frames) {
-        if (const auto fits = checkSize(times.size() + frame.rows(), 3); !fits)
-            return tl::unexpected(fits.error());
+        TRY(checkSize(times.size() + frame.rows(), 3));
         const std::string name = seriesNameOf(frame);
         for (std::size_t row = 0; row < frame.rows(); ++row) {
             times.push_back({&timeOf(frame).values, row});
@@ -297,8 +292,7 @@ Result<Frames> partitionByValues(Frames frames, const TransformContext &context)
     Frames parts;
     for (Frame &frame : frames) {
         const std::vector<std::size_t> keys = matchingFields(matcher, frame, rememberedNames(frame));
-        if (const auto added = addParts(parts, frame, keys, context.options); !added)
-            return tl::unexpected(added.error());
+        TRY(addParts(parts, frame, keys, context.options));
     }
     return parts;
 }
@@ -313,13 +307,11 @@ Result<Frames> prepareTimeSeries(Frames frames, const TransformContext &context)
         const auto time = firstFieldOf(frame, FieldType::Time);
         if (!time)
             continue;
-        auto stacked = longFrame(frame, *time);
-        if (!stacked)
-            return tl::unexpected(stacked.error());
+        auto stacked = TRY(longFrame(frame, *time));
         if (format == "long")
-            result.push_back(*std::move(stacked));
-        else if (const auto added = addSeriesFrames(result, *stacked); !added)
-            return tl::unexpected(added.error());
+            result.push_back(std::move(stacked));
+        else
+            TRY(addSeriesFrames(result, stacked));
     }
     return result;
 }
@@ -335,15 +327,13 @@ Result<Frames> timeSeriesTable(Frames frames, const TransformContext &context)
                 result.push_back(frame);
             continue;
         }
-        const std::size_t place = places.emplace(frame.refId, places.size()).first->second;
+        const std::size_t position = places.emplace(frame.refId, places.size()).first->second;
         queries.resize(places.size());
-        queries[place].push_back(&frame);
+        queries[position].push_back(&frame);
     }
     for (const std::vector<const Frame *> &series : queries) {
-        auto table = trendTable(series, context);
-        if (!table)
-            return tl::unexpected(table.error());
-        result.push_back(*std::move(table));
+        auto table = TRY(trendTable(series, context));
+        result.push_back(std::move(table));
     }
     return result;
 }

@@ -1,3 +1,4 @@
+#include "base/try.h"
 #include "base/utf8.h"
 #include "frames/fieldnames.h"
 #include "frames/places.h"
@@ -14,7 +15,7 @@ namespace {
 constexpr double radiansPerDegree = std::numbers::pi / 180;
 constexpr double earthRadiusMetres = 6'371'008.8;
 
-/// What @p read says of each of @p places that is there.
+/// Creates a field with the result of @p read for each of @p places. Missing places give empty cells.
 template<class Places, class Read>
 Field fieldOfPlaces(std::string name, const Places &places, Read read)
 {
@@ -53,7 +54,7 @@ std::vector<std::optional<GeoLeg>> legsToNext(const GeoPoints &points)
     return legs;
 }
 
-/// The last row keeps the heading of the one before.
+/// The last row repeats the heading of the previous row.
 Field headingField(std::string name, const GeoPoints &points)
 {
     auto legs = legsToNext(points);
@@ -70,13 +71,11 @@ Result<Frames> fieldLookup(Frames frames, const TransformContext &context)
         const auto key = fieldNamed(frame, fieldDisplayNames(frame), context.text("lookupField"));
         if (!key)
             continue;
-        const auto found = lookUpPlaces(context.text("gazetteer"), frame.fields[*key].values);
-        if (!found)
-            return tl::unexpected(found.error());
+        const auto found = TRY(lookUpPlaces(context.text("gazetteer"), frame.fields[*key].values));
         frame.fields.insert(frame.fields.begin() + static_cast<std::ptrdiff_t>(*key) + 1,
-                            {fieldOfPlaces("id", *found, &GazetteerEntry::code), fieldOfPlaces("name", *found, &GazetteerEntry::name),
-                             fieldOfPlaces("lng", *found, [](const GazetteerEntry &entry) { return entry.point.longitude; }),
-                             fieldOfPlaces("lat", *found, [](const GazetteerEntry &entry) { return entry.point.latitude; })});
+                            {fieldOfPlaces("id", found, &GazetteerEntry::code), fieldOfPlaces("name", found, &GazetteerEntry::name),
+                             fieldOfPlaces("lng", found, [](const GazetteerEntry &entry) { return entry.point.longitude; }),
+                             fieldOfPlaces("lat", found, [](const GazetteerEntry &entry) { return entry.point.latitude; })});
     }
     return frames;
 }
@@ -87,7 +86,8 @@ Result<Frames> spatial(Frames frames, const TransformContext &context)
     const JsonValue calculate = context.options["calculate"];
     const std::string work = action == "calculate" ? std::string(calculate["calc"].string("heading")) : action;
     if (work != "prepare" && work != "heading" && work != "distance")
-        return fail(ErrorCode::InvalidInput, u"%1 is not possible, only prepare, heading and distance are"_s.arg(fromUtf8(work)));
+        return fail(ErrorCode::InvalidInput, userText("transformations.unsupportedSpatialOperation",
+                                                      u"%1 is not supported, only prepare, heading and distance are"_s, work));
     std::size_t withoutPlaces = 0;
     for (Frame &frame : frames) {
         const auto points = locateRows(frame, context.options["source"]);

@@ -12,6 +12,6 @@ endforeach()
 mdash_add_library(mdash_languages SOURCES language.cpp LINKS mdash_base)
 qt_add_resources(mdash_languages mdash_language_files PREFIX /languages BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${catalogues})
 
-# For the programs that show what a node says; no part of the node.
-mdash_add_library(mdash_nodesentences SOURCES nodesentences.cpp LINKS mdash_base)
-target_include_directories(mdash_nodesentences PRIVATE ${PROJECT_SOURCE_DIR}/translations)
+# For the console and the renderer, which translate server texts; not linked into the server.
+mdash_add_library(mdash_servertexts SOURCES servertexts.cpp LINKS mdash_base)
+target_include_directories(mdash_servertexts PRIVATE ${PROJECT_SOURCE_DIR}/translations)

@@ -8,22 +8,22 @@
 
 namespace mdash {
 
-/// One of the languages that the program was built with, and its texts. Tags are those of BCP 47: `de`, `zh-CN`.
+/// One of the languages that are built into the program, with its translations. Tags follow BCP 47: `de`, `zh-CN`.
 class Language
 {
 public:
-    /// The first of @p wanted that there is; English if there is none.
+    /// Selects the first available language of @p wanted, or English if none is available.
     explicit Language(const QStringList &wanted);
 
-    /// English first.
+    /// The available tags, English first.
     [[nodiscard]] static QStringList tags();
-    /// The tag that serves those who want @p wanted: itself, or one of the same language and script.
+    /// Returns the best available tag for @p wanted: the same tag, or one with the same language and script.
     [[nodiscard]] static std::optional<QString> nearest(const QString &wanted);
 
     [[nodiscard]] const QString &tag() const { return m_tag; }
-    /// In its own words.
+    /// The language's native name.
     [[nodiscard]] QString name() const;
-    /// @p english itself where it is not translated. lupdate finds the literals of a call.
+    /// Returns @p english if there is no translation. lupdate extracts the literal arguments of each call.
     [[nodiscard]] QString translate(const char *context, const char *english) const;
     [[nodiscard]] QTranslator &translator() { return *m_translator; }
 

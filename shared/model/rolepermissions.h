@@ -5,8 +5,8 @@
 
 namespace mdash {
 
-/// What every viewer and every editor may do with a folder or a dashboard.
-struct RoleRights
+/// The permissions of the Viewer and Editor roles on a folder or dashboard.
+struct RolePermissions
 {
     Right viewer = Right::None, editor = Right::None;
 

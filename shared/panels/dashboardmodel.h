@@ -228,7 +228,7 @@ struct DashboardModel
     std::vector<AnnotationModel> annotations;
     std::vector<LinkModel> links;
     std::vector<PanelModel> panels; // in the order of the JSON; panels of collapsed rows are within their row
-    std::vector<std::string> notices; // what could not be taken over, as sentences
+    UserTextList notices; // what could not be taken over, as sentences
 };
 
 using DashboardModelPtr = std::shared_ptr<const DashboardModel>;

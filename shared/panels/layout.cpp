@@ -55,7 +55,7 @@ public:
             PanelInstance heading{.panel = &row, .grid = {0, 0, gridColumns, 1}};
             if (!row.repeat.empty())
                 heading.repeatIndex = static_cast<int>(i);
-            clones.make(heading, i);
+            clones.create(heading, i);
             placeRow(section, std::move(heading));
         }
     }
@@ -92,7 +92,7 @@ private:
             PanelInstance clone = instance;
             if (!panel.repeat.empty() || (instance.row && instance.row->repeatIndex))
                 clone.repeatIndex = m_count[panel.id]++;
-            clones.make(clone, i);
+            clones.create(clone, i);
             m_placed.add(std::move(clone));
         }
     }

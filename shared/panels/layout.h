@@ -28,7 +28,7 @@ struct PanelInstance
     bool collapsed = false; // rows
     int hiddenPanels = 0;   // of a collapsed row
     std::vector<std::pair<std::string, ScopeValue>> scoped; // the repeats' variables, each with its one value here
-    std::string notice{}; // for the panel to say: its repeat was cut
+    UserText notice{}; // for the panel to say: its repeat was cut
     std::optional<bool> shownWithData{}; // its rule shows it only if it has data, or only if it has none
     std::string tabParameter{}, tabSlug{}; // how an address chooses this tab; one that is not chosen is `collapsed`
 };
@@ -36,7 +36,7 @@ struct PanelInstance
 struct Layout
 {
     std::vector<PanelInstance> instances; // in reading order
-    std::vector<std::string> notices;
+    UserTextList notices;
     bool isSettled = true; // false while a rule or repeat of a section waits for its variable
 };
 

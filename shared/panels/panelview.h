@@ -611,7 +611,7 @@ struct CanvasBody
 struct PanelError
 {
     std::string messageId;
-    std::string message;
+    UserText message;
     std::string hint;
     std::string refId;
     std::string source{}; // name of the data source, if the source failed and not the query
@@ -649,7 +649,7 @@ struct PanelView
     std::optional<view::PanelError> error;
     std::vector<view::QueryInfo> queries;
     std::optional<std::size_t> count; // series, slices, bars, values or rows shown; absent for text and lists
-    std::string timeInfo;
+    UserText timeInfo;
     std::string noValue; // what the panel says in place of "no data", if it says so itself
     view::Body body;
 

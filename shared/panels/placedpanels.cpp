@@ -3,40 +3,44 @@
 #include <algorithm>
 #include <utility>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostClones = 100;
-constexpr std::size_t mostInstances = 2'000;
-constexpr std::size_t mostLayoutNotices = 5;
+constexpr std::size_t maxClones = 100;
+constexpr std::size_t maxInstances = 2'000;
+constexpr qsizetype maxLayoutNotices = 5;
 
 } // namespace
 
 Clones::Clones(std::optional<std::vector<ScopeValue>> all)
     : values(std::move(all).value_or(std::vector<ScopeValue>())), total(values.size())
 {
-    values.resize(std::min(total, mostClones));
+    values.resize(std::min(total, maxClones));
     values.shrink_to_fit();
 }
 
-void Clones::make(PanelInstance &instance, std::size_t index) const
+void Clones::create(PanelInstance &instance, std::size_t index) const
 {
     const PanelModel &panel = *instance.panel;
     if (values.empty())
         return;
     instance.scoped.emplace_back(panel.repeat, values[index]);
     if (total > values.size() && (index == 0 || index + 1 == values.size()))
-        instance.notice = (panel.isTab     ? "Tab \""
-                           : panel.isRow() ? "Row \""
-                                           : "Panel \"") +
-                          panel.title + "\" repeats for " + std::to_string(total) + " values; the first " + std::to_string(mostClones) +
-                          " are shown";
+        instance.notice = panel.isTab ? userText("panels.tabRepeatLimited", u"Tab \"%1\" repeats for %2 values; the first %3 are shown"_s,
+                                                 panel.title, total, maxClones)
+                          : panel.isRow()
+                              ? userText("panels.rowRepeatLimited", u"Row \"%1\" repeats for %2 values; the first %3 are shown"_s,
+                                         panel.title, total, maxClones)
+                              : userText("panels.panelRepeatLimited", u"Panel \"%1\" repeats for %2 values; the first %3 are shown"_s,
+                                         panel.title, total, maxClones);
     if (panel.repeatsVertically || panel.isRow())
         return;
     const int perRow = std::min(static_cast<int>(values.size()), panel.maxPerRow);
-    const int place = static_cast<int>(index) % perRow; // widths differ by a column where the row does not divide evenly
-    instance.grid.x = gridColumns * place / perRow;
-    instance.grid.w = gridColumns * (place + 1) / perRow - instance.grid.x;
+    const int position = static_cast<int>(index) % perRow; // widths differ by one column if the row does not divide evenly
+    instance.grid.x = gridColumns * position / perRow;
+    instance.grid.w = gridColumns * (position + 1) / perRow - instance.grid.x;
 }
 
 void sortForReading(std::vector<const PanelModel *> &panels)
@@ -57,12 +61,12 @@ int PlacedPanels::topOfRepeatLine(const PanelInstance &instance) const
 
 int PlacedPanels::add(PanelInstance instance, std::optional<int> y)
 {
-    if (m_layout.instances.size() == mostInstances)
+    if (m_layout.instances.size() == maxInstances)
         cut();
     if (m_isFull)
         return 0;
-    std::vector<std::string> &notices = m_layout.notices;
-    if (!instance.notice.empty() && notices.size() < mostLayoutNotices && std::ranges::count(notices, instance.notice) == 0)
+    UserTextList &notices = m_layout.notices;
+    if (!instance.notice.isEmpty() && notices.size() < maxLayoutNotices && !notices.contains(instance.notice))
         notices.push_back(instance.notice);
     const int top = topOfRepeatLine(instance);
     GridPos &grid = m_layout.instances.emplace_back(std::move(instance)).grid;
@@ -76,8 +80,8 @@ void PlacedPanels::cut()
 {
     if (std::exchange(m_isFull, true))
         return;
-    m_layout.notices.push_back("The dashboard has or repeats to more than " + std::to_string(mostInstances) +
-                               " panels; the rest is left out");
+    m_layout.notices.push_back(
+        userText("panels.tooMany", u"The dashboard has more than %1 panels, including repeats; the rest are not shown"_s, maxInstances));
     if (!m_layout.instances.empty())
         m_layout.instances.back().notice = m_layout.notices.back();
 }

@@ -6,36 +6,36 @@
 
 namespace mdash {
 
-/// The values of a repeat that are shown.
+/// The values of a repeat variable that are shown.
 struct Clones
 {
     explicit Clones(std::optional<std::vector<ScopeValue>> all = {});
 
-    /// Without values a panel stands once.
+    /// Without values, the panel is shown once.
     [[nodiscard]] std::size_t count() const { return std::max<std::size_t>(values.size(), 1); }
-    /// Gives @p instance value @p index, its columns and, where values are left out, the sentence that says so.
-    void make(PanelInstance &instance, std::size_t index) const;
+    /// Sets the value @p index and the grid columns of @p instance. Adds a notice if values are omitted.
+    void create(PanelInstance &instance, std::size_t index) const;
 
     std::vector<ScopeValue> values;
     std::size_t total = 0;
 };
 
-/// From top to bottom, then from left to right.
+/// Sorts from top to bottom, then from left to right.
 void sortForReading(std::vector<const PanelModel *> &panels);
 
-/// A layout that is being made: places panels one after the other, each as high as what stands above it allows.
+/// Builds a layout. Places panels one by one, each as far up as the panels above it allow.
 class PlacedPanels
 {
 public:
-    /// The row of the grid that it got. More than a page can show are left out.
+    /// Returns the grid row of the panel. Panels beyond the limit of a page are omitted.
     int add(PanelInstance instance, std::optional<int> y = {});
-    /// Takes no more, and says so.
+    /// Stops accepting panels and adds a notice.
     void cut();
     [[nodiscard]] bool isFull() const { return m_isFull; }
     [[nodiscard]] Layout take() { return std::move(m_layout); }
 
 private:
-    /// Clones that stand side by side share one line below everything before them, so that they read in order. 0 for other panels.
+    /// Side-by-side clones share one line below all earlier panels, so that they read in order. Returns 0 for other panels.
     [[nodiscard]] int topOfRepeatLine(const PanelInstance &instance) const;
 
     std::array<int, gridColumns> m_used{};

@@ -12,13 +12,14 @@
 namespace mdash {
 namespace {
 
-/// Whose variables @p panel sees: a section also its own.
+/// Returns the innermost section whose variables @p panel sees. A section also sees its own variables.
 qint64 ownSectionOf(const PanelModel &panel)
 {
     return panel.isRow() ? panel.id : panel.section;
 }
 
-/// Small letters and digits, with a dash for all else. Addresses are compared so too, since releases of the field spell them differently.
+/// Keeps letters (in lower case) and digits, and replaces the rest with dashes. Slugs from URLs are normalised in the same way, because
+/// Grafana releases spell them differently.
 std::string slugOfSection(std::string_view title)
 {
     QString slug;
@@ -27,8 +28,7 @@ std::string slugOfSection(std::string_view title)
     return slug.simplified().replace(u' ', u'-').toStdString();
 }
 
-/// Panels and sections by what holds them, and their clones. The index of a clone is a number whose digits are those of the repeats
-/// around it.
+/// Panels and sections by parent, and their clones. A clone's index is a number whose digits are the indexes of the enclosing repeats.
 class SectionTree
 {
 public:
@@ -57,22 +57,22 @@ public:
         return m_clones[variable];
     }
 
-    /// @p outer has no panel for the dashboard itself. nullopt beyond the largest index.
+    /// At the top level, @p outer has no panel. Returns nullopt beyond the maximum index.
     std::optional<PanelInstance> cloneOf(const PanelModel &panel, const PanelInstance &outer, std::size_t index)
     {
         const Clones &clones = clonesOf(panel);
         const std::size_t number = static_cast<std::size_t>(outer.repeatIndex.value_or(0)) * clones.count() + index;
-        if (number > largestRepeatIndex)
+        if (number > maxRepeatIndex)
             return std::nullopt;
         PanelInstance instance{.panel = &panel, .grid = panel.grid, .scoped = outer.scoped};
         if (outer.repeatIndex || !panel.repeat.empty())
             instance.repeatIndex = static_cast<int>(number);
         if (outer.panel)
             instance.row = {outer.panel->id, outer.repeatIndex};
-        std::erase_if(instance.scoped, [&](const auto &value) { // a section's own variable hides the repeats around it
+        std::erase_if(instance.scoped, [&](const auto &value) { // a section's own variable shadows the enclosing repeats
             return m_variables.meantBy(value.first, ownSectionOf(panel)) != m_variables.meantBy(value.first, panel.section);
         });
-        clones.make(instance, index);
+        clones.create(instance, index);
         return instance;
     }
 
@@ -118,12 +118,12 @@ public:
         if (m_isSpent)
             m_placed.cut();
         Layout layout = m_placed.take();
-        layout.isSettled = m_isSettled;
+        layout.isSettled = m_isFinal;
         return layout;
     }
 
 private:
-    /// @p path: the slugs of @p outer and the sections around it, each with a dash behind it.
+    /// @p path has the slugs of @p outer and its enclosing sections, each followed by a dash.
     void placeWithin(const PanelInstance &outer, const std::string &path)
     {
         std::vector<PanelInstance> shown = shownWithin(outer);
@@ -144,18 +144,18 @@ private:
 
     std::vector<PanelInstance> shownWithin(const PanelInstance &outer)
     {
-        constexpr int mostSteps = 20'000;
+        constexpr int maxSteps = 20'000;
         std::vector<PanelInstance> shown;
         for (const PanelModel *panel : m_tree.within(outer.panel ? outer.panel->id : 0)) {
             std::vector<std::string> names = panel->isRow() ? referencedNames(panel->title) : std::vector<std::string>();
             names.push_back(panel->repeat);
             for (const ShowRule::Test &test : panel->rule.tests)
                 names.push_back(test.variable);
-            m_isSettled = m_isSettled && m_variables.isDone(names, ownSectionOf(*panel));
+            m_isFinal = m_isFinal && m_variables.isDone(names, ownSectionOf(*panel));
             for (std::size_t i = 0; i < m_tree.clonesOf(*panel).count(); ++i) {
                 auto clone = m_tree.cloneOf(*panel, outer, i);
-                m_isSpent = m_isSpent || !clone || ++m_steps > mostSteps || m_deadline.hasExpired();
-                if (!clone || m_isSpent || !m_isSettled || m_placed.isFull())
+                m_isSpent = m_isSpent || !clone || ++m_steps > maxSteps || m_deadline.hasExpired();
+                if (!clone || m_isSpent || !m_isFinal || m_placed.isFull())
                     return shown;
                 if (passesRule(*clone))
                     shown.push_back(*std::move(clone));
@@ -230,16 +230,16 @@ private:
     {
         const int fitting = grid && m_choice.width ? static_cast<int>(*m_choice.width) / grid->minWidth : gridColumns;
         const int columns = std::clamp(std::min(fitting, static_cast<int>(panels.size())), 1, grid ? grid->columns : 1);
-        int place = 0;
-        std::optional<int> line; // of an automatic grid
+        int position = 0;
+        std::optional<int> line; // current line of an automatic grid
         for (PanelInstance &panel : panels) {
             if (grid) {
-                panel.grid.x = gridColumns * place / columns;
-                panel.grid.w = gridColumns * (place + 1) / columns - panel.grid.x;
-                place = (place + 1) % columns;
+                panel.grid.x = gridColumns * position / columns;
+                panel.grid.w = gridColumns * (position + 1) / columns - panel.grid.x;
+                position = (position + 1) % columns;
             }
             const int y = m_placed.add(std::move(panel), line);
-            line = place > 0 ? std::optional(y) : std::nullopt;
+            line = position > 0 ? std::optional(y) : std::nullopt;
         }
     }
 
@@ -249,10 +249,10 @@ private:
     std::map<std::string, std::string> m_tabs;
     std::vector<PanelInstance::Row> m_revealed;
     PlacedPanels m_placed;
-    QDeadlineTimer m_deadline{5'000}; // for the patterns of rules
-    int m_steps = 0; // clones that were looked at, hidden ones too
+    QDeadlineTimer m_deadline{5'000}; // for the regular expressions of show rules
+    int m_steps = 0; // clones examined so far, including hidden ones
     bool m_isSpent = false;
-    bool m_isSettled = true;
+    bool m_isFinal = true;
 };
 
 } // namespace

@@ -5,27 +5,27 @@
 
 namespace mdash {
 
-inline constexpr int largestRepeatIndex = 1'000'000'000;
+inline constexpr int maxRepeatIndex = 1'000'000'000;
 
-/// How a viewer looks at a dashboard that has sections.
+/// A viewer's selections in a dashboard with sections.
 struct SectionChoice
 {
-    std::map<qint64, bool> openRows; // against what is saved
-    std::map<std::string, std::string> tabs; // slugs by parameter: `dtab`, and within sections `<their slugs>-dtab`
-    std::optional<PanelInstance::Row> revealed; // a panel whose rows and tabs are open whatever else is chosen
-    bool everyTab = false; // all tabs, one under another
+    std::map<qint64, bool> openRows; // overrides the saved state
+    std::map<std::string, std::string> tabs; // slugs by URL parameter: `dtab`, or `<section slugs>-dtab` inside sections
+    std::optional<PanelInstance::Row> revealed; // a panel whose rows and tabs are opened regardless of other selections
+    bool everyTab = false; // lay out all tabs, one below the other
     Millis range{};
-    std::optional<double> width; // of the window in pixels, for the columns of automatic grids
+    std::optional<double> width; // window width in pixels, for the columns of automatic grids
 };
 
-/// The values of the repeats of @p instance over the variables that hold where it stands.
+/// Returns the variables that apply at the position of @p instance, overridden by the values of its repeats.
 [[nodiscard]] Scope scopeOfInstance(const PanelInstance &instance, const VariableResolver &variables);
 
-/// As layOut(), for rows and tabs within each other: what their rules hide and what is in closed ones is left out. A clone has the same
-/// repeatIndex whichever tabs are open.
+/// Like layOut(), but for nested rows and tabs. Omits what show rules hide and the contents of closed sections. A clone's repeatIndex does
+/// not depend on which tabs are open.
 [[nodiscard]] Layout layOutSections(const DashboardModel &dashboard, const VariableResolver &variables, const SectionChoice &choice);
 
-/// Those of the panels @p wanted that exist, wherever they stand and whatever rules say.
+/// Returns those of the @p wanted panels that exist, regardless of their section and of show rules.
 [[nodiscard]] std::vector<PanelInstance> findInSections(const DashboardModel &dashboard, const VariableResolver &variables,
                                                         const std::vector<PanelInstance::Row> &wanted);
 

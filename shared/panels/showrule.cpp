@@ -3,7 +3,7 @@
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/regex.h"
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "panels/variables/variablechoice.h"
 
 namespace mdash {
@@ -23,7 +23,7 @@ std::optional<bool> variableFits(const ShowRule::Test &test, const Scope &scope)
     const auto pattern = Regex::compile(test.value);
     if (!pattern)
         return std::nullopt;
-    RegexWatch watch(std::chrono::milliseconds(100)); // a dashboard has a rule for each panel
+    RegexBudget watch(std::chrono::milliseconds(100)); // short, because a dashboard may have a rule for each panel
     const bool fits = std::ranges::any_of(values, [&pattern](const std::string &value) { return pattern->matches(value); });
     return watch.hasFailed() ? std::nullopt : std::optional(fits);
 }
@@ -42,14 +42,14 @@ std::optional<bool> outcomeOfShowTest(const ShowRule::Test &test, const Scope &s
 
 bool isShownBy(const ShowRule &rule, const Scope &scope, Millis range, std::optional<bool> hasData)
 {
-    int made = 0, held = 0;
+    int created = 0, held = 0;
     for (const ShowRule::Test &test : rule.tests) {
         if (const auto outcome = outcomeOfShowTest(test, scope, range, hasData)) {
-            ++made;
+            ++created;
             held += *outcome != test.isNegated ? 1 : 0;
         }
     }
-    return made == 0 || (rule.needsAll ? held == made : held > 0) != rule.hides;
+    return created == 0 || (rule.needsAll ? held == created : held > 0) != rule.hides;
 }
 
 } // namespace mdash

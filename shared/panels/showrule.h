@@ -6,9 +6,9 @@
 
 namespace mdash {
 
-/// Whether @p rule shows what it belongs to, with the variables of @p scope and a time range of the length @p range.
-/// A test that cannot be made does not count: an unknown variable, a bad pattern or duration, data of a row (no @p hasData).
-/// Of several chosen values one must fit.
+/// Whether @p rule shows its panel or section, given the variables of @p scope and a time range of length @p range. Conditions that cannot
+/// be evaluated are ignored: an unknown variable, an invalid pattern or duration, or a data condition on a row (no @p hasData). If a
+/// variable has several selected values, one match is enough.
 [[nodiscard]] bool isShownBy(const ShowRule &rule, const Scope &scope, Millis range, std::optional<bool> hasData);
 
 } // namespace mdash

@@ -10,6 +10,8 @@
 #include <cmath>
 #include <limits>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -23,10 +25,10 @@ std::vector<Override> readOverrides(const JsonValue &json, bool nested, std::vec
 {
     std::vector<Override> overrides;
     for (const JsonValue &one : json.elements()) {
-        std::string error;
+        UserText error;
         auto matcher = FieldMatcher::read(one["matcher"], error);
-        if (!error.empty())
-            notices.push_back({"warning", "An override is left out: " + error});
+        if (!error.isEmpty())
+            notices.push_back({"warning", userText("panels.overrideIgnored", u"An override is ignored: %1"_s, error)});
         if (const std::string_view scope = one["matcher"]["scope"].string("series");
             !matcher || (scope != "series" && !(nested && scope == "nested")))
             continue;

@@ -13,6 +13,8 @@
 #include <map>
 #include <numeric>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -178,10 +180,10 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
     std::vector<Row> rows = rowsOf(sparse.empty() ? input.frames : sparse);
     if (rows.empty())
         return std::nullopt;
-    if (rows.size() > mostBucketRows) {
+    if (rows.size() > maxBucketRows) {
         notices.push_back(
-            {"warning", "The first " + std::to_string(mostBucketRows) + " of " + std::to_string(rows.size()) + " series are shown."});
-        rows.resize(mostBucketRows);
+            {"warning", userText("panels.seriesLimited", u"The first %1 of %2 series are shown."_s, maxBucketRows, rows.size())});
+        rows.resize(maxBucketRows);
     }
     std::vector<TimedValues> series;
     for (const Row &row : rows)
@@ -190,7 +192,7 @@ std::optional<BucketGrid> givenBuckets(const ViewInput &input, std::vector<Notic
     const JoinedSeries joined = joinOnTime(series);
     if (joined.times.empty())
         return std::nullopt;
-    const auto wanted = std::min(mostBucketColumns, static_cast<std::size_t>(std::max(input.context.width, 1)));
+    const auto wanted = std::min(maxBucketColumns, static_cast<std::size_t>(std::max(input.context.width, 1)));
     const std::size_t group = (joined.times.size() + wanted - 1) / wanted;
     BucketGrid grid;
     grid.x = columnsAt(joined.times, group, usualStep(joined.times), input.context);

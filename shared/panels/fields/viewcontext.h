@@ -22,7 +22,7 @@ struct ViewContext
     int height = 320;
     bool inspect = false;         // all points, nothing reduced
     const Scope *scope = nullptr; // variables and built-ins; nullptr: nothing is replaced
-    std::string timeInfo;         // words beside the title, such as "last 6 hours"
+    UserText timeInfo; // words beside the title, such as "last 6 hours"
     std::optional<int> frame{}; // that the viewer chose in a table
 
     [[nodiscard]] FormatContext format() const { return {zone, now}; }

@@ -16,7 +16,7 @@ bool lacksPoints(const std::vector<std::int64_t> &times, double step, double fro
 } // namespace
 
 FilledSeries withGapsFilled(const Column &times, const Column &values, std::optional<double> stepMs, const TimeRange &range,
-                            std::optional<double> filler, std::size_t mostAdded)
+                            std::optional<double> filler, std::size_t maxAdded)
 {
     const double step = stepMs.value_or(0);
     const auto from = static_cast<double>(range.from.time_since_epoch().count());
@@ -27,7 +27,7 @@ FilledSeries withGapsFilled(const Column &times, const Column &values, std::opti
     FilledSeries filled{Column(FieldType::Time), Column(FieldType::Number)};
     std::size_t added = 0;
     const auto addMissing = [&](double first, double end) {
-        for (double time = first; hasGaps && time < end && std::abs(time) < 9e15 && (time == first || added < mostAdded);
+        for (double time = first; hasGaps && time < end && std::abs(time) < 9e15 && (time == first || added < maxAdded);
              time += step, ++added) {
             filled.times.append(static_cast<std::int64_t>(time));
             filler ? filled.values.append(*filler) : filled.values.appendNull();

@@ -13,9 +13,9 @@ struct FilledSeries
     Column values;
 };
 
-/// A series of numbers with a row for every point that is missing within @p range, if its points are due every @p stepMs. Those
-/// rows, and nulls, hold @p filler or null. Beyond @p mostAdded rows, each further gap gets one row.
+/// Returns a number series with a row for each missing point in @p range, given that points are expected every @p stepMs. Added rows and
+/// nulls get @p filler, or null without one. After @p maxAdded rows, each further gap gets only one row.
 [[nodiscard]] FilledSeries withGapsFilled(const Column &times, const Column &values, std::optional<double> stepMs, const TimeRange &range,
-                                          std::optional<double> filler, std::size_t mostAdded);
+                                          std::optional<double> filler, std::size_t maxAdded);
 
 } // namespace mdash

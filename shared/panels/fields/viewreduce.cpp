@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -160,7 +162,7 @@ std::vector<SingleValue> singleValues(const ViewInput &input, std::vector<Notice
     if (total > values.size()) {
         const bool isIntended = rows && asked >= 1 && asked <= mostValues;
         notices.push_back({isIntended ? "info" : "warning",
-                           "The first " + std::to_string(values.size()) + " of " + std::to_string(total) + " values are shown."});
+                           userText("panels.valuesLimited", u"The first %1 of %2 values are shown."_s, values.size(), total)});
     }
     return values;
 }

@@ -60,7 +60,11 @@ const DataSourceEntry *DataSourceList::defaultOf(std::string_view type) const
 Error sourceNotFound(const SourceRef &ref)
 {
     const std::string &named = ref.uid.empty() ? ref.type : ref.uid;
-    return {ErrorCode::NotFound, named.empty() ? u"Data source not found"_s : u"Data source not found: %1"_s.arg(fromUtf8(named)), u"datasources.notFound"_s, {}};
+    return {ErrorCode::NotFound,
+            named.empty() ? userText("datasources.notFound", u"Data source not found"_s)
+                          : userText("panels.dataSourceNotFound", u"Data source not found: %1"_s, named),
+            u"datasources.notFound"_s,
+            {}};
 }
 
 std::string_view plainSourceType(std::string_view type)

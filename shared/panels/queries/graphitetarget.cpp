@@ -1,6 +1,7 @@
 #include "panels/queries/graphitetarget.h"
 
 #include "base/asciitext.h"
+#include "base/try.h"
 #include "base/utf8.h"
 
 using namespace Qt::StringLiterals;
@@ -11,7 +12,7 @@ namespace {
 
 Result<void> appendGraphiteTarget(std::string &out, std::string_view text, const QueryModels &others, int &referencesLeft)
 {
-    constexpr std::size_t longestTarget = 1u << 20;
+    constexpr std::size_t maxTargetLength = 1u << 20;
     char quote = 0;
     for (std::size_t at = 0; at < text.size(); ++at) {
         const char c = text[at];
@@ -26,12 +27,13 @@ Result<void> appendGraphiteTarget(std::string &out, std::string_view text, const
         const std::string_view refId(rest.begin(), std::ranges::find_if_not(rest, isWord));
         const auto other = others.find(refId);
         if (other == others.end())
-            return fail(ErrorCode::InvalidInput, u"target refers to #%1: expected the refId of another query"_s.arg(fromUtf8(refId)));
-        if (--referencesLeft < 0 || out.size() > longestTarget)
             return fail(ErrorCode::InvalidInput,
-                        u"target refers to #%1 in a circle, or to more than 200 queries or 1 MiB"_s.arg(fromUtf8(refId)));
-        if (auto done = appendGraphiteTarget(out, other->second["target"].string(), others, referencesLeft); !done)
-            return done;
+                        userText("graphite.unknownReference", u"target refers to #%1: expected the refId of another query"_s, refId));
+        if (--referencesLeft < 0 || out.size() > maxTargetLength)
+            return fail(ErrorCode::InvalidInput,
+                        userText("graphite.circularReference",
+                                 u"target has a circular reference to #%1, or expands to more than 200 queries or 1 MiB"_s, refId));
+        TRY(appendGraphiteTarget(out, other->second["target"].string(), others, referencesLeft));
         at += refId.size();
     }
     return {};

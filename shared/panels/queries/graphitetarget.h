@@ -8,8 +8,8 @@ namespace mdash {
 
 using QueryModels = std::map<std::string, JsonValue, std::less<>>; // by refId
 
-/// The `target` of @p model with the text of @p others in place of `#A`; its `targetFull` if one of them is not there.
-/// Fails with InvalidInput for a reference that leads nowhere or in a circle.
+/// Returns the `target` of @p model with references such as `#A` replaced from @p others, or its `targetFull` if a referenced query is
+/// missing. Fails with InvalidInput for a reference that cannot be resolved or is circular.
 [[nodiscard]] Result<std::string> wholeGraphiteTarget(const JsonValue &model, const QueryModels &others);
 
 } // namespace mdash

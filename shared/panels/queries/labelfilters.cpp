@@ -39,16 +39,17 @@ std::string matcherText(std::string_view value)
 
 Result<std::string> matcherOf(const LabelFilter &filter)
 {
-    const auto refused = [](QStringView what, const std::string &got) {
-        return fail(ErrorCode::InvalidInput, u"Filter: expected %1, got \"%2\""_s.arg(what, QString::fromStdString(got).left(100)));
+    const auto refused = [](const UserText &what, const std::string &got) {
+        return fail(ErrorCode::InvalidInput,
+                    userText("panels.invalidFilter", u"Filter: expected %1, got \"%2\""_s, what, QString::fromStdString(got).left(100)));
     };
     if (!isLabelName(filter.label))
-        return refused(u"the name of a label", filter.label);
+        return refused(userText("expected.labelName", u"a label name"_s), filter.label);
     const std::string &operation = filter.operation;
     if (operation == "=" || operation == "!=" || operation == "=~" || operation == "!~")
         return filter.label + operation + matcherText(filter.values.front());
     if (operation != "=|" && operation != "!=|")
-        return refused(u"one of = != =~ !~", operation);
+        return refused(userText("expected.matchOperator", u"one of = != =~ !~"_s), operation);
     std::string choices;
     for (const std::string &value : filter.values)
         choices += (choices.empty() ? "" : "|") + escaped(value, "\\^$*+?.()|[]{}", "\\");

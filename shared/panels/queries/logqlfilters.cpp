@@ -8,7 +8,8 @@
 namespace mdash {
 namespace {
 
-/// @p query, as long as before, with spaces for comments, quotes for the content of strings, and letters for the braces of `${macro}`.
+/// Returns a masked copy of @p query with the same length. Comments become spaces, string contents become quotes, and the braces of
+/// `${macro}` become letters.
 std::string logQlCodeOf(std::string_view query)
 {
     std::string code(query);
@@ -39,7 +40,7 @@ std::string_view firstLogQlWord(std::string_view code)
     return {code.begin(), std::ranges::find_if_not(code, isWord)};
 }
 
-/// Where the stage that begins at @p at ends: at the next stage, at the range, or at the end of the log expression.
+/// Returns the end of the stage that starts at @p at: the next stage, the range, or the end of the log expression.
 std::size_t endOfLogQlStage(std::string_view code, std::size_t at)
 {
     for (int depth = 0; at < code.size(); ++at) {
@@ -50,12 +51,12 @@ std::size_t endOfLogQlStage(std::string_view code, std::size_t at)
     return at;
 }
 
-/// The end of the last parser, label filter or label_format of the pipeline at @p at; 0 if the pipeline has no parser.
+/// Returns the end of the last parser, label filter or label_format of the pipeline at @p at, or 0 if the pipeline has no parser.
 std::size_t logQlFilterPlace(std::string_view code, std::size_t at)
 {
     static const std::set<std::string_view> parsers{"json", "logfmt", "regexp", "pattern", "unpack"};
     static const std::set<std::string_view> passed{"line_format", "decolorize", "drop", "keep", "unwrap"};
-    std::size_t place = 0;
+    std::size_t position = 0;
     bool hasParser = false;
     for (at = endOfLogQlStage(code, at); at < code.size() && (code[at] == '|' || code[at] == '[');) {
         const std::size_t end = endOfLogQlStage(code, at + 1);
@@ -63,10 +64,10 @@ std::size_t logQlFilterPlace(std::string_view code, std::size_t at)
         const bool isLineFilter = stage.find_first_of("=~>") == 0;
         hasParser = hasParser || (code[at] == '|' && parsers.contains(word));
         if (code[at] == '|' && !isLineFilter && !passed.contains(word))
-            place = code.find_last_not_of(" \t\r\n", end - 1) + 1;
+            position = code.find_last_not_of(" \t\r\n", end - 1) + 1;
         at = end;
     }
-    return hasParser ? place : 0;
+    return hasParser ? position : 0;
 }
 
 std::set<std::string_view> logQlSelectorLabels(std::string_view selector)
@@ -87,24 +88,24 @@ std::string withLogQlMatchers(std::string_view query, const std::vector<LogQlMat
     const std::string_view code = masked;
     std::string written;
     std::size_t copied = 0;
-    const auto insertAt = [&](std::size_t place, const std::string &text) {
-        written.append(query.substr(copied, place - copied)).append(text);
-        copied = place;
+    const auto insertAt = [&](std::size_t position, const std::string &text) {
+        written.append(query.substr(copied, position - copied)).append(text);
+        copied = position;
     };
     for (std::size_t open = code.find('{'), close = 0; (close = code.find('}', open)) != std::string_view::npos;
          open = code.find('{', close)) {
         const std::string_view selector = trimmed(code.substr(open + 1, close - open - 1));
         const std::set<std::string_view> labels = logQlSelectorLabels(selector);
-        const std::size_t place = labels.empty() ? 0 : logQlFilterPlace(code, close + 1);
+        const std::size_t position = labels.empty() ? 0 : logQlFilterPlace(code, close + 1);
         std::string inSelector, inPipeline;
         for (const LogQlMatcher &matcher : matchers) {
-            if (place == 0 || labels.contains(matcher.label))
+            if (position == 0 || labels.contains(matcher.label))
                 inSelector += (inSelector.empty() && (selector.empty() || selector.ends_with(',')) ? "" : ",") + matcher.text;
             else
                 inPipeline += " | " + matcher.text;
         }
         insertAt(close, inSelector);
-        insertAt(std::max(place, close), inPipeline);
+        insertAt(std::max(position, close), inPipeline);
     }
     return written.append(query.substr(copied));
 }

@@ -12,8 +12,8 @@ struct LogQlMatcher
     std::string text; // such as level="error"
 };
 
-/// @p query with @p matchers in each of its log expressions. Where a parser may create the label, the matcher becomes a label filter
-/// after it. Otherwise, and for a label that the stream selector already has, it goes into the selector.
+/// Adds @p matchers to each log expression of @p query. If a parser may create the label, the matcher becomes a label filter after the
+/// parser. Otherwise, or if the stream selector already has the label, it is added to the selector.
 [[nodiscard]] std::string withLogQlMatchers(std::string_view query, const std::vector<LogQlMatcher> &matchers);
 
 } // namespace mdash

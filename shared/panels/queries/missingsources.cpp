@@ -10,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Queries that two languages could have written count for less than those that only one can.
+/// A query that is valid in two languages has less weight than one that is valid in only one.
 struct LanguageHint
 {
     std::string type;
@@ -56,7 +56,7 @@ LanguageHint hintOfQuery(const JsonValue &query)
     return query["target"].string().empty() ? hintOfText(query["query"].string()) : LanguageHint{"graphite", 2};
 }
 
-/// One name for the plug-ins that take the same queries.
+/// Returns a common name for plugins that accept the same queries.
 std::string familyOf(std::string_view written)
 {
     static const std::map<std::string, std::string> families{{"opensearch", "elasticsearch"},
@@ -123,11 +123,11 @@ private:
 
     Scope m_constants;
     std::set<std::string> m_variables;
-    std::map<std::pair<std::string, std::string>, std::set<qint64>> m_panels; // by uid and type as they are written
+    std::map<std::pair<std::string, std::string>, std::set<qint64>> m_panels; // by uid and type, as written in the dashboard
     std::map<std::string, LanguageHint> m_hints; // by uid
 };
 
-MissingSource withStandIn(MissingSource missing, const DataSourceList &sources, const std::optional<std::vector<SourceChoice>> &choices)
+MissingSource withSubstitute(MissingSource missing, const DataSourceList &sources, const std::optional<std::vector<SourceChoice>> &choices)
 {
     std::ranges::copy_if(sources.all(), std::back_inserter(missing.candidates), [&](const DataSourceEntry &entry) {
         return missing.type.empty() ? entry.type != "datasource" : familyOf(entry.type) == missing.type;
@@ -163,8 +163,8 @@ std::vector<NamedSource> namedSources(const DashboardModel &dashboard)
     return census.result();
 }
 
-std::vector<MissingSource> addStandIns(DataSourceList &sources, const std::vector<NamedSource> &named,
-                                       const std::optional<std::vector<SourceChoice>> &choices)
+std::vector<MissingSource> addSubstitutes(DataSourceList &sources, const std::vector<NamedSource> &named,
+                                          const std::optional<std::vector<SourceChoice>> &choices)
 {
     std::map<std::pair<std::string, std::string>, std::vector<const NamedSource *>> lacking; // by name and type
     for (const NamedSource &each : named) {
@@ -172,10 +172,10 @@ std::vector<MissingSource> addStandIns(DataSourceList &sources, const std::vecto
             lacking[{each.ref.uid, each.type}].push_back(&each);
     }
     std::vector<MissingSource> all;
-    for (const auto &[key, spellings] : lacking) {
-        MissingSource &missing = all.emplace_back(withStandIn({.name = key.first, .type = key.second}, sources, choices));
+    for (const auto &[key, formats] : lacking) {
+        MissingSource &missing = all.emplace_back(withSubstitute({.name = key.first, .type = key.second}, sources, choices));
         std::set<qint64> panels;
-        for (const NamedSource *each : spellings) {
+        for (const NamedSource *each : formats) {
             panels.insert(each->panels.begin(), each->panels.end());
             sources.standIn(each->ref, missing.uid);
         }

@@ -6,36 +6,36 @@
 
 namespace mdash {
 
-/// A data source as a dashboard names it.
+/// A dashboard's reference to a data source.
 struct NamedSource
 {
     SourceRef ref;
-    std::string type; // stated anywhere with that name, or told by the language of its queries; may be empty
+    std::string type; // given in any reference with that name, or inferred from the query language; may be empty
     std::set<qint64> panels;
 };
 
-/// A data source that a dashboard names and that is not here, as those of a published dashboard's author.
+/// A data source that a dashboard refers to but that does not exist here, as is common in published dashboards.
 struct MissingSource
 {
     std::string name, type;
     std::size_t panels = 0;
     std::vector<DataSourceEntry> candidates;
-    std::string uid; // of the candidate that stands in; empty if there is none, or if somebody has to choose
+    std::string uid; // uid of the substitute; empty if there is none, or if a user has to choose
     bool isChosen = false;
 };
 
-/// Somebody's word that the data source `uid` stands in for a missing one.
+/// A user's choice of the data source `uid` as the substitute for a missing one.
 struct SourceChoice
 {
     std::string name, type, uid;
 };
 
-/// What the queries, variables and annotations of @p dashboard name, each once; not what a data source variable chooses.
+/// Returns the distinct data sources of the queries, variables and annotations of @p dashboard, except those selected by a variable.
 [[nodiscard]] std::vector<NamedSource> namedSources(const DashboardModel &dashboard);
 
-/// Gives each of @p named that @p sources lacks a stand-in there: the chosen one, else the only, else the default data source of its
-/// type. Where @p choices are not known, the default is not taken, since it may be against a choice.
-std::vector<MissingSource> addStandIns(DataSourceList &sources, const std::vector<NamedSource> &named,
-                                       const std::optional<std::vector<SourceChoice>> &choices);
+/// Adds a substitute to @p sources for each of @p named that is missing. It is the chosen data source, or else the only one of the type, or
+/// else the default one of the type. If @p choices are unknown, the default is not used, because it might contradict a choice.
+std::vector<MissingSource> addSubstitutes(DataSourceList &sources, const std::vector<NamedSource> &named,
+                                          const std::optional<std::vector<SourceChoice>> &choices);
 
 } // namespace mdash

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Among the values that a data source gives for a variable, one that people see by another name has it in front, ended by U+0000.
+/// A variable value from a data source may have a display name. The name then precedes the value and ends with U+0000.
 struct NamedValue
 {
     std::string_view text, value;

@@ -178,8 +178,11 @@ bool QueryLexer::holdsTyped(const ScopeValue &value, std::string_view format) co
 
 tl::unexpected<Error> refuseTyped(std::string_view variable)
 {
-    return fail(ErrorCode::Forbidden, u"variable %1: expected one of its options, because it is used as it is"_s.arg(
-        QString::fromUtf8(variable.data(), static_cast<qsizetype>(variable.size()))), u"panels.untrustedVariable"_s);
+    return fail(ErrorCode::Forbidden,
+                userText("variables.valueNotAllowed",
+                         u"variable %1: expected one of its options, because its value is inserted unescaped"_s,
+                         QString::fromUtf8(variable.data(), static_cast<qsizetype>(variable.size()))),
+                u"panels.untrustedVariable"_s);
 }
 
 Result<std::string> QueryLexer::write(const Reference &reference, const ScopeValue &value, const QTimeZone &zone) const

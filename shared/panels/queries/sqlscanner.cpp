@@ -30,7 +30,7 @@ void SqlScanner::take(char c)
         m_isAfterBackslash = c == '\\' && m_hasEscapes && !m_isAfterBackslash;
         break;
     }
-    m_beforeLast = std::exchange(m_last, depth == m_depth ? c : ' '); // the end of one mark is not the begin of another
+    m_beforeLast = std::exchange(m_last, depth == m_depth ? c : ' '); // the last character of one comment marker cannot start another
 }
 
 void SqlScanner::takeInCode(char c)
@@ -41,7 +41,7 @@ void SqlScanner::takeInCode(char c)
         openQuote(c);
         return;
     }
-    m_hasEscapes = m_hasEscapes && (isBlank || c == '-'); // E'…' goes on in the next quotes, even behind a comment
+    m_hasEscapes = m_hasEscapes && (isBlank || c == '-'); // E'…' continues in the next quoted string, even after a comment
     if (c == '$' && !m_isMySql && m_word.starts_with('$')) {
         m_place = Place::DollarText;
         m_matched = 0;
@@ -73,10 +73,10 @@ void SqlScanner::takeInBlockComment(char c)
         m_place = Place::Code;
 }
 
-std::string sqlCodeOf(std::string_view sql, SqlFlavour flavour)
+std::string sqlCodeOf(std::string_view sql, SqlDialect dialect)
 {
     std::string code(sql);
-    SqlScanner scanner(flavour);
+    SqlScanner scanner(dialect);
     for (std::size_t at = 0; at < sql.size(); ++at) {
         const bool wasCode = scanner.place() == SqlScanner::Place::Code, wasComment = scanner.isInComment();
         scanner.take(sql[at]);

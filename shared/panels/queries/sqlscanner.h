@@ -5,25 +5,25 @@
 
 namespace mdash {
 
-enum class SqlFlavour { Postgres, MySql };
+enum class SqlDialect { Postgres, MySql };
 
-/// Follows SQL character by character, to know what is code and what stands in quotes or comments. It reads as servers do with
-/// standard_conforming_strings and without NO_BACKSLASH_ESCAPES, which connections to data sources see to.
+/// Scans SQL character by character to distinguish code from quoted text and comments. Assumes standard_conforming_strings and no
+/// NO_BACKSLASH_ESCAPES, which data source connections ensure.
 class SqlScanner
 {
 public:
     enum class Place { Code, Text, Name, DollarText, LineComment, BlockComment };
 
-    explicit SqlScanner(SqlFlavour flavour) : m_isMySql(flavour == SqlFlavour::MySql) {}
+    explicit SqlScanner(SqlDialect dialect) : m_isMySql(dialect == SqlDialect::MySql) {}
 
     void take(char c);
 
-    /// Of the next character.
+    /// The context of the next character.
     [[nodiscard]] Place place() const { return m_place; }
     [[nodiscard]] bool isInComment() const { return m_place == Place::LineComment || m_place == Place::BlockComment; }
     [[nodiscard]] bool isAfterBackslash() const { return m_isAfterBackslash; }
     [[nodiscard]] bool isInWord() const { return !m_word.empty(); }
-    /// What has to be doubled within the quotes that are open.
+    /// The characters that must be doubled inside the current quotes.
     [[nodiscard]] std::string special() const { return m_hasEscapes ? std::string{m_quote, '\\'} : std::string{m_quote}; }
 
 private:
@@ -33,14 +33,15 @@ private:
 
     bool m_isMySql;
     Place m_place = Place::Code;
-    std::string m_word; // that ends here; in a DollarText, its tag
-    std::size_t m_matched = 0; // of that tag
-    std::size_t m_depth = 0; // of comments
+    std::string m_word; // the word that ends here; in a DollarText, its tag
+    std::size_t m_matched = 0; // matched characters of that tag
+    std::size_t m_depth = 0; // comment nesting depth
     char m_quote = 0, m_last = 0, m_beforeLast = 0;
     bool m_hasEscapes = false, m_isAfterBackslash = false;
 };
 
-/// @p sql, as long as before, with blanks for comments and apostrophes for whatever is quoted: what is found in it is code.
-[[nodiscard]] std::string sqlCodeOf(std::string_view sql, SqlFlavour flavour);
+/// Returns a masked copy of @p sql with the same length. Comments become spaces and quoted text becomes apostrophes, so a search finds only
+/// code.
+[[nodiscard]] std::string sqlCodeOf(std::string_view sql, SqlDialect dialect);
 
 } // namespace mdash

@@ -9,11 +9,11 @@ namespace mdash {
 
 namespace {
 
-/// Reads all that it writes, since a value of the dashboard's own may open quotes too.
+/// Scans everything that it writes, because a value defined in the dashboard may also open quotes.
 class SqlWriter
 {
 public:
-    explicit SqlWriter(SqlFlavour flavour) : m_scanner(flavour), m_isMySql(flavour == SqlFlavour::MySql) {}
+    explicit SqlWriter(SqlDialect dialect) : m_scanner(dialect), m_isMySql(dialect == SqlDialect::MySql) {}
 
     void write(std::string_view text)
     {
@@ -22,18 +22,18 @@ public:
             m_scanner.take(c);
     }
 
-    /// False if @p value may not stand here.
+    /// Returns false if @p value is not allowed at this position.
     bool writeValue(const Reference &reference, const ScopeValue &value, const QTimeZone &zone)
     {
         using enum SqlScanner::Place;
         const std::string_view format = reference.format;
         const SqlScanner::Place place = m_scanner.place();
-        const bool asksForStrings =
+        const bool requestsStrings =
             format == "sqlstring" || format == "singlequote" || (format.empty() && value.multi) || (format == "doublequote" && m_isMySql);
         const std::string text = formatValue(reference.name, value, format.empty() ? "csv" : format, zone);
         if (m_scanner.isInComment() || value.filters)
             write(m_scanner.isInComment() ? " " : "");
-        else if (place == Code && asksForStrings && !value.verbatim)
+        else if (place == Code && requestsStrings && !value.verbatim)
             writeStrings(value.values);
         else if (!value.trusted && !(place == Text ? !m_scanner.isAfterBackslash() : place == Code && staysNumber(text)))
             return false;
@@ -79,18 +79,20 @@ private:
 
 } // namespace
 
-Result<std::string> interpolateSql(std::string_view text, const Scope &scope, SqlFlavour flavour)
+Result<std::string> interpolateSql(std::string_view text, const Scope &scope, SqlDialect dialect)
 {
-    constexpr std::size_t longestSql = 4u << 20;
-    SqlWriter writer(flavour);
+    constexpr std::size_t maxSqlLength = 4u << 20;
+    SqlWriter writer(dialect);
     std::size_t at = 0;
     while (const auto reference = nextReference(text, at)) {
         const auto value = scope.find(reference->name, reference->path);
         writer.write(text.substr(at, (value ? reference->begin : reference->end) - at));
         if (value && !writer.writeValue(*reference, *value, scope.zone()))
             return refuseTyped(reference->name);
-        if (writer.sql().size() > longestSql)
-            return fail(ErrorCode::TooLarge, u"The query is longer than 4 MiB with the values of its variables: choose fewer."_s);
+        if (writer.sql().size() > maxSqlLength)
+            return fail(ErrorCode::TooLarge,
+                        userText("variables.queryTooLong",
+                                 u"The query is longer than 4 MiB after its variables are expanded: select fewer values."_s));
         at = reference->end;
     }
     return writer.sql() + std::string(text.substr(at));

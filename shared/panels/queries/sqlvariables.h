@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// interpolateQuery() for SQL. What a viewer typed becomes a string or a number, or is refused. Comments get no values.
-[[nodiscard]] Result<std::string> interpolateSql(std::string_view text, const Scope &scope, SqlFlavour flavour);
+/// interpolateQuery() for SQL. A viewer's input becomes a string or a number, or is rejected. Variables in comments get no values.
+[[nodiscard]] Result<std::string> interpolateSql(std::string_view text, const Scope &scope, SqlDialect dialect);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-// A merge of three: the classic view and what was posted are both converted, and where they differ the stored spec is changed.
+// A three-way merge. The classic view and the posted JSON are both converted, and their differences are applied to the stored spec.
 #include "panels/schemav2/conversions.h"
 #include "panels/schemav2/v2objects.h"
 #include "panels/upgrade/upgrade.h"
@@ -13,7 +13,7 @@ namespace {
 
 using ElementNames = std::map<std::int64_t, std::string>;
 
-/// Clients write members in any order.
+/// Clients write fields in any order.
 void sortMembers(JsonTree &tree)
 {
     for (JsonTree &element : listAt(tree, {}))
@@ -35,14 +35,14 @@ std::map<std::string_view, const JsonTree *> membersByName(const JsonTree &objec
 
 void applyChanges(JsonTree &target, const JsonTree &before, const JsonTree &after);
 
-/// By what an entry of a list is known again: variables and annotations by name, queries by refId, others only while unchanged.
+/// Returns the key that identifies a list entry: the name for variables and annotations, the refId for queries, and the content for others.
 std::string identityOfEntry(const JsonTree &entry)
 {
     const JsonTree &spec = entry["spec"], &name = spec[spec.has("refId") ? "refId" : "name"];
     return name.isString() ? std::string(entry["kind"].text()).append(name.json()) : entry.json();
 }
 
-/// @p target has an entry for each of @p before. Those that stay keep what the classic view does not show.
+/// @p target has one entry for each of @p before. Entries that remain keep the fields that the classic view does not show.
 void applyListChanges(JsonTree &target, const JsonTree::Array &before, JsonTree::Array after)
 {
     std::map<std::string, std::size_t> places;
@@ -75,15 +75,15 @@ void applyChanges(JsonTree &target, const JsonTree &before, const JsonTree &afte
     auto &members = target.writableMembers();
     std::erase_if(members, [&](const auto &member) { return old.contains(member.first) && !open.contains(member.first); });
     const JsonTree absent;
-    const auto formerly = [&](std::string_view name) -> const JsonTree & { return old.contains(name) ? *old.at(name) : absent; };
+    const auto previously = [&](std::string_view name) -> const JsonTree & { return old.contains(name) ? *old.at(name) : absent; };
     for (auto &[name, value] : members) {
         if (const auto found = open.find(name); found != open.end()) {
-            applyChanges(value, formerly(name), *found->second);
+            applyChanges(value, previously(name), *found->second);
             open.erase(found);
         }
     }
     for (const auto &[name, value] : open) {
-        if (formerly(name) != *value)
+        if (previously(name) != *value)
             members.emplace_back(name, *value);
     }
 }
@@ -93,7 +93,7 @@ std::string elementNameOf(const JsonTree &item)
     return std::string(item["spec"]["element"]["name"].text());
 }
 
-/// Classic JSON as a spec whose elements are called as the stored ones.
+/// Classic JSON converted to a spec whose elements have the same names as the stored ones.
 struct ComparedSpec
 {
     ComparedSpec(JsonTree dashboard, const ElementNames &names, const JsonTree &stored)
@@ -110,8 +110,8 @@ struct ComparedSpec
         rest = std::move(converted.dashboard);
         for (auto &member : rest.at("elements").writableMembers())
             member.first = renamed[member.first];
-        const auto rename = [&renamed](JsonTree &holder) {
-            for (JsonTree &item : listAt(holder, {"layout", "spec", "items"}))
+        const auto rename = [&renamed](JsonTree &parent) {
+            for (JsonTree &item : listAt(parent, {"layout", "spec", "items"}))
                 item.at("spec").at("element").set("name", renamed[elementNameOf(item)]);
         };
         rename(rest);
@@ -127,11 +127,11 @@ struct ComparedSpec
     }
 
     JsonTree layout, rest;
-    std::vector<JsonTree> rows; // their specs; a grid alone counts as one
+    std::vector<JsonTree> rows; // row specs; a grid without rows counts as one row
     std::vector<std::int64_t> rowIds;
 };
 
-/// An automatic grid takes the order and the repeats of @p grid; its items keep their rules.
+/// Applies the order and the repeats of @p grid to an automatic grid. Its items keep their rules.
 void refillAutoGrid(JsonTree &layout, const JsonTree &grid)
 {
     std::map<std::string, JsonTree> known;
@@ -146,18 +146,18 @@ void refillAutoGrid(JsonTree &layout, const JsonTree &grid)
                           }));
 }
 
-/// False if the rows that were posted are not those of @p spec any more.
+/// Returns false if the posted rows no longer match those of @p spec.
 bool applyToSections(JsonTree &spec, const ComparedSpec &before, const ComparedSpec &after)
 {
     std::vector<JsonTree *> sections;
     forEachSection(spec, [&sections](JsonTree &section) { sections.push_back(&section); });
     if (sections.empty())
         sections.push_back(&spec);
-    if (sections.size() == before.rows.size() + 1) // the first has neither a heading nor panels
+    if (sections.size() == before.rows.size() + 1) // the first section has no heading and no panels
         sections.erase(sections.begin());
     if (before.rowIds != after.rowIds || sections.size() != before.rows.size())
         return false;
-    for (std::size_t i = sections.size(); i-- > 0;) { // inner ones first: a change may move what a section holds
+    for (std::size_t i = sections.size(); i-- > 0;) { // inner sections first, because a change may move a section's contents
         JsonTree &section = *sections[i];
         applyChanges(section, without(before.rows[i], {"layout"}), without(after.rows[i], {"layout"}));
         const JsonTree &grid = after.rows[i]["layout"];
@@ -182,10 +182,12 @@ Result<JsonTree> withClassicChanges(JsonTree spec, const JsonValue &posted)
     const ComparedSpec before(std::move(view.dashboard), view.elements, spec), after(JsonTree(posted), view.elements, spec);
     if (before.layout != after.layout && !applyToSections(spec, before, after)) {
         if (!view.lost.empty())
-            return fail(ErrorCode::PreconditionFailed,
-                        u"The dashboard is stored in schema v2, and its rows and tabs cannot be rearranged in the classic view: "
-                        "read it with ?apiVersion=v2, change that and save it"_s,
-                        u"dashboards.storedAsV2"_s, R"("status":"stored-as-v2")");
+            return fail(
+                ErrorCode::PreconditionFailed,
+                userText(
+                    "schemaV2.layoutNotEditable",
+                    u"The dashboard is stored in schema v2, so its rows and tabs cannot be rearranged in the classic format: get it with ?apiVersion=v2, edit that and save it"_s),
+                u"dashboards.storedAsV2"_s, R"("status":"stored-as-v2")");
         spec.set("layout", after.layout);
     }
     applyChanges(spec, before.rest, after.rest);

@@ -4,50 +4,51 @@
 
 #include <map>
 
-/// Dashboards of schema v2. Pure functions that take any JSON; but for the first three, a spec is one of the dialect `v2`.
+/// Conversions of schema v2 dashboards. The functions are pure and accept any JSON. Except in the first three, a spec is in the dialect
+/// `v2`.
 namespace mdash::v2 {
 
-/// The oldest dialect that something in @p spec is written in.
+/// Returns the oldest dialect that any part of @p spec uses.
 [[nodiscard]] std::string_view dialectOf(const JsonValue &spec);
-/// @p spec, of any dialect or a mixture, in the dialect `v2`; without what a stored dashboard has beside its spec.
+/// Converts @p spec from any dialect or mixture to `v2`. Removes the fields that a stored dashboard has in addition to its spec.
 [[nodiscard]] JsonTree readSpec(const JsonValue &spec);
-/// Rewrites @p spec in @p dialect. What that one does not know stays.
+/// Rewrites @p spec in @p dialect. Fields that the dialect does not define are kept.
 void writeDialect(JsonTree &spec, std::string_view dialect);
 
 struct Converted
 {
     JsonTree dashboard;
-    std::vector<std::string> lost; // sentences
-    std::map<std::int64_t, std::string> elements; // their names by the id of the classic panel
+    UserTextList lost; // sentences
+    std::map<std::int64_t, std::string> elements; // element names by classic panel id
 };
 
-/// For whom classic JSON is made.
+/// The consumer of the classic JSON.
 enum class Reader {
-    Client, // who may post it back: says `derivedFrom`
-    File, // must work alone: variables of rows and tabs become the dashboard's
-    Engine, // loses nothing: every row and tab is a row, and the member `v2` of panels, rows and variables says the rest
+    Client, // may post it back, so the JSON has `derivedFrom`
+    File, // must be self-contained, so variables of rows and tabs become dashboard variables
+    Engine, // lossless: every row and tab becomes a row, and the field `v2` of panels, rows and variables holds the rest
 };
 
 [[nodiscard]] Converted toClassic(const JsonTree &spec, Reader reader);
-/// @p classic is of today's schema, see upgradedClassic().
+/// @p classic must be in the current schema, see upgradedClassic().
 [[nodiscard]] Converted fromClassic(const JsonTree &classic);
-/// For each row that fromClassic() makes, the id of the classic one; 0 for panels that stand under none.
+/// Returns the classic row id for each row that fromClassic() creates, or 0 for panels that are not in a row.
 [[nodiscard]] std::vector<std::int64_t> rowIdsOf(const JsonTree &classic);
 
-/// @p spec with the changes by which @p posted differs from its classic view; what that view does not show stays.
-/// Fails with PreconditionFailed if rows were rearranged that stand for more than classic rows can say.
+/// Applies the differences between @p posted and the classic view to @p spec. Whatever that view does not show is kept. Fails with
+/// PreconditionFailed if rows were rearranged that hold more than classic rows can express.
 [[nodiscard]] Result<JsonTree> withClassicChanges(JsonTree spec, const JsonValue &posted);
 
-/// A data source that an export for sharing leaves open.
+/// A placeholder for a data source in an export for sharing.
 struct ExportedSource
 {
-    std::string type, formerName;
+    std::string type, previousName;
 };
-/// By their labels.
+/// Returns the placeholders by label.
 [[nodiscard]] std::map<std::string, ExportedSource> exportedSources(JsonTree spec);
-/// Gives each query whose label is among @p uids that data source.
+/// Assigns a data source to each query whose label is a key of @p uids.
 void chooseExportedSources(JsonTree &spec, const std::map<std::string, std::string> &uids);
-/// The other way round: each query of a data source whose uid is among @p names loses it, and gets a label that stands for it.
+/// The inverse. In each query whose data source uid is a key of @p names, replaces the data source with a placeholder label.
 void leaveSourcesOpen(JsonTree &spec, const std::map<std::string, std::string> &names);
 
 } // namespace mdash::v2

@@ -9,12 +9,12 @@ namespace {
 constexpr std::string_view exportLabel = "grafana.app/export-label";
 constexpr std::string_view exportNameLabel = "grafana.app/export-datasource-name";
 
-/// What is done at each of the places where the dialects differ.
+/// The visitors for the parts of a spec in which the dialects differ.
 struct DialectPlaces
 {
     using Visit = std::function<void(JsonTree &)>;
     Visit vizConfig{}, transformation{};
-    Visit asker{}; // the spec of a panel's query, a query variable or an annotation
+    Visit querySource{}; // the spec of a panel's query, a query variable or an annotation
     Visit filter{}; // an ad-hoc or group-by variable
 };
 
@@ -24,13 +24,13 @@ void visitPlaces(JsonTree &spec, const DialectPlaces &places)
         if (change && place && place->isObject())
             change(*place);
     };
-    const auto visitControls = [&](JsonTree &holder) {
-        for (JsonTree &annotation : listAt(holder, {"annotations"}))
-            visit(places.asker, annotation.find("spec"));
-        for (JsonTree &variable : listAt(holder, {"variables"})) {
+    const auto visitControls = [&](JsonTree &parent) {
+        for (JsonTree &annotation : listAt(parent, {"annotations"}))
+            visit(places.querySource, annotation.find("spec"));
+        for (JsonTree &variable : listAt(parent, {"variables"})) {
             const std::string_view kind = variable["kind"].text();
             if (kind == "QueryVariable")
-                visit(places.asker, variable.find("spec"));
+                visit(places.querySource, variable.find("spec"));
             else if (kind == "AdhocVariable" || kind == "GroupByVariable")
                 visit(places.filter, &variable);
         }
@@ -41,13 +41,13 @@ void visitPlaces(JsonTree &spec, const DialectPlaces &places)
         if (JsonTree *panel = element.find("spec"))
             visit(places.vizConfig, panel->find("vizConfig"));
         for (JsonTree &query : listAt(element, {"spec", "data", "spec", "queries"}))
-            visit(places.asker, query.find("spec"));
+            visit(places.querySource, query.find("spec"));
         for (JsonTree &transformation : listAt(element, {"spec", "data", "spec", "transformations"}))
             visit(places.transformation, &transformation);
     }
 }
 
-void renewVizConfig(JsonTree &config)
+void upgradeVizConfig(JsonTree &config)
 {
     if (config["kind"].text("VizConfig") == "VizConfig")
         return;
@@ -55,62 +55,63 @@ void renewVizConfig(JsonTree &config)
     config.set("group", config["kind"]).set("kind", "VizConfig").set("version", version.text());
 }
 
-void renewTransformation(JsonTree &transformation)
+void upgradeTransformation(JsonTree &transformation)
 {
     const JsonTree id = transformation.at("spec").take("id");
     transformation.setDefault("group", id.truthy() ? id : transformation["kind"]).set("kind", "Transformation");
 }
 
-void renewAsker(JsonTree &asker)
+void upgradeQuerySource(JsonTree &querySource)
 {
-    const bool isCurrent = asker["query"]["kind"].text() == "DataQuery" || asker["query"].has("group");
-    if (asker["query"].isString() || (isCurrent && (!asker.has("datasource") || asker["query"].has("datasource"))))
+    const bool isCurrent = querySource["query"]["kind"].text() == "DataQuery" || querySource["query"].has("group");
+    if (querySource["query"].isString() || (isCurrent && (!querySource.has("datasource") || querySource["query"].has("datasource"))))
         return;
-    JsonTree source = asker.take("datasource");
-    JsonTree &query = asker.at("query");
+    JsonTree source = querySource.take("datasource");
+    JsonTree &query = querySource.at("query");
     if (!source.isString() && !source["type"].truthy())
         source.set("type", query[isCurrent ? "group" : "kind"]);
     setSource(query.set("kind", "DataQuery").setDefault("version", "v0").setDefault("spec", JsonTree::object()), source);
 }
 
-void renewFilter(JsonTree &variable)
+void upgradeFilter(JsonTree &variable)
 {
     if (variable["spec"].has("datasource"))
         setSource(variable, variable.at("spec").take("datasource"));
 }
 
-void ageVizConfig(JsonTree &config)
+void downgradeVizConfig(JsonTree &config)
 {
     const JsonTree version = config.take("version");
     config.set("kind", config.take("group")).at("spec").set("pluginVersion", version.text());
 }
 
-void ageTransformation(JsonTree &transformation)
+void downgradeTransformation(JsonTree &transformation)
 {
     const JsonTree id = transformation.take("group");
     transformation.set("kind", id).at("spec").set("id", id);
 }
 
-void ageAsker(JsonTree &asker)
+void downgradeQuerySource(JsonTree &querySource)
 {
-    if (!asker["query"].isObject())
+    if (!querySource["query"].isObject())
         return;
-    if (asker["query"].has("datasource"))
-        put(asker, "datasource", classicSource(asker["query"]));
-    asker.set("query", without(asker["query"], {"group", "version", "datasource"}).set("kind", asker["query"]["group"].text()));
+    if (querySource["query"].has("datasource"))
+        put(querySource, "datasource", classicSource(querySource["query"]));
+    querySource.set("query",
+                    without(querySource["query"], {"group", "version", "datasource"}).set("kind", querySource["query"]["group"].text()));
 }
 
-void ageFilter(JsonTree &variable)
+void downgradeFilter(JsonTree &variable)
 {
     JsonTree source = classicSource(variable);
     variable = without(variable, {"group", "datasource"});
     put(variable.at("spec"), "datasource", std::move(source));
 }
 
-/// The first files had rows among the items of a grid.
-void renewGridRows(JsonTree &holder)
+/// The earliest files had rows among the items of a grid.
+void upgradeGridRows(JsonTree &parent)
 {
-    const auto items = listAt(holder, {"layout", "spec", "items"});
+    const auto items = listAt(parent, {"layout", "spec", "items"});
     const auto isRow = [](const JsonTree &item) { return item["kind"].text() == "GridLayoutRow"; };
     if (std::ranges::none_of(items, isRow))
         return;
@@ -128,24 +129,24 @@ void renewGridRows(JsonTree &holder)
         if (!isRow(item))
             rows.back().at("spec").at("layout").at("spec").at("items").append(std::move(item));
     }
-    holder.set("layout", ofKind("RowsLayout", JsonTree().set("rows", JsonTree::array(std::move(rows)))));
+    parent.set("layout", ofKind("RowsLayout", JsonTree().set("rows", JsonTree::array(std::move(rows)))));
 }
 
-/// All that has `group` and `datasource`.
-void visitSourceHolders(JsonTree &spec, const DialectPlaces::Visit &visit)
+/// Visits every object that has `group` and `datasource`.
+void visitSourceReferences(JsonTree &spec, const DialectPlaces::Visit &visit)
 {
-    const auto asker = [&visit](JsonTree &holder) {
-        if (JsonTree *query = holder.find("query"))
+    const auto querySource = [&visit](JsonTree &parent) {
+        if (JsonTree *query = parent.find("query"))
             visit(*query);
     };
-    visitPlaces(spec, {.asker = asker, .filter = visit});
+    visitPlaces(spec, {.querySource = querySource, .filter = visit});
 }
 
-void visitExported(JsonTree &spec, const std::function<void(const std::string &label, JsonTree &holder)> &visit)
+void visitExported(JsonTree &spec, const std::function<void(const std::string &label, JsonTree &parent)> &visit)
 {
-    visitSourceHolders(spec, [&visit](JsonTree &holder) {
-        if (holder["labels"][exportLabel].truthy() && !holder["datasource"]["name"].truthy())
-            visit(std::string(holder["labels"][exportLabel].text()), holder);
+    visitSourceReferences(spec, [&visit](JsonTree &parent) {
+        if (parent["labels"][exportLabel].truthy() && !parent["datasource"]["name"].truthy())
+            visit(std::string(parent["labels"][exportLabel].text()), parent);
     });
 }
 
@@ -170,38 +171,38 @@ JsonTree readSpec(const JsonValue &spec)
     JsonTree tree(spec);
     for (const std::string_view name : {"apiVersion", "id", "uid", "version"})
         tree.remove(name);
-    renewGridRows(tree);
-    forEachSection(tree, renewGridRows);
-    visitPlaces(tree, {renewVizConfig, renewTransformation, renewAsker, renewFilter});
+    upgradeGridRows(tree);
+    forEachSection(tree, upgradeGridRows);
+    visitPlaces(tree, {upgradeVizConfig, upgradeTransformation, upgradeQuerySource, upgradeFilter});
     return tree;
 }
 
 void writeDialect(JsonTree &spec, std::string_view dialect)
 {
     if (dialect == "v2alpha1")
-        visitPlaces(spec, {ageVizConfig, ageTransformation, ageAsker, ageFilter});
+        visitPlaces(spec, {downgradeVizConfig, downgradeTransformation, downgradeQuerySource, downgradeFilter});
     else if (dialect == "v2beta1")
-        visitPlaces(spec, {.transformation = ageTransformation});
+        visitPlaces(spec, {.transformation = downgradeTransformation});
 }
 
 std::map<std::string, ExportedSource> exportedSources(JsonTree spec)
 {
     std::map<std::string, ExportedSource> sources;
-    visitExported(spec, [&sources](const std::string &label, const JsonTree &holder) {
-        sources[label] = {std::string(holder["group"].text()), std::string(holder["labels"][exportNameLabel].text(label))};
+    visitExported(spec, [&sources](const std::string &label, const JsonTree &parent) {
+        sources[label] = {std::string(parent["group"].text()), std::string(parent["labels"][exportNameLabel].text(label))};
     });
     return sources;
 }
 
 void chooseExportedSources(JsonTree &spec, const std::map<std::string, std::string> &uids)
 {
-    visitExported(spec, [&uids](const std::string &label, JsonTree &holder) {
+    visitExported(spec, [&uids](const std::string &label, JsonTree &parent) {
         const auto chosen = uids.find(label);
         if (chosen == uids.end())
             return;
-        setSource(holder, JsonTree::object({{"type", holder["group"]}, {"uid", chosen->second}}));
-        if (JsonTree others = without(holder.take("labels"), {exportLabel, exportNameLabel}); !others.members().empty())
-            holder.set("labels", std::move(others));
+        setSource(parent, JsonTree::object({{"type", parent["group"]}, {"uid", chosen->second}}));
+        if (JsonTree others = without(parent.take("labels"), {exportLabel, exportNameLabel}); !others.members().empty())
+            parent.set("labels", std::move(others));
     });
 }
 
@@ -209,15 +210,15 @@ void leaveSourcesOpen(JsonTree &spec, const std::map<std::string, std::string> &
 {
     std::map<std::string, std::string> labels; // by uid
     std::map<std::string, int> counts; // by type
-    visitSourceHolders(spec, [&](JsonTree &holder) {
-        const auto named = names.find(std::string(holder["datasource"]["name"].text()));
+    visitSourceReferences(spec, [&](JsonTree &parent) {
+        const auto named = names.find(std::string(parent["datasource"]["name"].text()));
         if (named == names.end())
             return;
         std::string &label = labels[named->first];
-        if (const std::string type(holder["group"].text()); label.empty())
+        if (const std::string type(parent["group"].text()); label.empty())
             label = type + '-' + std::to_string(++counts[type]);
-        holder.remove("datasource");
-        holder.at("labels").set(exportLabel, label).set(exportNameLabel, named->second);
+        parent.remove("datasource");
+        parent.at("labels").set(exportLabel, label).set(exportNameLabel, named->second);
     });
 }
 

@@ -3,12 +3,14 @@
 
 #include <algorithm>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::v2 {
 namespace {
 
 using ClassicPanels = std::vector<const JsonTree *>;
 
-/// A row with the panels under it; those before the first row, or behind a closed one, have none.
+/// A row with its panels. Panels before the first row, or after a collapsed one, have no heading.
 struct ClassicRow
 {
     const JsonTree *heading = nullptr;
@@ -62,7 +64,8 @@ JsonTree gridLayoutOf(const ClassicPanels &panels, std::int64_t top, Converted &
         converted.dashboard.at("elements").writableMembers().emplace_back(name, elementOf(panel));
         converted.elements.emplace(panel["id"].integer(), name);
         if (panel["alert"].isObject())
-            converted.lost.push_back(std::string("The legacy alert of panel \"").append(panel["title"].text()).append("\" is left out."));
+            converted.lost.push_back(
+                userText("schemaV2.legacyAlertDropped", u"The legacy alert of panel \"%1\" is omitted."_s, panel["title"].text()));
         JsonTree item;
         item.set("x", place["x"].integer()).set("y", place["y"].integer() - top);
         item.set("width", place["w"].integer(12)).set("height", place["h"].integer(8));
@@ -85,7 +88,7 @@ JsonTree layoutOfRows(const std::vector<ClassicRow> &rows, Converted &converted)
                 repeatOf(*heading));
         else
             spec.set("title", "").set("collapse", false).set("hideHeader", true);
-        std::int64_t top = INT64_MAX; // not by the row: the panels of a closed one say where they stood when it was last open
+        std::int64_t top = INT64_MAX; // not taken from the row, because the panels of a collapsed row keep their last expanded position
         for (const JsonTree *panel : row.panels)
             top = std::min(top, (*panel)["gridPos"]["y"].integer());
         spec.set("layout", gridLayoutOf(row.panels, top, converted));
@@ -112,8 +115,8 @@ Converted fromClassic(const JsonTree &classic)
         if (JsonTree variable = variableOf(each); !variable.isNull())
             converted.dashboard.at("variables").append(std::move(variable));
         else
-            converted.lost.push_back(
-                std::string("The variable \"").append(each["name"].text()).append("\" has a type that schema v2 lacks."));
+            converted.lost.push_back(userText("schemaV2.unsupportedVariable",
+                                              u"The variable \"%1\" has a type that schema v2 does not support."_s, each["name"].text()));
     }
     converted.dashboard.set("layout", layoutOfRows(classicRowsOf(classic), converted));
     return converted;

@@ -6,12 +6,14 @@
 #include <algorithm>
 #include <set>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::v2 {
 namespace {
 
-int numberWithin(const JsonTree &number, int fallback, int least, int most)
+int numberWithin(const JsonTree &number, int fallback, int minimum, int limit)
 {
-    return static_cast<int>(std::clamp<std::int64_t>(number.truthy() ? number.integer(fallback) : fallback, least, most));
+    return static_cast<int>(std::clamp<std::int64_t>(number.truthy() ? number.integer(fallback) : fallback, minimum, limit));
 }
 
 AutoGrid autoGridOf(const JsonTree &spec)
@@ -35,7 +37,7 @@ JsonTree classicGridPos(const GridPos &place)
     return JsonTree::object({{"x", place.x}, {"y", place.y}, {"w", place.w}, {"h", place.h}});
 }
 
-/// Writes the layout of a spec as one list of panels and rows.
+/// Writes the layout of a spec as a flat list of panels and rows.
 class Flattening
 {
 public:
@@ -51,7 +53,7 @@ public:
         else
             addLayout(spec["layout"], 0, m_panels);
         if (m_placed.size() < m_elements.size())
-            lose("Panels that the layout does not place are left out.");
+            lose(userText("schemaV2.unplacedPanelsDropped", u"Panels that are not in the layout are omitted."_s));
     }
 
     Converted take(JsonTree dashboard)
@@ -62,25 +64,32 @@ public:
     }
 
 private:
-    void lose(const char *sentence)
+    void lose(const UserText &message)
     {
         if (m_reader != Reader::Engine)
-            m_lost.insert(sentence);
+            m_lost.insert(message);
     }
 
-    void report(std::string_view what, std::string_view name, std::string_view why)
+    void report(const UserText &problem)
     {
-        constexpr std::size_t mostReports = 10, longestName = 200;
-        if (m_lost.size() < mostReports)
-            m_lost.insert(std::string(what).append(" \"").append(name.size() <= longestName ? name : "…").append("\" ").append(why));
+        constexpr std::size_t maxReports = 10;
+        if (m_lost.size() < maxReports)
+            m_lost.insert(problem);
     }
 
-    void addVariables(const JsonTree &holder, std::int64_t section)
+    static std::string_view shownName(std::string_view name)
     {
-        for (const JsonTree &variable : holder["variables"].elements()) {
+        constexpr std::size_t maxNameLength = 200;
+        return name.size() <= maxNameLength ? name : "…";
+    }
+
+    void addVariables(const JsonTree &parent, std::int64_t section)
+    {
+        for (const JsonTree &variable : parent["variables"].elements()) {
             const bool isFirst = m_variableNames.emplace(variable["spec"]["name"].text()).second;
             if (section != 0)
-                lose("Variables of rows and tabs become those of the dashboard; of equal names the first counts.");
+                lose(userText("schemaV2.variablesMerged",
+                              u"Variables of rows and tabs become dashboard variables. If names are the same, the first is used."_s));
             if (!variable.isObject() || (section != 0 && (m_reader == Reader::Client || (m_reader == Reader::File && !isFirst))))
                 continue;
             JsonTree classic = classicVariable(variable);
@@ -90,13 +99,13 @@ private:
         }
     }
 
-    /// What items, rows and tabs have in common.
+    /// Sets the fields that items, rows and tabs have in common.
     void setPlacement(JsonTree &classic, const JsonTree &spec, std::int64_t section)
     {
         if (spec["repeat"]["value"].truthy())
             classic.set("repeat", spec["repeat"]["value"]);
         if (!spec["conditionalRendering"]["spec"]["items"].elements().empty())
-            lose("Rules that show or hide are left out.");
+            lose(userText("schemaV2.conditionsDropped", u"Show/hide rules are omitted."_s));
         if (m_reader == Reader::Engine)
             classic.at("v2").set("section", section).set("rule", spec["conditionalRendering"]["spec"]);
     }
@@ -114,7 +123,7 @@ private:
         } else if (kind == "AutoGridLayout") {
             addAutoGrid(layout["spec"], section, panels);
         } else {
-            report("The layout", kind, "is not known; its panels are left out.");
+            report(userText("schemaV2.unknownLayout", u"The layout \"%1\" is unknown; its panels are not shown."_s, shownName(kind)));
         }
     }
 
@@ -135,11 +144,11 @@ private:
         const bool isBare = spec["hideHeader"].boolean(), isClosed = !isTab && !isBare && spec["collapse"].boolean();
         const bool isFirst = !std::exchange(m_hasSections, true);
         if (isTab)
-            lose("Tabs become rows.");
+            lose(userText("schemaV2.tabsBecomeRows", u"Tabs become rows."_s));
         if (parent != 0)
-            lose("Rows and tabs within others stand one after another.");
+            lose(userText("schemaV2.nestingFlattened", u"Nested rows and tabs are flattened."_s));
         if (isBare && !isFirst)
-            lose("Rows without a heading get one.");
+            lose(userText("schemaV2.rowHeadersAdded", u"Rows with a hidden header get a visible one."_s));
         addVariables(spec, id);
         JsonTree row = JsonTree::object({{"id", id}, {"type", "row"}, {"title", spec["title"].text()}, {"collapsed", isClosed}});
         row.set("gridPos", classicGridPos({0, m_y, gridColumns, 1})).set("panels", JsonTree::array());
@@ -158,15 +167,17 @@ private:
             addLayout(spec["layout"], id, m_panels);
     }
 
-    /// Null if @p item names no element.
+    /// Returns null if @p item refers to no element.
     JsonTree panelOfItem(const JsonTree &item, std::int64_t section)
     {
-        constexpr std::size_t mostCopiedBytes = 1 << 20;
+        constexpr std::size_t maxCopiedBytes = 1 << 20;
         const std::string_view name = item["element"]["name"].text();
         const auto found = m_elements.find(name);
-        if (found == m_elements.end() || (m_placed.contains(name) && m_copiedBytes > mostCopiedBytes)) {
-            report("The element", name,
-                   found == m_elements.end() ? "has a place in the layout, but does not exist." : "is placed too often.");
+        if (found == m_elements.end() || (m_placed.contains(name) && m_copiedBytes > maxCopiedBytes)) {
+            report(found == m_elements.end()
+                       ? userText("schemaV2.elementMissing", u"The element \"%1\" is referenced by the layout, but does not exist."_s,
+                                  shownName(name))
+                       : userText("schemaV2.elementRepeated", u"The element \"%1\" is referenced too many times."_s, shownName(name)));
             return {};
         }
         const JsonTree &element = *found->second;
@@ -201,7 +212,7 @@ private:
 
     void addAutoGrid(const JsonTree &spec, std::int64_t section, JsonTree &panels)
     {
-        lose("Automatic grids become fixed ones.");
+        lose(userText("schemaV2.autoGridsFixed", u"Auto grids become custom grids."_s));
         const AutoGrid grid = autoGridOf(spec);
         const int top = m_y, width = gridColumns / grid.columns, height = grid.gridRows();
         int count = 0;
@@ -228,10 +239,11 @@ private:
     std::map<std::string_view, const JsonTree *> m_elements;
     std::set<std::string_view> m_placed;
     std::map<std::int64_t, std::string> m_names;
-    std::set<std::string> m_variableNames, m_lost;
+    std::set<std::string> m_variableNames;
+    std::set<UserText> m_lost;
     JsonTree m_panels = JsonTree::array(), m_variables = JsonTree::array();
     std::int64_t m_lastId = 0;
-    std::size_t m_copiedBytes = 0; // of elements that are placed more than once
+    std::size_t m_copiedBytes = 0; // size of the elements that are placed more than once
     int m_y = 0;
     bool m_hasSections = false;
 };

@@ -19,23 +19,23 @@ constexpr std::array<std::string_view, 9> sortWords{"disabled",
                                                     "naturalAsc",
                                                     "naturalDesc"};
 
-struct Spelling
+struct Format
 {
     std::string_view classic, second;
 };
-constexpr std::array<Spelling, 9> variableKinds{{{"query", "QueryVariable"},
-                                                 {"custom", "CustomVariable"},
-                                                 {"datasource", "DatasourceVariable"},
-                                                 {"interval", "IntervalVariable"},
-                                                 {"textbox", "TextVariable"},
-                                                 {"constant", "ConstantVariable"},
-                                                 {"switch", "SwitchVariable"},
-                                                 {"adhoc", "AdhocVariable"},
-                                                 {"groupby", "GroupByVariable"}}};
-constexpr std::array<Spelling, 4> timePickerNames{{{"refresh_intervals", "autoRefreshIntervals"},
-                                                   {"hidden", "hideTimepicker"},
-                                                   {"nowDelay", "nowDelay"},
-                                                   {"quick_ranges", "quickRanges"}}};
+constexpr std::array<Format, 9> variableKinds{{{"query", "QueryVariable"},
+                                               {"custom", "CustomVariable"},
+                                               {"datasource", "DatasourceVariable"},
+                                               {"interval", "IntervalVariable"},
+                                               {"textbox", "TextVariable"},
+                                               {"constant", "ConstantVariable"},
+                                               {"switch", "SwitchVariable"},
+                                               {"adhoc", "AdhocVariable"},
+                                               {"groupby", "GroupByVariable"}}};
+constexpr std::array<Format, 4> timePickerNames{{{"refresh_intervals", "autoRefreshIntervals"},
+                                                 {"hidden", "hideTimepicker"},
+                                                 {"nowDelay", "nowDelay"},
+                                                 {"quick_ranges", "quickRanges"}}};
 
 const Names commonSettingNames{"title", "description", "tags", "editable", "liveNow", "preload", "revision", "links"};
 const Names commonAnnotationNames{"name", "enable", "hide", "iconColor", "filter", "mappings", "placement"};
@@ -70,7 +70,7 @@ void setChoice(JsonTree &spec, const JsonTree &classic)
         spec.set("regex", classic["regex"].text()).set("refresh", wordOfNumber(classic["refresh"].integer(1), refreshWords));
 }
 
-/// Of the kinds that have a current option.
+/// For the variable kinds that have a current option.
 void setDefinition(JsonTree &spec, const JsonTree &classic)
 {
     const std::string_view type = classic["type"].text();
@@ -135,7 +135,7 @@ JsonTree completeLink(const JsonTree &classic)
 JsonTree classicVariable(const JsonTree &variable)
 {
     const JsonTree &spec = variable["spec"];
-    const auto kind = std::ranges::find(variableKinds, variable["kind"].text(), &Spelling::second);
+    const auto kind = std::ranges::find(variableKinds, variable["kind"].text(), &Format::second);
     const std::string_view type = kind == variableKinds.end() ? variable["kind"].text() : kind->classic;
     JsonTree classic = without(spec, {"pluginId", "enabledValue", "disabledValue", "origin", "v2"});
     classic.set("type", type).set("hide", type == "constant" ? 2 : numberOfWord(spec["hide"], hideWords));
@@ -146,7 +146,7 @@ JsonTree classicVariable(const JsonTree &variable)
         const JsonTree &query = spec["query"].isObject() ? spec["query"]["spec"] : spec["query"];
         classic.set("query", query.has("__legacyStringValue") ? query["__legacyStringValue"] : query);
         classic.set("sort", numberOfWord(spec["sort"], sortWords));
-        if (!spec["current"]["value"].truthy() && !spec["current"]["text"].truthy()) // how schema v2 says that nothing is chosen
+        if (!spec["current"]["value"].truthy() && !spec["current"]["text"].truthy()) // schema v2's form of an empty selection
             classic.set("current", JsonTree::object());
     } else if (type == "datasource") {
         classic.set("query", spec["pluginId"].text());
@@ -161,7 +161,7 @@ JsonTree classicVariable(const JsonTree &variable)
 JsonTree variableOf(const JsonTree &classic)
 {
     const std::string_view type = classic["type"].text();
-    const auto kind = std::ranges::find(variableKinds, type, &Spelling::classic);
+    const auto kind = std::ranges::find(variableKinds, type, &Format::classic);
     if (kind == variableKinds.end())
         return {};
     JsonTree spec;
@@ -194,7 +194,7 @@ JsonTree classicSettings(const JsonTree &spec)
         .set("to", time["to"].truthy() ? time["to"] : JsonTree("now"));
     copyMembers(time, classic, {"timezone", "weekStart", "fiscalYearStartMonth"});
     classic.set("refresh", time["autoRefresh"].text()).set("timepicker", JsonTree::object());
-    for (const Spelling &name : timePickerNames)
+    for (const Format &name : timePickerNames)
         put(classic.at("timepicker"), name.classic, time[name.second]);
     classic.at("annotations").set("list", mapped(spec["annotations"], classicAnnotation));
     return classic;
@@ -209,7 +209,7 @@ JsonTree settingsOf(const JsonTree &classic)
     time.set("hideTimepicker", false).set("fiscalYearStartMonth", classic["fiscalYearStartMonth"].integer());
     if (classic["weekStart"].text().ends_with("day"))
         time.set("weekStart", classic["weekStart"]);
-    for (const Spelling &name : timePickerNames)
+    for (const Format &name : timePickerNames)
         put(time, name.second, classic["timepicker"][name.classic]);
     copyMembers(classic, spec, commonSettingNames);
     if (!spec["revision"].isNumber())

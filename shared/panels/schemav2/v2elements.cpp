@@ -57,7 +57,7 @@ JsonTree transformationOf(const JsonTree &classic)
     return ofKind("Transformation", without(classic, {"id"}).setDefault("options", JsonTree::object())).set("group", classic["id"].text());
 }
 
-/// A query's own data source wins, as it does when the panel is shown.
+/// A query's own data source takes precedence, as it does when the panel is shown.
 JsonTree panelQueryOf(const JsonTree &target, const JsonTree &ofPanel)
 {
     const JsonTree &own = target["datasource"];
@@ -86,7 +86,7 @@ JsonTree vizConfigOf(const JsonTree &panel)
     JsonTree spec;
     spec.set("options", without(panel["options"])).set("fieldConfig", without(panel["fieldConfig"]));
     spec.at("fieldConfig").setDefault("defaults", JsonTree::object()).setDefault("overrides", JsonTree::array());
-    if (panel["options"].members().empty()) { // old plug-ins have theirs in the panel itself
+    if (panel["options"].members().empty()) { // old plugins store their options in the panel itself
         JsonTree own = JsonTree::object();
         std::ranges::copy_if(panel.members(), std::back_inserter(own.writableMembers()),
                              [](const auto &member) { return !isPanelMember(member.first); });

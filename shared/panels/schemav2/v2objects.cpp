@@ -78,24 +78,24 @@ std::string_view wordOfNumber(const JsonTree &number, Words words)
     return words[index < words.size() ? index : 0];
 }
 
-JsonTree classicSource(const JsonTree &holder)
+JsonTree classicSource(const JsonTree &parent)
 {
     JsonTree source;
-    if (holder["group"].truthy())
-        source.set("type", holder["group"]);
-    if (const auto uid = holder["datasource"]["name"].text(holder["datasource"]["uid"].text()); !uid.empty())
+    if (parent["group"].truthy())
+        source.set("type", parent["group"]);
+    if (const auto uid = parent["datasource"]["name"].text(parent["datasource"]["uid"].text()); !uid.empty())
         source.set("uid", uid);
     return source;
 }
 
-void setSource(JsonTree &holder, const JsonTree &classic)
+void setSource(JsonTree &parent, const JsonTree &classic)
 {
-    constexpr std::size_t longest = 1'000; // a panel's is repeated in each of its queries
+    constexpr std::size_t maxLength = 1'000; // a panel's data source is repeated in each of its queries
     const std::string_view uid = classic["uid"].text(classic.text());
     const std::string_view type = classic["type"].text(uid == "-- Grafana --" ? "grafana" : uid == "__expr__" ? "__expr__" : "");
-    holder.set("group", type.size() <= longest ? type : std::string_view());
-    if (!uid.empty() && uid.size() <= longest)
-        holder.at("datasource").set("name", uid);
+    parent.set("group", type.size() <= maxLength ? type : std::string_view());
+    if (!uid.empty() && uid.size() <= maxLength)
+        parent.at("datasource").set("name", uid);
 }
 
 JsonTree dataQuery(const JsonTree &source, JsonTree spec)
@@ -113,12 +113,12 @@ std::string_view sectionListOf(const JsonTree &layout)
     return kind == "RowsLayout" ? "rows" : kind == "TabsLayout" ? "tabs" : "";
 }
 
-void forEachSection(JsonTree &holder, const std::function<void(JsonTree &)> &visit)
+void forEachSection(JsonTree &parent, const std::function<void(JsonTree &)> &visit)
 {
-    const std::string_view list = sectionListOf(holder["layout"]);
+    const std::string_view list = sectionListOf(parent["layout"]);
     if (list.empty())
         return;
-    for (JsonTree &section : listAt(holder, {"layout", "spec", list})) {
+    for (JsonTree &section : listAt(parent, {"layout", "spec", list})) {
         if (!section["spec"].isObject())
             continue;
         visit(section.at("spec"));

@@ -5,44 +5,44 @@
 #include <functional>
 #include <span>
 
-/// The objects within a spec, each to its classic form and back.
+/// Converts the objects in a spec to their classic form and back.
 namespace mdash::v2 {
 
 using Names = std::initializer_list<std::string_view>;
-using Words = std::span<const std::string_view>; // for what classic JSON has numbers
+using Words = std::span<const std::string_view>; // names for values that are numbers in classic JSON
 
 /// `{kind, spec}`
 [[nodiscard]] JsonTree ofKind(std::string_view kind, JsonTree spec);
-/// Leaves out null.
+/// Does nothing if @p value is null.
 void put(JsonTree &to, std::string_view name, JsonTree value);
 void copyMembers(const JsonTree &from, JsonTree &to, Names names);
-/// An object, whatever @p object is.
+/// Always returns an object, even if @p object is not one.
 [[nodiscard]] JsonTree without(const JsonTree &object, Names names = {});
-/// Puts the members of @p more behind those of @p object; where both have a name, that of @p object counts.
+/// Appends the fields of @p more to @p object. If both have a field, that of @p object is kept.
 void addMembers(JsonTree &object, const JsonTree &more);
 [[nodiscard]] JsonTree mapped(const JsonTree &list, const std::function<JsonTree(const JsonTree &)> &convert);
-/// The elements of the list at @p path, to be changed; none if there is no list.
+/// Returns the mutable elements of the list at @p path, or none if there is no list.
 [[nodiscard]] std::span<JsonTree> listAt(JsonTree &object, Names path);
 [[nodiscard]] int numberOfWord(const JsonTree &word, Words words);
 [[nodiscard]] std::string_view wordOfNumber(const JsonTree &number, Words words);
 
-/// `{type, uid}` of what has `group` and `datasource`; null if it says neither.
-[[nodiscard]] JsonTree classicSource(const JsonTree &holder);
-void setSource(JsonTree &holder, const JsonTree &classic);
+/// Returns `{type, uid}` for an object with `group` and `datasource`, or null if it has neither.
+[[nodiscard]] JsonTree classicSource(const JsonTree &parent);
+void setSource(JsonTree &parent, const JsonTree &classic);
 [[nodiscard]] JsonTree dataQuery(const JsonTree &source, JsonTree spec);
 
-/// "rows" or "tabs" for a layout of those; else empty.
+/// Returns "rows" or "tabs" for a layout of that kind, and an empty string otherwise.
 [[nodiscard]] std::string_view sectionListOf(const JsonTree &layout);
-/// Visits the spec of every row and tab within @p holder, which has a `layout`, in the order of the document.
-void forEachSection(JsonTree &holder, const std::function<void(JsonTree &)> &visit);
+/// Visits the spec of every row and tab in @p parent, which has a `layout`, in document order.
+void forEachSection(JsonTree &parent, const std::function<void(JsonTree &)> &visit);
 
 [[nodiscard]] JsonTree classicPanel(const JsonTree &element);
 [[nodiscard]] JsonTree elementOf(const JsonTree &panel);
 
 [[nodiscard]] JsonTree classicVariable(const JsonTree &variable);
-/// Null for a type that schema v2 lacks.
+/// Returns null for a variable type that schema v2 lacks.
 [[nodiscard]] JsonTree variableOf(const JsonTree &classic);
-/// All of a dashboard but its panels and variables.
+/// Converts everything in a dashboard except its panels and variables.
 [[nodiscard]] JsonTree classicSettings(const JsonTree &spec);
 [[nodiscard]] JsonTree settingsOf(const JsonTree &classic);
 

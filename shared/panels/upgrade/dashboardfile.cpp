@@ -10,15 +10,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// simdjson does not say where a text goes wrong.
+/// simdjson does not report the position of a syntax error.
 Error withLine(Error error, const std::string &text)
 {
     const QByteArray bytes = QByteArray::fromStdString(text);
     QJsonParseError problem;
     QJsonDocument::fromJson(bytes, &problem);
     if (problem.error != QJsonParseError::NoError)
-        error.detail +=
-            u" (line %1; JSON has no comments, and no comma before a closing bracket)"_s.arg(bytes.left(problem.offset).count('\n') + 1);
+        error.detail = userText("dashboards.jsonSyntaxHint", u"%1 (line %2; JSON does not allow comments or trailing commas)"_s,
+                                error.detail, bytes.left(problem.offset).count('\n') + 1);
     return error;
 }
 
@@ -31,7 +31,7 @@ Result<std::string> dashboardInFile(std::string_view bytes)
     if (!document)
         return tl::unexpected(text ? withLine(document.error(), *text) : text.error());
     if (!document->root().isObject())
-        return fail(ErrorCode::InvalidInput, u"expected a JSON object"_s);
+        return fail(ErrorCode::InvalidInput, userText("json.notObject", u"expected a JSON object"_s));
     return flatDashboard(document->root(), *text);
 }
 

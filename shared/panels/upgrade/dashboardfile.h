@@ -4,8 +4,8 @@
 
 namespace mdash {
 
-/// The JSON of the dashboard in a file, as flatDashboard() has it: in UTF-8 and otherwise byte for byte. Fails with InvalidInput, see
-/// decodeText().
+/// Returns the dashboard JSON of a file in the form of flatDashboard(). It is converted to UTF-8 and otherwise unchanged. Fails with
+/// InvalidInput, see decodeText().
 [[nodiscard]] Result<std::string> dashboardInFile(std::string_view bytes);
 
 } // namespace mdash

@@ -1,6 +1,8 @@
 #include "panels/upgrade/dashboardforms.h"
 
 #include "base/badrequest.h"
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "panels/schemav2/conversions.h"
 #include "panels/upgrade/upgrade.h"
@@ -40,23 +42,24 @@ bool isResourceForm(const JsonValue &json)
 
 Result<void> checkDashboardForm(const DashboardForm &form)
 {
-    const auto wrongType = [](std::string_view name, const JsonValue &value, const QString &expected) {
+    const auto wrongType = [](std::string_view name, const JsonValue &value, const UserText &expected) {
         return fail(ErrorCode::InvalidInput,
-                    u"dashboard.%1: expected %2, got %3"_s.arg(fromUtf8(name), expected, fromUtf8(value.json()).left(80)));
+                    withLabel(u"dashboard.%1"_s.arg(fromUtf8(name)),
+                              userText("validation.expectedGot", u"expected %1, got %2"_s, expected, fromUtf8(value.json()).left(80))));
     };
     if (!form.spec.isObject())
-        return badRequestData(u"dashboard: expected an object"_s);
+        return badRequestData(withLabel(u"dashboard"_s, userText("validation.objectRequired", u"expected an object"_s)));
     if (const auto kind = form.resource["kind"].string("Dashboard"); kind != "Dashboard" && kind != "DashboardWithAccessInfo")
         return wrongType("kind", form.resource["kind"], u"Dashboard"_s);
     if (!form.isV2)
         return {};
     for (const std::string_view name : {"elements", "layout", "timeSettings"}) {
         if (!form.spec[name].isNull() && !form.spec[name].isObject())
-            return wrongType(name, form.spec[name], u"an object"_s);
+            return wrongType(name, form.spec[name], userText("expected.object", u"an object"_s));
     }
     for (const std::string_view name : {"variables", "annotations", "links"}) {
         if (!form.spec[name].isNull() && !form.spec[name].isArray())
-            return wrongType(name, form.spec[name], u"a list"_s);
+            return wrongType(name, form.spec[name], userText("expected.list", u"a list"_s));
     }
     return {};
 }
@@ -67,7 +70,7 @@ std::string firstStated(std::initializer_list<JsonValue> values)
     return found == values.end() ? "null" : found->json();
 }
 
-/// Not by way of JsonTree, which rounds the largest whole numbers.
+/// Does not use JsonTree, which rounds very large integers.
 std::string withoutIdentity(const DashboardForm &form)
 {
     std::string text;
@@ -87,7 +90,7 @@ std::string specTextOf(const DashboardForm &form, std::string_view text)
         return withoutIdentity(form);
     for (const std::string_view name : form.path) {
         text = rawMember(text, name);
-        if (text.empty()) // the name is written with escapes
+        if (text.empty()) // the field name contains escapes
             return form.spec.json();
     }
     return std::string(text);
@@ -136,11 +139,11 @@ std::string storedVersionOf(const JsonValue &anyForm)
 Result<std::string> dashboardSpecAs(const JsonValue &anyForm, std::string_view version)
 {
     if (!isClassicVersion(version) && !isV2Version(version))
-        return fail(ErrorCode::InvalidInput,
-                    u"apiVersion is \"%1\": expected v0alpha1, v1beta1, v1, v2alpha1, v2beta1 or v2"_s.arg(fromUtf8(version).left(80)));
+        return fail(ErrorCode::InvalidInput, userText("dashboards.unknownApiVersion",
+                                                      u"apiVersion is \"%1\": expected v0alpha1, v1beta1, v1, v2alpha1, v2beta1 or v2"_s,
+                                                      fromUtf8(version).left(80)));
     const DashboardForm form = dashboardFormOf(anyForm);
-    if (const auto good = checkDashboardForm(form); !good)
-        return tl::unexpected(good.error());
+    TRY(checkDashboardForm(form));
     if (form.isV2 ? version == storedVersionOf(anyForm) : isClassicVersion(version))
         return withoutIdentity(form);
     if (isClassicVersion(version))
@@ -153,13 +156,12 @@ Result<std::string> dashboardSpecAs(const JsonValue &anyForm, std::string_view v
 Result<std::string> flatDashboard(const JsonValue &anyForm, std::string_view text)
 {
     const DashboardForm form = dashboardFormOf(anyForm);
-    if (const auto good = checkDashboardForm(form); !good)
-        return tl::unexpected(good.error());
+    TRY(checkDashboardForm(form));
     std::string spec = specTextOf(form, text);
     const JsonValue &resource = form.resource;
     if (!form.isV2 && !resource.exists())
         return spec;
-    // A save replaces these three where they stand, so apiVersion stays first.
+    // A save replaces these three in place, so apiVersion stays first.
     spec = withMembersOfObject(spec,
                                {{"id", (resource.exists() ? resource : form.spec)["id"].json()},
                                 {"uid", firstStated({anyForm["uid"], resource["uid"], resource["metadata"]["name"], form.spec["uid"]})},

@@ -7,6 +7,8 @@
 #include <cmath>
 #include <map>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -14,14 +16,14 @@ namespace {
 constexpr std::size_t mostModelPanels = 5'000, mostModelVariables = 500, mostModelTargets = 1'000, mostModelExtras = 200;
 
 /// The first @p most of @p list; a notice tells of others.
-std::vector<JsonValue> firstOfList(const JsonValue &list, std::size_t most, std::string_view what, DashboardModel &model)
+std::vector<JsonValue> firstOfList(const JsonValue &list, std::size_t most, const UserText &what, DashboardModel &model)
 {
     std::vector<JsonValue> elements = list.elements();
     if (elements.size() <= most)
         return elements;
     if (model.notices.size() < 20)
         model.notices.push_back(
-            QStringLiteral("There are %1 %3; the first %2 are read").arg(elements.size()).arg(most).arg(fromUtf8(what)).toStdString());
+            userText("dashboards.itemsLimited", u"There are %1 %2; only the first %3 are used"_s, elements.size(), what, most));
     elements.resize(most);
     return elements;
 }
@@ -75,7 +77,7 @@ GridPos gridOf(const JsonValue &json)
 std::vector<LinkModel> linksOf(const JsonValue &json, DashboardModel &model)
 {
     std::vector<LinkModel> links;
-    for (const JsonValue &element : firstOfList(json, mostModelExtras, "links", model)) {
+    for (const JsonValue &element : firstOfList(json, mostModelExtras, userText("dashboards.itemLinks", u"links"_s), model)) {
         LinkModel link;
         link.kind = element["type"].string() == "dashboards" ? LinkModel::Kind::Dashboards : LinkModel::Kind::Url;
         link.title = textOf(element["title"]);
@@ -95,7 +97,8 @@ std::vector<LinkModel> linksOf(const JsonValue &json, DashboardModel &model)
 std::vector<Target> targetsOf(const JsonValue &panel, const SourceRef &ofPanel, DashboardModel &model)
 {
     std::vector<Target> targets;
-    for (const JsonValue &element : firstOfList(panel["targets"], mostModelTargets, "queries in one panel", model)) {
+    for (const JsonValue &element :
+         firstOfList(panel["targets"], mostModelTargets, userText("dashboards.itemQueries", u"queries in one panel"_s), model)) {
         if (!element.isObject())
             continue;
         Target target{textOf(element["refId"]), readDataSource(element["datasource"]), element["hide"].boolean(), element};
@@ -110,7 +113,8 @@ ShowRule showRuleOf(const JsonValue &json, DashboardModel &model)
 {
     using Kind = ShowRule::Test::Kind;
     ShowRule rule{{}, json["condition"].string() != "or", json["visibility"].string() == "hide"};
-    for (const JsonValue &item : firstOfList(json["items"], mostModelExtras, "conditions in one rule", model)) {
+    for (const JsonValue &item :
+         firstOfList(json["items"], mostModelExtras, userText("dashboards.itemConditions", u"conditions in one rule"_s), model)) {
         const JsonValue spec = item["spec"];
         const std::string_view kind = item["kind"].string(), comparison = spec["operator"].string();
         const std::string value = spec["value"].isNumber() || spec["value"].isBool() ? spec["value"].json() : textOf(spec["value"]);
@@ -167,7 +171,8 @@ PanelModel panelOf(const JsonValue &json, DashboardModel &model)
     panel.hideTimeOverride = json["hideTimeOverride"].boolean();
     panel.collapsed = json["collapsed"].boolean();
     if (panel.isRow()) {
-        for (const JsonValue &inner : firstOfList(json["panels"], mostModelPanels, "panels in one row", model))
+        for (const JsonValue &inner :
+             firstOfList(json["panels"], mostModelPanels, userText("dashboards.itemRowPanels", u"panels in one row"_s), model))
             panel.panels.push_back(panelOf(inner, model));
     }
     if (model.isV2 || model.document.root()["keepsSections"].boolean()) // as the snapshot of a v2 dashboard does
@@ -363,9 +368,11 @@ void readModel(DashboardModel &model)
     model.graphTooltip = rounded(root["graphTooltip"], 0, 0, 2);
     model.savedSchemaVersion = rounded(root["schemaVersion"], 0, 0, 10'000);
     model.time = timeOf(root);
-    model.time.quickRanges = firstOfList(root["timepicker"]["quick_ranges"], mostModelExtras, "quick ranges", model);
+    model.time.quickRanges =
+        firstOfList(root["timepicker"]["quick_ranges"], mostModelExtras, userText("dashboards.itemQuickRanges", u"quick ranges"_s), model);
     std::map<std::string, int> namesakes;
-    for (const JsonValue &json : firstOfList(root["templating"]["list"], mostModelVariables, "variables", model)) {
+    for (const JsonValue &json :
+         firstOfList(root["templating"]["list"], mostModelVariables, userText("dashboards.itemVariables", u"variables"_s), model)) {
         if (json["name"].string().empty())
             continue;
         VariableModel &variable = model.variables.emplace_back(variableOf(json));
@@ -374,10 +381,11 @@ void readModel(DashboardModel &model)
         if (const int count = ++namesakes[variable.name]; count > 1 && variable.section != 0)
             variable.key.append(1, '-').append(std::to_string(count));
     }
-    for (const JsonValue &annotation : firstOfList(root["annotations"]["list"], mostModelExtras, "annotation queries", model))
+    for (const JsonValue &annotation : firstOfList(root["annotations"]["list"], mostModelExtras,
+                                                   userText("dashboards.itemAnnotationQueries", u"annotation queries"_s), model))
         model.annotations.push_back(annotationOf(annotation));
     model.links = linksOf(root["links"], model);
-    for (const JsonValue &panel : firstOfList(root["panels"], mostModelPanels, "panels", model))
+    for (const JsonValue &panel : firstOfList(root["panels"], mostModelPanels, userText("dashboards.itemPanels", u"panels"_s), model))
         model.panels.push_back(panelOf(panel, model));
 }
 

@@ -1,5 +1,6 @@
 #include "panels/upgrade/upgrade.h"
 
+#include "base/commontexts.h"
 #include "base/utf8.h"
 #include "panels/schemav2/conversions.h"
 #include "panels/schemav2/v2objects.h"
@@ -12,11 +13,14 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-void sayOfLibraryPanel(JsonTree &panel, const QString &sentence)
+QString libraryPanelNameInHtml(const JsonTree &panel)
 {
-    const QString name = fromUtf8(panel["libraryPanel"]["name"].text(panel["libraryPanel"]["uid"].text()));
-    panel.set("type", "text")
-        .set("options", JsonTree::object({{"mode", "html"}, {"content", sentence.arg(name.toHtmlEscaped()).toStdString()}}));
+    return fromUtf8(panel["libraryPanel"]["name"].text(panel["libraryPanel"]["uid"].text())).toHtmlEscaped();
+}
+
+void replaceWithText(JsonTree &panel, const QString &html)
+{
+    panel.set("type", "text").set("options", JsonTree::object({{"mode", "html"}, {"content", html.toStdString()}}));
 }
 
 /// A panel keeps its place and its repeat; all else is the library's.
@@ -29,9 +33,11 @@ void resolveLibrary(JsonTree &dashboard, const LibraryModels &library)
         const auto found = library.find(panel["libraryPanel"]["uid"].text());
         if (found == library.end()) {
             if (!panel["type"].truthy() || panel["type"].text() == "library-panel-ref")
-                sayOfLibraryPanel(panel, u"The library panel \"%1\" was not found."_s);
+                replaceWithText(panel, u"The library panel \"%1\" was not found."_s.arg(libraryPanelNameInHtml(panel)));
         } else if ((room -= std::ssize(found->second)) < 0) {
-            sayOfLibraryPanel(panel, u"The library panel \"%1\" is left out: those of one dashboard have at most 16 MiB."_s);
+            replaceWithText(
+                panel, u"The library panel \"%1\" was skipped: the library panels of a dashboard are limited to 16 MiB in total."_s.arg(
+                           libraryPanelNameInHtml(panel)));
         } else if (const auto document = JsonDocument::parse(found->second)) {
             JsonTree model = v2::without(JsonTree(document->root()), {"id", "repeatPanelId", "v2"});
             v2::copyMembers(panel, model,
@@ -74,7 +80,7 @@ Result<DashboardModelPtr> upgradeDashboard(std::string_view json, const LibraryM
         return tl::unexpected(stored.error());
     const DashboardForm form = dashboardFormOf(stored->root());
     if (!form.spec.isObject())
-        return fail(ErrorCode::InvalidInput, u"dashboard: expected a JSON object"_s);
+        return fail(ErrorCode::InvalidInput, withLabel(u"dashboard"_s, userText("json.notObject", u"expected a JSON object"_s)));
     auto classic = form.isV2 ? v2::toClassic(v2::readSpec(form.spec), v2::Reader::Engine) : v2::Converted{JsonTree(form.spec), {}, {}};
     classic.dashboard.set("uid", form.resource["metadata"]["name"].string(form.spec["uid"].string()));
     runUpgrades(classic.dashboard, &library);

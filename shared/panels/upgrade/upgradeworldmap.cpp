@@ -5,7 +5,7 @@
 namespace mdash {
 namespace {
 
-/// The `location` of the layer and the name of the field with the values. Series that are named after places are reduced to rows.
+/// Returns the layer's `location` and the name of the value field. Series that are named after places are reduced to rows.
 std::pair<JsonTree, std::string> worldmapSource(JsonTree &panel)
 {
     const std::string data(panel["locationData"].text("countries"));

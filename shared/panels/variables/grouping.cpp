@@ -9,7 +9,7 @@
 namespace mdash {
 namespace {
 
-/// Words, quoted texts and single signs of a query, without blanks and comments.
+/// The tokens of a query: words, quoted strings and single symbols, without white space and comments.
 class AggregationTokens
 {
 public:
@@ -31,7 +31,7 @@ public:
 
     [[nodiscard]] std::size_t size() const { return m_tokens.size(); }
     [[nodiscard]] std::string_view operator[](std::size_t index) const { return index < size() ? m_tokens[index] : std::string_view(""); }
-    /// The bracket that closes the one at @p index; 0 if there is none.
+    /// Returns the index of the bracket that closes the one at @p index, or 0 if there is none.
     [[nodiscard]] std::size_t closerOf(std::size_t index) const { return m_closers.contains(index) ? m_closers.at(index) : 0; }
     [[nodiscard]] std::size_t offsetOf(std::size_t index) const
     {
@@ -67,7 +67,7 @@ std::string commaList(const std::vector<std::string> &labels)
     return text;
 }
 
-/// What to put where, for the aggregation whose name is token @p name.
+/// Adds the insertions, by position, for the aggregation whose name is token @p name.
 void addGrouping(std::map<std::size_t, std::string> &insertions, const AggregationTokens &tokens, std::size_t name,
                  std::vector<std::string> labels)
 {
@@ -87,13 +87,13 @@ void addGrouping(std::map<std::size_t, std::string> &insertions, const Aggregati
 
 std::string groupedBy(std::string_view query, const std::vector<std::string> &labels)
 {
-    // Not topk and its like: they keep all labels, and grouped they would choose other series.
+    // Excludes topk and similar operators. They keep all labels, and grouping would make them select different series.
     static const std::set<std::string> aggregations{"sum",   "avg",    "min",    "max",      "count",
                                                     "group", "stddev", "stdvar", "quantile", "count_values"};
-    constexpr std::size_t mostAggregations = 1'000;
+    constexpr std::size_t maxAggregations = 1'000;
     const AggregationTokens tokens(query);
     std::map<std::size_t, std::string> insertions;
-    for (std::size_t i = 0; i < tokens.size() && insertions.size() < mostAggregations; ++i) {
+    for (std::size_t i = 0; i < tokens.size() && insertions.size() < maxAggregations; ++i) {
         if (aggregations.contains(lowered(tokens[i])))
             addGrouping(insertions, tokens, i, labels);
     }
@@ -112,7 +112,7 @@ std::string withGrouping(std::string model, const DashboardModel &dashboard, con
     std::vector<std::string> labels;
     for (const VariableModel &variable : dashboard.variables) {
         const auto chosen = variable.kind == VariableKind::GroupBy ? scope.find(variable.name) : nullptr;
-        if (!chosen || !chosen->trusted) // a label that is not offered would show a viewer what the dashboard sums up
+        if (!chosen || !chosen->trusted) // a label that is not offered would reveal details that the dashboard aggregates away
             continue;
         const DataSourceEntry *own = sources.find({interpolate(variable.datasource.uid, scope, "csv"), variable.datasource.type});
         for (const std::string &label : chosen->values) {

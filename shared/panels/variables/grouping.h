@@ -6,10 +6,10 @@
 
 namespace mdash {
 
-/// @p query, PromQL or LogQL, whose aggregations also group by @p labels. Those that say `without` keep them anyway.
+/// Makes the aggregations of a PromQL or LogQL @p query also group by @p labels. Aggregations with `without` keep those labels anyway.
 [[nodiscard]] std::string groupedBy(std::string_view query, const std::vector<std::string> &labels);
 
-/// @p model, the JSON object of a query for @p source, grouped by what the group-by variables of that source have in @p scope.
+/// Groups @p model, the JSON of a query for @p source, by the values that the source's group-by variables have in @p scope.
 [[nodiscard]] std::string withGrouping(std::string model, const DashboardModel &dashboard, const Scope &scope,
                                        const DataSourceList &sources, const DataSourceEntry &source);
 

@@ -111,7 +111,7 @@ std::string interpolateUrl(std::string_view url, const Scope &scope)
 Result<std::string> interpolateQuery(std::string_view text, const Scope &scope, QueryLanguage language)
 {
     if (language == QueryLanguage::Sql || language == QueryLanguage::MySql)
-        return interpolateSql(text, scope, language == QueryLanguage::MySql ? SqlFlavour::MySql : SqlFlavour::Postgres);
+        return interpolateSql(text, scope, language == QueryLanguage::MySql ? SqlDialect::MySql : SqlDialect::Postgres);
     QueryLexer lexer(language);
     std::optional<Error> error;
     const auto replacement = [&](const Reference &reference) -> std::optional<std::string> {

@@ -2,7 +2,7 @@
 
 #include "base/asciitext.h"
 #include "base/regex.h"
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "base/utf8.h"
 #include "panels/queries/namedvalue.h"
 
@@ -197,7 +197,7 @@ Result<std::vector<VariableOption>> dataSourceOptions(const DataSourceList &sour
         filter = std::move(*compiled);
     }
     std::vector<VariableOption> options;
-    RegexWatch watch;
+    RegexBudget watch;
     for (const DataSourceEntry &entry : sources.ofType(type)) {
         if (!filter || filter->matches(entry.name))
             options.push_back({entry.name, entry.uid});
@@ -217,7 +217,7 @@ Result<std::vector<VariableOption>> queryOptions(const std::vector<std::string> 
         const auto compiled = Regex::fromDashboard(regex).map([&](const Regex &read) { return OptionFilter{read, regexAppliesToText}; });
         if (!compiled)
             return tl::unexpected(compiled.error());
-        RegexWatch watch;
+        RegexBudget watch;
         for (const std::string &value : values)
             appendMatches(*compiled, optionOfValue(value), options);
         if (watch.hasFailed())

@@ -89,7 +89,7 @@ void VariableResolver::findCircles()
     }
     for (std::size_t i = 0; i < count; ++i) {
         if (open[i])
-            settle(i, fail(ErrorCode::InvalidInput, u"The variable refers to itself by way of others"_s));
+            settle(i, fail(ErrorCode::InvalidInput, userText("variables.circularReference", u"The variable has a circular dependency"_s)));
     }
 }
 
@@ -205,7 +205,8 @@ void VariableResolver::start(std::size_t index, std::vector<VariableQuestion> &q
         settle(index, std::vector<VariableOption>());
         return;
     case VariableKind::Unknown:
-        settle(index, fail(ErrorCode::NotImplemented, u"Variables of type %1 are not supported"_s.arg(QString::fromStdString(variable.typeName))));
+        settle(index, fail(ErrorCode::NotImplemented,
+                           userText("variables.unsupportedType", u"Variables of type %1 are not supported"_s, variable.typeName)));
         return;
     case VariableKind::Query:
         break;
@@ -233,7 +234,8 @@ Result<DataSourceEntry> VariableResolver::sourceOf(const VariableModel &variable
 Result<VariableQuestion> VariableResolver::filterQuestion(std::size_t index, const std::string &label) const
 {
     if (!label.empty() && !isLabelName(label))
-        return fail(ErrorCode::InvalidInput, u"label is \"%1\": expected the name of a label"_s.arg(QString::fromStdString(label).left(100)));
+        return fail(ErrorCode::InvalidInput, userText("variables.invalidLabel", u"label is \"%1\": expected a label name"_s,
+                                                      QString::fromStdString(label).left(100)));
     return sourceOf(m_dashboard->variables[index]).map([&](DataSourceEntry source) {
         VariableQuestion question{index, std::move(source), {}};
         JsonWriter(question.query).value(label.empty() ? "label_names()" : "label_values(" + label + ")");
@@ -249,8 +251,11 @@ Result<VariableQuestion> VariableResolver::questionOf(std::size_t index) const
         return tl::unexpected(source.error());
     const QueryLanguage written = queryLanguageOf(variable.datasource.type);
     if (written != QueryLanguage::None && written != queryLanguageOf(source->type)) {
-        return fail(ErrorCode::NotImplemented, u"The query is for data sources of type %1, but its data source is of type %2."_s.arg(
-            QString::fromStdString(variable.datasource.type), QString::fromStdString(source->type)), u"panels.unsupportedSource"_s);
+        return fail(ErrorCode::NotImplemented,
+                    userText("panels.dataSourceTypeMismatch",
+                             u"The query is for data sources of type %1, but its data source is of type %2."_s, variable.datasource.type,
+                             source->type),
+                    u"panels.unsupportedSource"_s);
     }
     auto query = interpolateJson(variable.queryJson, scope(variable.section), queryLanguageOf(source->type));
     if (!query)
@@ -314,7 +319,7 @@ void VariableResolver::settle(std::size_t index, Result<std::vector<VariableOpti
     if (options)
         resolved.options = std::move(*options);
     else
-        resolved.error = options.error().detail.toStdString();
+        resolved.error = options.error().detail;
     resolved.options = withStaticOptions(std::move(resolved.options), variable);
     const std::vector<VariableOption> known = options ? resolved.options : withStaticOptions(savedOptions(variable), variable);
     resolved.choice = choose(variable, known, requestedOf(variable));

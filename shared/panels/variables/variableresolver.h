@@ -28,7 +28,7 @@ struct ResolvedVariable
     State state = State::Waiting;
     std::vector<VariableOption> options;
     VariableChoice choice;
-    std::string error; // of Failed, as a sentence
+    UserText error; // of Failed, as a sentence
 
     [[nodiscard]] bool isDone() const { return state == State::Ready || state == State::Failed; }
 };

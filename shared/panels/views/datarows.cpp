@@ -8,19 +8,19 @@ namespace mdash {
 
 view::Cell *DataRows::cellIn(const std::string &column, std::string_view type)
 {
-    constexpr std::size_t widest = 20;
-    const auto place =
+    constexpr std::size_t maxWidth = 20;
+    const auto position =
         static_cast<std::size_t>(std::ranges::find(m_table.columns, column, &view::TableColumn::name) - m_table.columns.begin());
-    if (place == widest)
+    if (position == maxWidth)
         return nullptr;
-    if (place == m_table.columns.size()) {
+    if (position == m_table.columns.size()) {
         view::TableColumn &added = m_table.columns.emplace_back();
         added.name = column;
         added.type = type;
         added.align = type == "number" ? "right" : "left";
     }
     m_table.rows.back().resize(m_table.columns.size());
-    return &m_table.rows.back()[place];
+    return &m_table.rows.back()[position];
 }
 
 void DataRows::setText(const std::string &column, std::string text)
@@ -51,13 +51,6 @@ view::TableBody DataRows::take()
         row.resize(m_table.columns.size());
     m_table.total = size();
     return std::move(m_table);
-}
-
-void noteCut(std::size_t most, std::size_t count, std::string_view things, PanelView &view)
-{
-    if (count > most)
-        view.notices.push_back(
-            {"warning", "The first " + std::to_string(most) + " of " + std::to_string(count) + ' ' + std::string(things) + " are shown."});
 }
 
 } // namespace mdash

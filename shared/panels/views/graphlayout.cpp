@@ -8,7 +8,7 @@ namespace {
 
 using NodeLists = std::vector<std::vector<std::size_t>>;
 
-/// Between the centres of neighbours, with room for two lines below each.
+/// The distance between the centres of adjacent nodes, with room for two lines of text below each.
 double nodePitch(const view::GraphBody &graph)
 {
     double radius = 0;
@@ -17,8 +17,8 @@ double nodePitch(const view::GraphBody &graph)
     return 2 * radius + 60;
 }
 
-/// Each node comes one layer behind the last of its sources. A circle is broken at the node that waits for the fewest, by preference one
-/// that has been reached.
+/// Puts each node one layer after the last of its sources. A cycle is broken at the node with the fewest unplaced sources, preferably one
+/// that was already reached.
 NodeLists graphLayers(const NodeLists &sources, const NodeLists &targets)
 {
     std::vector<std::size_t> open, waiting, depth(sources.size());
@@ -41,7 +41,7 @@ NodeLists graphLayers(const NodeLists &sources, const NodeLists &targets)
     return layers;
 }
 
-/// A long layer becomes several: a panel that fits one tall column shows nothing readable.
+/// Splits a long layer into several, because one tall column is unreadable when scaled to fit a panel.
 NodeLists foldedLayers(const NodeLists &layers, std::size_t nodes)
 {
     const std::size_t tallest = std::max<std::size_t>(8, static_cast<std::size_t>(std::sqrt(static_cast<double>(nodes))));
@@ -66,7 +66,7 @@ void layOutInLayers(view::GraphBody &graph)
     }
     NodeLists layers = foldedLayers(graphLayers(sources, targets), graph.nodes.size());
     const double pitch = nodePitch(graph);
-    // Ordered by the mean height of their neighbours, on either side in turn, few edges cross.
+    // Sort by the mean height of the neighbours, alternating between the sides, to reduce edge crossings.
     for (const NodeLists *neighbours : {&sources, &targets, &sources}) {
         double x = 0;
         for (std::vector<std::size_t> &layer : layers) {

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// Places the nodes in columns, so that edges lead to the right wherever no circle prevents it.
+/// Places the nodes in columns, so that edges point to the right unless a cycle prevents it.
 void layOutInLayers(view::GraphBody &graph);
 
 /// Places the nodes in rows, in their order.

@@ -46,7 +46,8 @@ void MarkStyle::addMark(double x, double y, std::size_t row, view::MarkLayer &la
     double size = m_sizes.fixed;
     if (m_size) {
         const double power = m_sizes.byArea ? 2 : 1;
-        size = std::pow(std::lerp(std::pow(m_sizes.least, power), std::pow(m_sizes.greatest, power), sizeRatioAt(*m_size, row)), 1 / power);
+        size =
+            std::pow(std::lerp(std::pow(m_sizes.minimum, power), std::pow(m_sizes.greatest, power), sizeRatioAt(*m_size, row)), 1 / power);
     }
     layer.x.push_back(x);
     layer.y.push_back(y);

@@ -4,25 +4,25 @@
 
 namespace mdash {
 
-/// Of an XY chart or a map, over all layers.
-inline constexpr std::size_t mostMarks = 20'000;
+/// The limit for an XY chart or a map, over all layers.
+inline constexpr std::size_t maxMarks = 20'000;
 
-/// The dashes of a `lineStyle`; none for a solid line.
+/// Returns the dash pattern of a `lineStyle`, which is empty for a solid line.
 [[nodiscard]] std::vector<double> dashOf(const JsonValue &style);
 
 /// Diameters in pixels.
 struct MarkSizes
 {
-    double fixed, least, greatest;
-    bool byArea = false; // the area follows the value, not the diameter
+    double fixed, minimum, greatest;
+    bool byArea = false; // the value scales the area instead of the diameter
 };
 
-/// With the range of its own values where its options set none: a size or colour has nothing to do with the fields beside it.
+/// Uses the range of the field's own values where its options set none, because a size or colour is independent of other fields.
 [[nodiscard]] PanelField withOwnRange(PanelField field);
-/// Where the value of @p row lies in the range of @p field, 0…1; 0 without a value or a range.
+/// Returns the position (0 to 1) of the value of @p row in the range of @p field, or 0 without a value or a range.
 [[nodiscard]] double sizeRatioAt(const PanelField &field, std::size_t row);
 
-/// Gives the marks of one frame their size and colour, each by a field if there is one.
+/// Sets the size and colour of the marks of one frame. Each comes from a field if one is configured.
 class MarkStyle
 {
 public:
@@ -30,14 +30,14 @@ public:
     Q_DISABLE_COPY_MOVE(MarkStyle)
 
     void addMark(double x, double y, std::size_t row, view::MarkLayer &layer) const;
-    /// What the colours mean: the thresholds, or some steps of a scheme.
+    /// Returns the colour legend: the thresholds, or a few steps of the colour scheme.
     [[nodiscard]] std::vector<view::LegendItem> key() const;
 
 private:
     MarkSizes m_sizes;
     std::optional<PanelField> m_size;
     PanelField m_colour;
-    std::optional<ValueDisplay> m_display; // of m_colour, if there is such a field
+    std::optional<ValueDisplay> m_display; // for m_colour, if that field exists
 };
 
 } // namespace mdash

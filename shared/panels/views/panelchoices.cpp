@@ -1,11 +1,14 @@
 #include "panels/views/panelchoices.h"
 
+#include "base/commontexts.h"
 #include "base/regex.h"
 #include "frames/choices.h"
 #include "panels/views/viewbuilders.h"
 
 #include <algorithm>
 #include <array>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -18,7 +21,7 @@ constexpr std::string_view legendPanels = "timeseries|trend|candlestick|barchart
 constexpr std::string_view cellTypes = "auto|color-text|color-background|color-background-solid|gauge|gradient-gauge|lcd-gauge|basic|"
                                        "image|json-view|sparkline|pill|data-links|actions|markdown|geo";
 
-/// Below `options`.
+/// Paths under `options`.
 constexpr auto panelOptionChoices = std::to_array<OptionChoice>({
     {singleValuePanels, "reduceOptions.calcs.*", {}},
     {"stat|gauge|bargauge|barchart", "orientation", "auto|horizontal|vertical"},
@@ -54,7 +57,7 @@ constexpr auto panelOptionChoices = std::to_array<OptionChoice>({
     {"candlestick", "colorStrategy", "open-close|close-close"},
 });
 
-/// Below `fieldConfig.defaults`, and in overrides.
+/// Paths under `fieldConfig.defaults` and in overrides.
 constexpr auto fieldOptionChoices = std::to_array<OptionChoice>({
     {everyPanel, "color.mode",
      "thresholds|fixed|shades|gradient|palette-classic|palette-classic-by-name|palette-saturated|palette-colorblind|palette-categorical-next|"
@@ -80,7 +83,7 @@ constexpr auto fieldOptionChoices = std::to_array<OptionChoice>({
     {"table", "custom.footer.reducers.*", {}},
 });
 
-/// Below `options`: the kind of panel, and where it names a field that it can be drawn without.
+/// Panel types, and the paths under `options` where they name an optional field.
 constexpr auto fieldNameOptions = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"geomap", "layers.*.config.style.size.field"},
     {"geomap", "layers.*.config.style.color.field"},
@@ -104,31 +107,31 @@ std::vector<JsonValue> fieldOptionValues(const JsonValue &fieldConfig, std::stri
     return values;
 }
 
-void addIgnoredNotice(const std::string &problem, std::vector<Notice> &notices)
+void addIgnoredNotice(const UserText &problem, std::vector<Notice> &notices)
 {
-    constexpr std::size_t mostNotices = 20;
-    const Notice notice{"warning", "An option is ignored: " + problem + "."};
-    if (!problem.empty() && notices.size() < mostNotices && std::ranges::find(notices, notice) == notices.end())
+    constexpr std::size_t maxNotices = 20;
+    const Notice notice{"warning", userText("panels.optionIgnored", u"An option is ignored: %1."_s, problem)};
+    if (!problem.isEmpty() && notices.size() < maxNotices && std::ranges::find(notices, notice) == notices.end())
         notices.push_back(notice);
 }
 
-void noticeValues(const OptionChoice &choice, const std::vector<JsonValue> &values, std::vector<Notice> &notices)
+void warnValues(const OptionChoice &choice, const std::vector<JsonValue> &values, std::vector<Notice> &notices)
 {
     for (const JsonValue &value : values) {
-        if (const std::string problem = unknownChoiceText(choice, value.isString() ? std::string(value.string()) : value.json());
-            !problem.empty())
+        if (const UserText problem = unknownChoiceText(choice, value.isString() ? std::string(value.string()) : value.json());
+            !problem.isEmpty())
             addIgnoredNotice(problem, notices);
     }
 }
 
 } // namespace
 
-void noticeMissingField(std::string_view name, std::vector<Notice> &notices)
+void warnMissingField(std::string_view name, std::vector<Notice> &notices)
 {
-    addIgnoredNotice("no field is named \"" + std::string(name) + '"', notices);
+    addIgnoredNotice(userText("panels.fieldNotFound", u"no field is named \"%1\""_s, std::string(name)), notices);
 }
 
-void noticeMissingFields(const ViewInput &input, std::vector<Notice> &notices)
+void warnMissingFields(const ViewInput &input, std::vector<Notice> &notices)
 {
     for (const auto &[type, path] : fieldNameOptions) {
         if (type != input.panel.type || input.frames.empty())
@@ -136,24 +139,24 @@ void noticeMissingFields(const ViewInput &input, std::vector<Notice> &notices)
         for (const JsonValue &option : valuesAtPath(input.options(), path)) {
             const std::string name = input.context.replaced(option.string());
             if (!name.empty() && std::ranges::none_of(input.frames, [&](const PanelFrame &frame) { return frame.named(name) != nullptr; }))
-                noticeMissingField(name, notices);
+                warnMissingField(name, notices);
         }
     }
 }
 
-void noticeUnknownChoices(const PanelModel &panel, std::vector<Notice> &notices)
+void warnUnknownChoices(const PanelModel &panel, std::vector<Notice> &notices)
 {
     for (const OptionChoice &choice : panelOptionChoices) {
-        if (isAmong(panel.type, choice.owners))
-            noticeValues(choice, valuesAtPath(panel.options, choice.path), notices);
+        if (isListedIn(panel.type, choice.owners))
+            warnValues(choice, valuesAtPath(panel.options, choice.path), notices);
     }
     for (const OptionChoice &choice : fieldOptionChoices) {
-        if (choice.owners.empty() || isAmong(panel.type, choice.owners))
-            noticeValues(choice, fieldOptionValues(panel.fieldConfig, choice.path), notices);
+        if (choice.owners.empty() || isListedIn(panel.type, choice.owners))
+            warnValues(choice, fieldOptionValues(panel.fieldConfig, choice.path), notices);
     }
     for (const JsonValue &pattern : fieldOptionValues(panel.fieldConfig, "mappings.*.options.pattern")) {
         if (const auto regex = Regex::fromDashboard(pattern.string()); !regex)
-            addIgnoredNotice("mappings.*.options.pattern: " + regex.error().detail.toStdString(), notices);
+            addIgnoredNotice(withLabel("mappings.*.options.pattern", regex.error().detail), notices);
     }
 }
 

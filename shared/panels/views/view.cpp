@@ -1,6 +1,6 @@
 #include "panels/views/view.h"
 
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "frames/transformations.h"
 #include "panels/fields/viewmacros.h"
 #include "panels/variables/builtins.h"
@@ -10,6 +10,8 @@
 
 #include <algorithm>
 #include <array>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -112,8 +114,11 @@ void noteFramesLeftOut(std::size_t drawn, const PanelFrames &frames, std::vector
 {
     const auto all = static_cast<std::size_t>(std::ranges::count_if(frames, [](const PanelFrame &frame) { return frame.rows() > 0; }));
     if (all > drawn)
-        notices.push_back({"warning", "This visualization shows " + std::to_string(drawn) + " of " + std::to_string(all) +
-                                          " frames. Use a table to see the others, or combine them with a transformation."});
+        notices.push_back(
+            {"warning",
+             userText("panels.framesLimited",
+                      u"This visualization shows %1 of %2 frames. Use a table to see the others, or combine them with a transformation."_s,
+                      drawn, all)});
 }
 
 std::string oneOf(std::string_view value, std::initializer_list<std::string_view> known, std::string_view fallback)
@@ -125,7 +130,7 @@ static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, cons
 {
     PanelView view = emptyView(panel, context);
     const PanelKind *kind = panelKindOf(panel.type);
-    noticeUnknownChoices(panel, view.notices);
+    warnUnknownChoices(panel, view.notices);
     if (kind && !kind->needsData) {
         kind->build({panel, {}, context}, view);
         return view;
@@ -136,35 +141,39 @@ static PanelView unwatchedPanelView(const PanelModel &panel, Frames frames, cons
     const bool hadRows = std::ranges::any_of(frames, hasRows);
     frames = transformed(std::move(frames), panel.transformations, interpolate, context.zone, view.notices);
     if (hadRows && std::ranges::none_of(frames, hasRows))
-        view.notices.push_back({"info", "The queries gave data, but the transformations leave none of it."});
+        view.notices.push_back(
+            {"info", userText("panels.transformedToNothing", u"The queries returned data, but none is left after the transformations."_s)});
     const FieldDefaults defaults{kind ? kind->colourMode : "thresholds"};
     const PanelFrames fields = resolveFieldOptions(frames, panel.fieldConfig, defaults, context, view.notices);
     if (kind) {
         kind->build({panel, fields, context}, view);
         noteFramesWithoutTime(fields, view);
         if (view.state == view::PanelState::Done)
-            noticeMissingFields({panel, fields, context}, view.notices);
+            warnMissingFields({panel, fields, context}, view.notices);
         if (view.state == view::PanelState::NoData)
             view.noValue = panel.fieldConfig["defaults"]["noValue"].string();
         return view;
     }
     buildTable({panel, fields, context}, view);
-    const char *ending = view.state == view::PanelState::NoData ? "." : "; the data is shown as a table.";
+    const UserText unsupported = view.state == view::PanelState::NoData
+                                     ? userText("panels.typeUnsupportedSentence", u"Panels of type %1 are not supported."_s, panel.type)
+                                     : userText("panels.shownAsTable", u"%1; the data is shown as a table."_s,
+                                                userText("panels.typeUnsupported", u"Panels of type %1 are not supported"_s, panel.type));
     view.state = view::PanelState::Unsupported;
-    view.error =
-        panel.type.empty()
-            ? view::PanelError{"panel.untyped",
-                               "The dashboard does not say what kind of panel this is: that of a library panel must be part of it.",
-                               {},
-                               {}}
-            : view::PanelError{"panel.unsupported", "Panels of type " + panel.type + " cannot be drawn here" + ending, {}, {}};
+    view.error = panel.type.empty()
+                     ? view::PanelError{"panel.untyped",
+                                        userText("panels.typeMissing",
+                                                 u"The panel has no type. For a library panel, the dashboard must include its model."_s),
+                                        {},
+                                        {}}
+                     : view::PanelError{"panel.unsupported", unsupported, {}, {}};
     return view;
 }
 
 PanelView buildPanelView(const PanelModel &panel, Frames frames, const ViewContext &context)
 {
-    auto view = withRegexWatch([&] { return Result<PanelView>(unwatchedPanelView(panel, std::move(frames), context)); });
-    return view ? *std::move(view) : buildErrorView(panel, {"regex.limit", view.error().detail.toStdString(), {}, {}}, context);
+    auto view = withRegexBudget([&] { return Result<PanelView>(unwatchedPanelView(panel, std::move(frames), context)); });
+    return view ? *std::move(view) : buildErrorView(panel, {"regex.limit", view.error().detail, {}, {}}, context);
 }
 
 PanelView buildErrorView(const PanelModel &panel, view::PanelError error, const ViewContext &context)

@@ -11,6 +11,8 @@
 #include <algorithm>
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -163,18 +165,19 @@ void buildBarChart(const ViewInput &input, PanelView &view)
     const PanelFrame *frame = frameWithBars(input.frames);
     const auto joined = frame ? barsJoinedOnTime(input.frames, *frame) : std::optional<PanelFrame>();
     if (!joined)
-        return showUnfitAsTable(input, "The series cannot be joined: " + joined.error().detail.toStdString(), view);
+        return showUnfitAsTable(input, userText("panels.joinFailed", u"The series cannot be joined: %1"_s, joined.error().detail), view);
     frame = *joined ? &**joined : frame;
     const PanelField *category =
         frame ? categoryField(*frame, input.context.replaced(input.options()["xField"].string())) : nullptr;
     if (!category)
-        return showUnfitAsTable(input, "Bars need a number, and a text or time to stand along", view);
+        return showUnfitAsTable(input, userText("panels.barChartFields", u"A bar chart needs a numeric field and a string or time field"_s),
+                                view);
     if (!*joined)
         noteFramesLeftOut(1, input.frames, view.notices);
     const std::size_t rows = std::min(frame->rows(), mostCategories);
     if (rows < frame->rows())
-        view.notices.push_back({"warning", "The first " + std::to_string(rows) + " of " +
-                                               std::to_string(frame->rows()) + " categories are shown."});
+        view.notices.push_back(
+            {"warning", userText("panels.categoriesLimited", u"The first %1 of %2 categories are shown."_s, rows, frame->rows())});
     const ValueDisplay names(*category, input.context);
     for (std::size_t row = 0; row < rows; ++row)
         body.categories.push_back(names.show(valueAt(category->field.values, row)).joined());
@@ -183,7 +186,7 @@ void buildBarChart(const ViewInput &input, PanelView &view)
         if (&field == category || !field.isNumber() || field.options.custom["hideFrom.viz"].boolean())
             continue;
         if (body.series.size() == mostSeries) {
-            view.notices.push_back({"warning", "The first " + std::to_string(mostSeries) + " series are shown."});
+            view.notices.push_back({"warning", userText("panels.firstSeriesShown", u"The first %1 series are shown."_s, mostSeries)});
             break;
         }
         const ValueDisplay display(field, input.context);
@@ -201,14 +204,15 @@ void buildHistogram(const ViewInput &input, PanelView &view)
     body.legend.columns.clear();
     const PanelField *field = firstNumber(input.frames);
     if (!field)
-        return showUnfitAsTable(input, "A histogram needs numbers", view);
+        return showUnfitAsTable(input, userText("panels.histogramFields", u"A histogram needs a numeric field"_s), view);
     Frames frames = plainFrames(input.frames);
     if (!isHistogram(frames.front())) {
         const JsonValue options = input.options();
         const Replace replace = [&](std::string_view text) { return input.context.replaced(text); };
         auto counted = histogram(std::move(frames), {options, replace, input.context.zone});
         if (!counted)
-            return showUnfitAsTable(input, "The values cannot be counted: " + counted.error().detail.toStdString(), view);
+            return showUnfitAsTable(
+                input, userText("panels.bucketingFailed", u"The values cannot be sorted into buckets: %1"_s, counted.error().detail), view);
         frames = *std::move(counted);
         if (options["combine"].boolean())
             frames.front().fields.back().config.displayName = "Count";

@@ -45,7 +45,7 @@ void buildNodeGraph(const ViewInput &input, PanelView &view);
 void buildCanvas(const ViewInput &input, PanelView &view);
 
 /// For data that the panel's kind cannot draw: a table under @p reason, the start of a sentence. "No data" if there are no rows.
-void showUnfitAsTable(const ViewInput &input, const std::string &reason, PanelView &view);
+void showUnfitAsTable(const ViewInput &input, const UserText &reason, PanelView &view);
 
 /// Adds a warning if more than @p drawn of @p frames have rows.
 void noteFramesLeftOut(std::size_t drawn, const PanelFrames &frames, std::vector<Notice> &notices);

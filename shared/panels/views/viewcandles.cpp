@@ -8,12 +8,14 @@
 #include <cmath>
 #include <set>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
 constexpr int pixelsPerCandle = 3;
 
-/// Finds the series for each part of a candle. One series may serve for several.
+/// Finds the series for each part of a candle. One series may be used for several parts.
 class CandleParts
 {
 public:
@@ -26,19 +28,19 @@ public:
         }
     }
 
-    /// The series that `options.fields` names; else one with a usual name, the first of which is that of the option.
-    std::optional<view::Series> take(std::initializer_list<std::string_view> usual)
+    /// Returns the series that `options.fields` names, or else one with a default name. The first default name is also the option's name.
+    std::optional<view::Series> take(std::initializer_list<std::string_view> defaultValue)
     {
-        if (const std::string name = m_input.context.replaced(m_input.options()["fields"][*usual.begin()].string()); !name.empty()) {
+        if (const std::string name = m_input.context.replaced(m_input.options()["fields"][*defaultValue.begin()].string()); !name.empty()) {
             if (auto named = takeIf([&](const std::string &one) { return one == name; }))
                 return named;
             if (!m_all.empty())
-                noticeMissingField(name, m_notices);
+                warnMissingField(name, m_notices);
         }
-        return takeIf([&](const std::string &one) { return std::ranges::count(usual, lowered(one)) > 0; });
+        return takeIf([&](const std::string &one) { return std::ranges::count(defaultValue, lowered(one)) > 0; });
     }
 
-    /// The first series whose display name or own name @p fits.
+    /// Takes the first series whose display name or own name satisfies @p fits.
     template<class Fits>
     std::optional<view::Series> takeIf(Fits fits)
     {
@@ -77,7 +79,7 @@ view::Series derivedPrice(view::Series like, std::string name, Value value)
     return like;
 }
 
-/// Open, high, low and close, taken from @p parts or made of each other; none if there is no price.
+/// Returns open, high, low and close, taken from @p parts or derived from each other. Empty if there is no price.
 std::vector<view::Series> takePrices(CandleParts &parts)
 {
     auto open = parts.take({"open", "o"});
@@ -101,7 +103,7 @@ std::vector<view::Series> takePrices(CandleParts &parts)
     return {*std::move(open), *std::move(high), *std::move(low), *std::move(close)};
 }
 
-/// What series number @p part has for a period that had @p before and goes on with @p next.
+/// Merges the values @p before and @p next of two consecutive periods for series number @p part.
 double candleExtended(const view::Candles &candles, std::size_t part, double before, double next)
 {
     if (std::isnan(before) || std::isnan(next))
@@ -111,10 +113,10 @@ double candleExtended(const view::Candles &candles, std::size_t part, double bef
     return part == candles.volume ? before + next : part == candles.open ? before : next;
 }
 
-void mergeCandles(std::size_t most, const view::Candles &candles, view::TimeSeriesBody &body, PanelView &view)
+void mergeCandles(std::size_t limit, const view::Candles &candles, view::TimeSeriesBody &body, PanelView &view)
 {
     const std::vector<std::int64_t> times = expandedTimes(body.x);
-    const std::size_t group = (times.size() + most - 1) / most;
+    const std::size_t group = (times.size() + limit - 1) / limit;
     if (group < 2)
         return;
     std::vector<std::int64_t> starts;
@@ -127,10 +129,10 @@ void mergeCandles(std::size_t most, const view::Candles &candles, view::TimeSeri
         body.series[part].values = std::move(merged);
     }
     body.x = compactTimes(std::move(starts));
-    view.notices.push_back({"info", "Each candle stands for " + std::to_string(group) + " rows."});
+    view.notices.push_back({"info", userText("panels.candlesAggregated", u"Each candle represents %1 rows."_s, group)});
 }
 
-/// Beside candles the volume keeps to the lowest quarter.
+/// If candles are also shown, the volume uses only the bottom quarter.
 void addVolumeAxis(view::Series &volume, bool isAlone, std::vector<view::Axis> &axes)
 {
     view::Axis &axis = axes.emplace_back();
@@ -158,7 +160,8 @@ void buildCandlestick(const ViewInput &input, PanelView &view)
     std::vector<view::Series> prices = takePrices(parts);
     auto volume = options["mode"].string() == "candles" ? std::nullopt : parts.take({"volume", "vol", "v"});
     if (!body || prices.empty())
-        return showUnfitAsTable(input, "Candles need a time and a price", view);
+        return showUnfitAsTable(input, userText("panels.candlestickFields", u"A candlestick chart needs a time field and a price field"_s),
+                                view);
 
     const bool onlyVolume = volume && options["mode"].string() == "volume";
     view::Candles candles{0,

@@ -7,17 +7,19 @@
 #include <algorithm>
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostCanvasParts = 2'000; // elements, and connections
+constexpr std::size_t maxCanvasParts = 2'000; // applies to elements and to connections
 
-double canvasNumber(const JsonValue &json, double usual = 0)
+double canvasNumber(const JsonValue &json, double defaultValue = 0)
 {
-    return std::clamp(json.number(usual), -1e5, 1e5);
+    return std::clamp(json.number(defaultValue), -1e5, 1e5);
 }
 
-/// What something covers in one direction.
+/// An extent in one direction.
 struct CanvasSpan
 {
     view::CanvasLength from{0, 0};
@@ -29,7 +31,7 @@ struct CanvasSpan
                 std::clamp(std::lerp(from.share, to.share, ratio), -1e3, 1e3)};
     }
 
-    /// The span of an element within this one, from its distances to both ends, its length, and what it is bound to.
+    /// Returns the span of an element inside this span, from its distances to both ends, its length and its constraint.
     [[nodiscard]] CanvasSpan inner(std::string_view constraint, double before, double behind, double length) const
     {
         if (constraint == "right" || constraint == "bottom")
@@ -48,7 +50,7 @@ struct CanvasBox
 {
     CanvasSpan x, y;
 
-    /// Ends of connections count from the centre, -1…1, and upwards.
+    /// Connection ends are relative to the centre, from -1 to 1, with y pointing up.
     [[nodiscard]] view::CanvasPoint anchor(const JsonValue &json) const
     {
         return {x.at((1 + canvasNumber(json["x"])) / 2), y.at((1 - canvasNumber(json["y"])) / 2)};
@@ -63,17 +65,22 @@ public:
     void build(const JsonValue &root, PanelView &view)
     {
         m_body.background = colourOf(root["background"]["color"], "transparent");
-        notePicture(root);
+        warnAboutImage(root);
         addElements(root, {});
         if (m_body.elements.empty())
-            return showUnfitAsTable(m_input, "The canvas has no elements", view);
-        for (std::size_t i = 0; i < std::min(m_connections.size(), mostCanvasParts); ++i)
+            return showUnfitAsTable(m_input, userText("panels.canvasEmpty", u"The canvas has no elements"_s), view);
+        for (std::size_t i = 0; i < std::min(m_connections.size(), maxCanvasParts); ++i)
             addConnection(m_connections[i].first, m_connections[i].second);
-        noteCut(mostCanvasParts, m_count, "elements", view);
-        noteCut(mostCanvasParts, m_connections.size(), "connections", view);
+        if (m_count > maxCanvasParts)
+            view.notices.push_back(
+                {"warning", userText("panels.elementsLimited", u"The first %1 of %2 elements are shown."_s, maxCanvasParts, m_count)});
+        if (m_connections.size() > maxCanvasParts)
+            view.notices.push_back({"warning", userText("panels.connectionsLimited", u"The first %1 of %2 connections are shown."_s,
+                                                        maxCanvasParts, m_connections.size())});
         if (m_isSimplified)
             view.notices.push_back(
-                {"info", "Icons and figures are drawn as plain shapes, pictures are not loaded, and buttons call nothing."});
+                {"info", userText("panels.canvasSimplified",
+                                  u"Icons and figures are drawn as plain shapes, images are not loaded, and buttons are inactive."_s)});
         m_body.data = m_rows.take();
         for (std::size_t i = 0; i < m_links.size(); ++i)
             m_body.data.rows[i].at(0).links = std::move(m_links[i]);
@@ -82,7 +89,7 @@ public:
     }
 
 private:
-    /// The last value of the field that a dimension names.
+    /// Returns the last value of the field that a dimension names.
     std::optional<RowMacros> sourceOf(const JsonValue &dimension) const
     {
         const std::string name = m_input.context.replaced(dimension["field"].string());
@@ -100,11 +107,11 @@ private:
         return std::nullopt;
     }
 
-    view::Colour colourOf(const JsonValue &dimension, const view::Colour &usual)
+    view::Colour colourOf(const JsonValue &dimension, const view::Colour &defaultValue)
     {
         if (const auto source = sourceOf(dimension))
             return m_rows.show(source->field, *source->row).colour;
-        return dimension["fixed"].string().empty() ? usual : colourNamed(dimension["fixed"].string());
+        return dimension["fixed"].string().empty() ? defaultValue : colourNamed(dimension["fixed"].string());
     }
 
     const PanelField &ranged(const PanelField &field)
@@ -113,18 +120,23 @@ private:
         return known != m_ranged.end() ? known->second : m_ranged.emplace(&field, withOwnRange(field)).first->second;
     }
 
-    void notePicture(const JsonValue &json) { m_isSimplified = m_isSimplified || !json["background"]["image"]["fixed"].string().empty(); }
+    void warnAboutImage(const JsonValue &json)
+    {
+        m_isSimplified = m_isSimplified || !json["background"]["image"]["fixed"].string().empty();
+    }
 
     void addElements(const JsonValue &parent, const CanvasBox &around)
     {
         for (const JsonValue &json : parent["elements"].elements()) {
-            if (++m_count > mostCanvasParts)
+            if (++m_count > maxCanvasParts)
                 continue;
-            const auto placed = [&](std::string_view name, double usual = 0) { return canvasNumber(json["placement"][name], usual); };
+            const auto placed = [&](std::string_view name, double defaultValue = 0) {
+                return canvasNumber(json["placement"][name], defaultValue);
+            };
             const CanvasBox box{
                 around.x.inner(json["constraint"]["horizontal"].string(), placed("left"), placed("right"), placed("width", 100)),
                 around.y.inner(json["constraint"]["vertical"].string(), placed("top"), placed("bottom"), placed("height", 100))};
-            view::CanvasElement element = looksOf(json);
+            view::CanvasElement element = styleOf(json);
             element.from = {box.x.from, box.y.from};
             element.to = {box.x.to, box.y.to};
             element.rotation = placed("rotation");
@@ -137,7 +149,7 @@ private:
         }
     }
 
-    view::CanvasElement looksOf(const JsonValue &json)
+    view::CanvasElement styleOf(const JsonValue &json)
     {
         const JsonValue config = json["config"];
         const std::string_view type = json["type"].string();
@@ -148,7 +160,7 @@ private:
         if (element.shape.empty())
             element.shape = isFigure ? "ellipse" : "rectangle";
         m_isSimplified = m_isSimplified || isFigure || type == "button";
-        notePicture(json);
+        warnAboutImage(json);
         element.background = colourOf(json["background"]["color"], "transparent");
         for (const std::string_view own : {"backgroundColor", "fill", "statusColor"})
             element.background = colourOf(config[own], element.background);
@@ -166,7 +178,7 @@ private:
         return element;
     }
 
-    /// Adds the element's row to the table, with the value that it shows in words or by a colour; gives its text.
+    /// Adds a table row with the value that the element shows as text or colour. Returns the element's text.
     std::string describe(const JsonValue &json)
     {
         const JsonValue config = json["config"];
@@ -218,9 +230,9 @@ private:
     const ViewInput &m_input;
     DataRows m_rows;
     view::CanvasBody m_body;
-    std::vector<view::Links> m_links; // of each element
+    std::vector<view::Links> m_links; // one entry per element
     std::map<std::string_view, CanvasBox> m_boxes;
-    std::vector<std::pair<JsonValue, CanvasBox>> m_connections; // with the box they start at
+    std::vector<std::pair<JsonValue, CanvasBox>> m_connections; // each with its source box
     std::map<const PanelField *, PanelField> m_ranged;
     std::size_t m_count = 0;
     bool m_isSimplified = false;

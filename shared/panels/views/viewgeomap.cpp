@@ -6,10 +6,12 @@
 
 #include <algorithm>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostMapLayers = 50;
+constexpr std::size_t maxMapLayers = 50;
 
 void readMapView(const JsonValue &json, view::MapBody &body)
 {
@@ -36,7 +38,7 @@ void readMapView(const JsonValue &json, view::MapBody &body)
     body.zoom = std::clamp(json["zoom"].number(region == regions.end() ? 1 : 3), 0.0, 18.0);
 }
 
-/// The first versions had it beside the other options.
+/// Early versions stored the style directly in the layer's config.
 JsonValue mapStyleOf(const JsonValue &layer)
 {
     return layer["config"]["style"].isObject() ? layer["config"]["style"] : layer["config"];
@@ -67,19 +69,19 @@ struct MapTally
 {
     std::size_t placed = 0;
     std::size_t unplaced = 0;
-    std::string problem;
+    UserText problem;
 };
 
 void addMapMarks(const PanelFrame &frame, const JsonValue &json, const ViewContext &context, view::MarkLayer &layer, DataRows &rows,
                  MapTally &tally)
 {
-    if (rows.size() == mostMarks) {
+    if (rows.size() == maxMarks) {
         tally.placed += frame.rows();
         return;
     }
     const auto points = locateRows(frame.plain(), json["location"]);
     if (!points) {
-        tally.problem = points.error().detail.toStdString();
+        tally.problem = points.error().detail;
         return;
     }
     const JsonValue style = mapStyleOf(json);
@@ -96,7 +98,7 @@ void addMapMarks(const PanelFrame &frame, const JsonValue &json, const ViewConte
     for (std::size_t row = 0; row < points->size(); ++row) {
         const std::optional<GeoPoint> &point = (*points)[row];
         ++(point ? tally.placed : tally.unplaced);
-        if (!point || rows.size() == mostMarks)
+        if (!point || rows.size() == maxMarks)
             continue;
         marks.addMark(point->longitude, point->latitude, row, layer);
         if (label || !fixedLabel.empty()) {
@@ -116,19 +118,22 @@ void addMapMarks(const PanelFrame &frame, const JsonValue &json, const ViewConte
 void buildGeomap(const ViewInput &input, PanelView &view)
 {
     std::vector<JsonValue> layers = input.options()["layers"].elements();
-    noteCut(mostMapLayers, layers.size(), "layers", view);
-    layers.resize(std::clamp<std::size_t>(layers.size(), 1, mostMapLayers));
+    if (layers.size() > maxMapLayers)
+        view.notices.push_back(
+            {"warning", userText("panels.layersLimited", u"The first %1 of %2 layers are shown."_s, maxMapLayers, layers.size())});
+    layers.resize(std::clamp<std::size_t>(layers.size(), 1, maxMapLayers));
     view::MapBody body;
     DataRows rows(input.context);
     MapTally tally;
     for (const JsonValue &json : layers) {
         const std::string type(json["type"].string("markers"));
         if (oneOf(type, {"markers", "heatmap", "route", "photos", "network"}, "").empty()) {
-            view.notices.push_back({"warning", "The layer of type " + type + " is not drawn."});
+            view.notices.push_back({"warning", userText("panels.layerUnsupported", u"Layers of type %1 are not supported."_s, type)});
             continue;
         }
         if (type == "photos" || type == "network")
-            view.notices.push_back({"warning", "Of the layer of type " + type + " only the places are drawn."});
+            view.notices.push_back(
+                {"warning", userText("panels.layerSimplified", u"Layers of type %1 are drawn as markers only."_s, type)});
         view::MarkLayer layer = mapLayerOf(json, body.layers.size(), input);
         const FrameMatcher matcher(json["filterData"]);
         for (std::size_t i = 0; i < input.frames.size(); ++i) {
@@ -142,12 +147,19 @@ void buildGeomap(const ViewInput &input, PanelView &view)
         body.layers.push_back(std::move(layer));
     }
     if (tally.placed == 0)
-        return showUnfitAsTable(input, "No row has a place on the map" + (tally.problem.empty() ? "" : ": " + tally.problem), view);
-    if (!tally.problem.empty())
-        view.notices.push_back({"info", "Some of the data is not on the map: " + tally.problem + "."});
+        return showUnfitAsTable(input,
+                                tally.problem.isEmpty()
+                                    ? userText("panels.noLocations", u"No row has a location"_s)
+                                    : userText("panels.noLocationsWithReason", u"No row has a location: %1"_s, tally.problem),
+                                view);
+    if (!tally.problem.isEmpty())
+        view.notices.push_back({"info", userText("panels.locationsMissing", u"Some of the data is not on the map: %1."_s, tally.problem)});
     if (tally.unplaced > 0)
-        view.notices.push_back({"warning", "Rows without a known place are left out: " + std::to_string(tally.unplaced) + "."});
-    noteCut(mostMarks, tally.placed, "places", view);
+        view.notices.push_back(
+            {"warning", userText("panels.unknownLocations", u"Rows with an unknown location are not shown: %1."_s, tally.unplaced)});
+    if (tally.placed > maxMarks)
+        view.notices.push_back(
+            {"warning", userText("panels.locationsLimited", u"The first %1 of %2 places are shown."_s, maxMarks, tally.placed)});
     readMapView(input.options()["view"], body);
     body.showZoom = input.options()["controls"]["showZoom"].boolean(true);
     view.count = rows.size();

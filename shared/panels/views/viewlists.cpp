@@ -8,8 +8,8 @@
 namespace mdash {
 namespace {
 
-constexpr double mostItems = 1000;
-constexpr double usualItems = 10;
+constexpr double maxItems = 1000;
+constexpr double defaultItems = 10;
 
 std::vector<std::string> tagsOf(const ViewInput &input)
 {
@@ -21,10 +21,10 @@ std::vector<std::string> tagsOf(const ViewInput &input)
 
 std::size_t limitOf(const JsonValue &given)
 {
-    return static_cast<std::size_t>(std::clamp(given.number(usualItems), 1.0, mostItems));
+    return static_cast<std::size_t>(std::clamp(given.number(defaultItems), 1.0, maxItems));
 }
 
-/// Legacy alerting had other words for the states, and at first a list of them.
+/// Legacy alerting used different state names, and its earliest versions stored them as a list.
 std::vector<std::string> alertStatesIn(const JsonValue &filter)
 {
     if (filter.isNull())

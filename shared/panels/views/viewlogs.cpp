@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <array>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -206,8 +208,7 @@ void buildLogs(const ViewInput &input, PanelView &view)
     if (body.lines.size() > mostLines)
         body.lines.resize(mostLines);
     if (rows > body.lines.size())
-        view.notices.push_back(
-            {"warning", std::to_string(body.lines.size()) + " of " + std::to_string(rows) + " lines are shown."});
+        view.notices.push_back({"warning", userText("panels.linesLimited", u"%1 of %2 lines are shown."_s, body.lines.size(), rows)});
     if (body.lines.empty()) {
         view.state = view::PanelState::NoData;
         return;

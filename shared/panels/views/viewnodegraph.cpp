@@ -7,13 +7,15 @@
 
 #include <algorithm>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostGraphNodes = 500;
-constexpr std::size_t mostGraphEdges = 2'000;
+constexpr std::size_t maxGraphNodes = 500;
+constexpr std::size_t maxGraphEdges = 2'000;
 
-/// Whether the field's own or shown name is @p role, in any case; a role that ends with `__` is the start of the name.
+/// Whether the field's own name or display name is @p role, ignoring case. A role that ends with `__` matches as a prefix.
 bool hasGraphRole(const PanelField &field, std::string_view role)
 {
     const auto fits = [&](const std::string &name) {
@@ -34,7 +36,7 @@ std::string graphFieldTitle(const PanelField &field)
     return mark == std::string::npos ? field.name : field.name.substr(mark + 2);
 }
 
-/// A node or an edge in its frame.
+/// The frame row of a node or an edge.
 struct GraphRow
 {
     const PanelFrame *frame;
@@ -52,7 +54,7 @@ struct GraphRow
     }
 };
 
-/// @p frame with the units and colours of `options.nodes` or `options.edges`.
+/// Applies the units and colours of `options.nodes` or `options.edges` to @p frame.
 PanelFrame withGraphOptions(PanelFrame frame, const JsonValue &options)
 {
     for (PanelField &field : frame.fields) {
@@ -71,7 +73,7 @@ PanelFrame withGraphOptions(PanelFrame frame, const JsonValue &options)
     return frame;
 }
 
-/// The nodes that the frames of @p edges name, each with the sums of the statistics of the edges that lead to it.
+/// Returns the nodes that @p edges refer to. Each node has the summed statistics of its incoming edges.
 PanelFrame nodesOfEdges(const PanelFrames &edges)
 {
     std::vector<std::string> ids;
@@ -103,16 +105,16 @@ PanelFrame nodesOfEdges(const PanelFrames &edges)
     return nodes;
 }
 
-/// Takes all nodes first, then the edges, as the rows of the body's table are.
+/// Add all nodes first and then the edges, which is the row order of the body's table.
 class NodeGraphBuilder
 {
 public:
     explicit NodeGraphBuilder(const ViewContext &context) : m_rows(context) {}
 
-    /// @p source is absent for a node that only edges name.
+    /// @p source is absent for a node that appears only in edges.
     void addNode(const std::string &id, const std::optional<GraphRow> &source)
     {
-        if (id.empty() || !m_places.try_emplace(id, m_places.size()).second || m_places.size() > mostGraphNodes)
+        if (id.empty() || !m_places.try_emplace(id, m_places.size()).second || m_places.size() > maxGraphNodes)
             return;
         view::GraphNode &node = m_body.nodes.emplace_back();
         node.title = source && !source->word("title").empty() ? source->word("title") : id;
@@ -136,7 +138,7 @@ public:
     {
         const auto from = m_places.find(source.word("source"));
         const auto to = m_places.find(source.word("target"));
-        if (from == m_places.end() || to == m_places.end() || std::max(from->second, to->second) >= mostGraphNodes)
+        if (from == m_places.end() || to == m_places.end() || std::max(from->second, to->second) >= maxGraphNodes)
             return;
         m_rows.addRow();
         m_rows.setText("Name", m_body.nodes[from->second].title + " → " + m_body.nodes[to->second].title);
@@ -157,15 +159,15 @@ public:
     }
 
 private:
-    view::Colour colourOf(const GraphRow &source, const view::Colour &usual)
+    view::Colour colourOf(const GraphRow &source, const view::Colour &defaultValue)
     {
         const PanelField *field = graphField(*source.frame, "color");
         if (!field || source.word("color").empty())
-            return usual;
+            return defaultValue;
         return field->isNumber() ? m_rows.show(*field, source.row).colour : colourNamed(source.word("color"));
     }
 
-    /// Fills the last row of the table; gives the main and the secondary figure.
+    /// Fills the last row of the table. Returns the main and the secondary statistic.
     std::vector<std::string> describe(const GraphRow &source)
     {
         std::vector<std::string> stats;
@@ -201,7 +203,7 @@ private:
 
     DataRows m_rows;
     view::GraphBody m_body;
-    std::unordered_map<std::string, std::size_t> m_places; // by id; also of nodes for which there is no room
+    std::unordered_map<std::string, std::size_t> m_places; // by id; includes nodes beyond the limit
     bool m_isPlaced = true;
 };
 
@@ -223,7 +225,7 @@ void buildNodeGraph(const ViewInput &input, PanelView &view)
         for (GraphRow one{&frame, 0}; one.row < frame.rows(); ++one.row) {
             if (!isOfEdges)
                 graph.addNode(one.word("id"), one);
-            else if (++edgeCount <= mostGraphEdges)
+            else if (++edgeCount <= maxGraphEdges)
                 edges.push_back(one);
         }
     }
@@ -234,10 +236,17 @@ void buildNodeGraph(const ViewInput &input, PanelView &view)
     for (const GraphRow &edge : edges)
         graph.addEdge(edge);
     if (graph.nodeCount() == 0)
-        return showUnfitAsTable(input, "A node graph needs edges with the fields source and target, or nodes with the field id", view);
-    noteCut(mostGraphNodes, graph.nodeCount(), "nodes", view);
-    noteCut(mostGraphEdges, edgeCount, "edges", view);
-    view.count = std::min(graph.nodeCount(), mostGraphNodes);
+        return showUnfitAsTable(
+            input,
+            userText("panels.nodeGraphFields", u"A node graph needs edges with the fields source and target, or nodes with the field id"_s),
+            view);
+    if (graph.nodeCount() > maxGraphNodes)
+        view.notices.push_back(
+            {"warning", userText("panels.nodesLimited", u"The first %1 of %2 nodes are shown."_s, maxGraphNodes, graph.nodeCount())});
+    if (edgeCount > maxGraphEdges)
+        view.notices.push_back(
+            {"warning", userText("panels.edgesLimited", u"The first %1 of %2 edges are shown."_s, maxGraphEdges, edgeCount)});
+    view.count = std::min(graph.nodeCount(), maxGraphNodes);
     view.body = graph.take(input.options()["layoutAlgorithm"].string() == "grid");
 }
 

@@ -8,6 +8,8 @@
 #include <algorithm>
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -84,7 +86,7 @@ void buildPie(const ViewInput &input, PanelView &view)
         });
     if (body.items.size() > mostSlices) {
         view.notices.push_back(
-            {"warning", "The first " + std::to_string(mostSlices) + " of " + std::to_string(body.items.size()) + " series are shown."});
+            {"warning", userText("panels.seriesLimited", u"The first %1 of %2 series are shown."_s, mostSlices, body.items.size())});
         body.items.resize(mostSlices);
     }
     if (body.items.empty()) {

@@ -9,6 +9,8 @@
 #include <cmath>
 #include <limits>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -167,7 +169,7 @@ void build(const ViewInput &input, bool merge, PanelView &view)
         }
     }
     if (cut)
-        view.notices.push_back({"warning", "The first " + std::to_string(body.rows.size()) + " rows are shown."});
+        view.notices.push_back({"warning", userText("panels.firstRowsShown", u"The first %1 rows are shown."_s, body.rows.size())});
     if (spans == 0) {
         view.state = view::PanelState::NoData;
         return;

@@ -11,6 +11,8 @@
 #include <algorithm>
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -203,7 +205,7 @@ void buildStat(const ViewInput &input, PanelView &view)
     const auto isNameless = [](const view::StatItem &item) { return item.name.empty(); };
     if (body.textMode == "name" && !body.items.empty() && std::ranges::all_of(body.items, isNameless)) {
         body.textMode = "value";
-        view.notices.push_back({"info", "The series have no names to show; their values are shown."});
+        view.notices.push_back({"info", userText("panels.seriesUnnamed", u"The series have no names, so their values are shown."_s)});
     }
     finish(std::move(body), input, view);
 }

@@ -13,6 +13,8 @@
 #include <numeric>
 #include <set>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -335,10 +337,10 @@ void buildTable(const ViewInput &input, PanelView &view)
         body.rows.push_back(tableRowOf(columns, frame, order[i], input.context));
     addNestedTables(columns, order, input, body);
     if (order.size() > shown)
-        view.notices.push_back({"warning", "The first " + std::to_string(shown) + " of " +
-                                               std::to_string(order.size()) + " rows are shown."});
-    if (columns.size() == mostTableColumns)
-        noteCut(mostTableColumns, frame.fields.size(), "columns", view);
+        view.notices.push_back({"warning", userText("panels.rowsLimited", u"The first %1 of %2 rows are shown."_s, shown, order.size())});
+    if (columns.size() == mostTableColumns && frame.fields.size() > mostTableColumns)
+        view.notices.push_back({"warning", userText("panels.columnsLimited", u"The first %1 of %2 columns are shown."_s, mostTableColumns,
+                                                    frame.fields.size())});
     addFooter(columns, input.options()["footer"], body);
     addFieldFooters(columns, body);
     view.count = body.rows.size();
@@ -347,13 +349,14 @@ void buildTable(const ViewInput &input, PanelView &view)
     view.body = std::move(body);
 }
 
-void showUnfitAsTable(const ViewInput &input, const std::string &reason, PanelView &view)
+void showUnfitAsTable(const ViewInput &input, const UserText &reason, PanelView &view)
 {
     buildTable(input, view);
     if (view.state == view::PanelState::NoData)
         return;
     view.state = view::PanelState::Unsupported;
-    view.error = view::PanelError{"panel.unfitData", reason + "; the data is shown as a table.", {}, {}};
+    view.error =
+        view::PanelError{"panel.unfitData", userText("panels.shownAsTable", u"%1; the data is shown as a table."_s, reason), {}, {}};
 }
 
 } // namespace mdash

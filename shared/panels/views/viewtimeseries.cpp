@@ -16,6 +16,8 @@
 #include <algorithm>
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
@@ -172,14 +174,20 @@ JoinedSeries joined(const std::vector<Candidate> &candidates, const std::vector<
 void addJoinNotices(const JoinedSeries &data, std::size_t points, bool reduced, PanelView &view)
 {
     if (reduced)
-        view.notices.push_back({"info", "Of " + std::to_string(points) +
-                                            " points a series, the least and greatest of each pixel are shown."});
+        view.notices.push_back(
+            {"info", userText("panels.downsampled", u"Downsampled from %1 points per series to the minimum and maximum for each pixel."_s,
+                              points)});
     if (data.isCoarse)
-        view.notices.push_back({"info", "The series have too many different times to show each point: the least and greatest of short stretches are shown."});
+        view.notices.push_back(
+            {"info",
+             userText(
+                 "panels.downsampledByInterval",
+                 u"The series have too many distinct timestamps to show every point. The minimum and maximum of short intervals are shown."_s)});
     if (data.notFinite > 0)
-        view.notices.push_back({"info", std::to_string(data.notFinite) +
-                                            (data.notFinite == 1 ? " value is" : " values are") +
-                                            " no finite number and left out."});
+        view.notices.push_back(
+            {"info", data.notFinite == 1
+                         ? userText("panels.nonFiniteValue", u"%1 value is not a finite number and is not shown."_s, data.notFinite)
+                         : userText("panels.nonFiniteValues", u"%1 values are not finite numbers and are not shown."_s, data.notFinite)});
 }
 
 void buildFrom(const std::vector<Candidate> &candidates, const ViewInput &input, PanelView &view)
@@ -231,12 +239,13 @@ void buildTimeSeries(const ViewInput &input, PanelView &view)
     if (candidates.empty()) {
         view.state = view::PanelState::NoData;
         if (std::ranges::any_of(frames, [](const PanelFrame &frame) { return frame.rows() > 0; }))
-            view.notices.push_back({"warning", "The data has no time and number to draw. A table may show it."});
+            view.notices.push_back(
+                {"warning", userText("panels.timeSeriesFields", u"The data has no time field or no numeric field. Try a table."_s)});
         return;
     }
     if (candidates.size() > mostDrawnSeries) {
-        view.notices.push_back({"warning", "The first " + std::to_string(mostDrawnSeries) + " of " +
-                                               std::to_string(candidates.size()) + " series are shown."});
+        view.notices.push_back(
+            {"warning", userText("panels.seriesLimited", u"The first %1 of %2 series are shown."_s, mostDrawnSeries, candidates.size())});
         candidates.resize(mostDrawnSeries);
     }
     buildFrom(candidates, input, view);

@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
-/// A time of its own for each x, so that a trend is joined and reduced as time series are. They are spaced as the axis spaces the x: only
-/// points of one pixel are merged.
+/// Maps each x to its own synthetic time, so that a trend can be joined and downsampled like a time series. The times are spaced like the x
+/// values on the axis, so only points within one pixel are merged.
 class TrendTimes
 {
 public:
@@ -41,7 +43,7 @@ bool isTrendValue(const PanelField &field)
     return field.isNumber() || field.field.type() == FieldType::Boolean;
 }
 
-/// The other values of @p frame beside the times of @p x.
+/// Returns the other fields of @p frame with the synthetic times of @p x.
 PanelFrame timedAlong(const PanelFrame &frame, const PanelField &x, const TrendTimes &times, bool &repeats)
 {
     PanelField time;
@@ -65,11 +67,11 @@ PanelFrame timedAlong(const PanelFrame &frame, const PanelField &x, const TrendT
 
 void buildTrend(const ViewInput &input, PanelView &view)
 {
-    const std::string asked = input.context.replaced(input.options()["xField"].string());
+    const std::string requested = input.context.replaced(input.options()["xField"].string());
     std::vector<std::pair<const PanelFrame *, const PanelField *>> sources;
     view::Numbers all;
     for (const PanelFrame &frame : input.frames) {
-        const PanelField *x = asked.empty() ? frame.first(FieldType::Number) : frame.named(asked);
+        const PanelField *x = requested.empty() ? frame.first(FieldType::Number) : frame.named(requested);
         if (!x || std::ranges::none_of(frame.fields, [&](const PanelField &field) { return &field != x && isTrendValue(field); }))
             continue;
         sources.emplace_back(&frame, x);
@@ -79,9 +81,13 @@ void buildTrend(const ViewInput &input, PanelView &view)
         }
     }
     if (all.empty())
-        return showUnfitAsTable(
-            input, "A trend needs numbers in " + (asked.empty() ? "one field" : "the field " + asked) + " for x, and in another for y",
-            view);
+        return showUnfitAsTable(input,
+                                requested.empty()
+                                    ? userText("panels.trendFields", u"A trend needs one numeric field for x and another for y"_s)
+                                    : userText("panels.trendNamedField",
+                                               u"A trend needs numeric values in the field %1 for x, and another numeric field for y"_s,
+                                               requested),
+                                view);
     noteFramesLeftOut(sources.size(), input.frames, view.notices);
     const view::Axis axis = horizontalAxis(*sources.front().second, input.context);
     const TrendTimes times(std::move(all), axis.scale.kind == "linear");
@@ -90,7 +96,9 @@ void buildTrend(const ViewInput &input, PanelView &view)
     for (const auto &[frame, x] : sources)
         timed.push_back(timedAlong(*frame, *x, times, repeats));
     if (repeats)
-        view.notices.push_back({"warning", "Of rows with the same x the last is shown. An XY chart shows them all."});
+        view.notices.push_back(
+            {"warning",
+             userText("panels.duplicateX", u"For rows with the same x value, only the last is shown. An XY chart shows them all."_s)});
 
     buildTimeSeries({input.panel, timed, input.context}, view);
     view::TrendBody body{std::get<view::TimeSeriesBody>(std::move(view.body)), {}, axis};
@@ -98,7 +106,7 @@ void buildTrend(const ViewInput &input, PanelView &view)
         body.x.push_back(times.xAt(time));
     body.chart.x = view::EvenTimes{0, 1, body.x.size()};
     for (view::Series &series : body.chart.series) {
-        if (timed.size() > 1 && std::holds_alternative<double>(series.spanNulls)) // over the x that only other frames have
+        if (timed.size() > 1 && std::holds_alternative<double>(series.spanNulls)) // connect across x values that only other frames have
             series.spanNulls = true;
     }
     view.body = std::move(body);

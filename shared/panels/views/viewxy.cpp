@@ -12,25 +12,27 @@
 #include <algorithm>
 #include <set>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostXySeries = 500;
+constexpr std::size_t maxXySeries = 500;
 
 struct XySeries
 {
     const PanelFrame *frame;
     const PanelField *x, *y;
-    const PanelField *size, *colour; // or nullptr
+    const PanelField *size, *colour; // may be nullptr
     JsonValue options;
     std::string name;
 };
 
-/// The fields that a dimension asks for: by a matcher, or as older dashboards do by a name. Nothing if it does not ask.
+/// Returns the fields that a dimension selects by a matcher or, in older dashboards, by name. Nothing if the dimension is not set.
 std::optional<std::vector<const PanelField *>> dimensionFields(const PanelFrame &frame, const JsonValue &dimension)
 {
     std::vector<const PanelField *> found;
-    std::string error;
+    UserText error;
     if (const auto matcher = FieldMatcher::read(dimension["matcher"], error)) {
         const Frame plain = frame.plain();
         for (std::size_t i = 0; i < frame.fields.size(); ++i) {
@@ -47,24 +49,24 @@ std::optional<std::vector<const PanelField *>> dimensionFields(const PanelFrame 
     return found;
 }
 
-const PanelField *dimensionField(const PanelFrame &frame, const JsonValue &dimension, const PanelField *unasked)
+const PanelField *dimensionField(const PanelFrame &frame, const JsonValue &dimension, const PanelField *unrequested)
 {
     const auto found = dimensionFields(frame, dimension);
-    return !found ? unasked : found->empty() ? nullptr : found->front();
+    return !found ? unrequested : found->empty() ? nullptr : found->front();
 }
 
-/// A manual series has one y. Otherwise every matching number that has no other part is one.
+/// A manual series has one y field. Otherwise every matching number field that has no other role is a y field.
 void addXySeries(const PanelFrame &frame, const JsonValue &options, bool isManual, std::vector<XySeries> &all)
 {
     const bool hasOneNumber = std::ranges::count_if(frame.fields, &PanelField::isNumber) == 1;
     const PanelField *x = dimensionField(frame, options["x"], frame.first(hasOneNumber ? FieldType::Time : FieldType::Number));
     const PanelField *size = dimensionField(frame, options["size"], dimensionField(frame, options["pointSize"], nullptr));
     const PanelField *colour = dimensionField(frame, options["color"], dimensionField(frame, options["pointColor"], nullptr));
-    const auto asked = dimensionFields(frame, options["y"]);
+    const auto requested = dimensionFields(frame, options["y"]);
     const std::vector<JsonValue> excluded = options["exclude"].elements();
     for (const PanelField &field : frame.fields) {
         const bool isY =
-            (!asked || std::ranges::count(*asked, &field) > 0) && ((isManual && asked) || (&field != size && &field != colour));
+            (!requested || std::ranges::count(*requested, &field) > 0) && ((isManual && requested) || (&field != size && &field != colour));
         const bool isHidden = field.options.custom["hideFrom.viz"].boolean() ||
                               std::ranges::any_of(excluded, [&](const JsonValue &name) { return name.string() == field.name; });
         if (!x || &field == x || !field.isNumber() || !isY || isHidden)
@@ -84,12 +86,12 @@ std::vector<XySeries> xySeriesIn(const ViewInput &input)
 {
     const JsonValue options = input.options();
     const bool isManual = isManualXy(options);
-    std::vector<JsonValue> asked = options["series"].elements();
-    asked.resize(std::clamp<std::size_t>(asked.size(), 1, isManual ? mostXySeries : 1));
+    std::vector<JsonValue> requested = options["series"].elements();
+    requested.resize(std::clamp<std::size_t>(requested.size(), 1, isManual ? maxXySeries : 1));
     if (!isManual && !options["mapping"].exists() && options["dims"].isObject())
-        asked = {options["dims"]};
+        requested = {options["dims"]};
     std::vector<XySeries> all;
-    for (const JsonValue &one : asked) {
+    for (const JsonValue &one : requested) {
         const FrameMatcher matcher(one["frame"]["matcher"]);
         for (std::size_t i = 0; i < input.frames.size(); ++i) {
             const PanelFrame &frame = input.frames[i];
@@ -97,13 +99,13 @@ std::vector<XySeries> xySeriesIn(const ViewInput &input)
             if (one["frame"].integer(index) == index && matcher.matches(frame.name, frame.refId, i))
                 addXySeries(frame, one, isManual, all);
         }
-        if (all.size() > mostXySeries)
+        if (all.size() > maxXySeries)
             break;
     }
     return all;
 }
 
-/// Names the series without the words that all of them start or end with, and returns those words.
+/// Names the series without their common leading and trailing words, and returns those words.
 std::string nameXySeries(std::vector<XySeries> &all, const ViewContext &context)
 {
     std::vector<QStringList> names;
@@ -133,11 +135,11 @@ std::string nameXySeries(std::vector<XySeries> &all, const ViewContext &context)
     return common.join(u' ').toStdString();
 }
 
-void noticeMissingXyFields(const XySeries &series, std::vector<Notice> &notices)
+void warnMissingXyFields(const XySeries &series, std::vector<Notice> &notices)
 {
     for (const auto &[option, field] : {std::pair("size", series.size), std::pair("color", series.colour)}) {
         if (const std::string_view name = series.options[option]["matcher"]["options"].string(); !field && !name.empty())
-            noticeMissingField(name, notices);
+            warnMissingField(name, notices);
     }
 }
 
@@ -163,12 +165,12 @@ view::MarkLayer xyLayerOf(const XySeries &series, std::size_t index, const ViewI
     return layer;
 }
 
-/// Gives the number of points there are, also those for which there is no room.
+/// Returns the total number of points, including those beyond the limit.
 std::size_t addXyMarks(const XySeries &series, bool isAlone, const ViewContext &context, view::MarkLayer &layer, DataRows &rows)
 {
-    const auto size = [&](const std::string &which, double usual) {
+    const auto size = [&](const std::string &which, double defaultValue) {
         return series.options["pointSize"][which].number(
-            (series.size ? series.size : series.y)->options.custom["pointSize." + which].number(usual));
+            (series.size ? series.size : series.y)->options.custom["pointSize." + which].number(defaultValue));
     };
     const MarkStyle style({size("fixed", 5), size("min", 5), size("max", 50), true}, series.size, series.colour, context);
     layer.key = style.key();
@@ -177,7 +179,7 @@ std::size_t addXyMarks(const XySeries &series, bool isAlone, const ViewContext &
         const auto x = series.x->numberAt(row);
         const auto y = series.y->numberAt(row);
         count += x && y ? 1 : 0;
-        if (!x || !y || rows.size() == mostMarks)
+        if (!x || !y || rows.size() == maxMarks)
             continue;
         style.addMark(*x, *y, row, layer);
         rows.addRow();
@@ -205,24 +207,28 @@ void buildXyChart(const ViewInput &input, PanelView &view)
     AxisSet axes;
     DataRows rows(input.context);
     std::size_t points = 0;
-    for (std::size_t i = 0; i < std::min(all.size(), mostXySeries); ++i) {
-        if (rows.size() == mostMarks) {
+    for (std::size_t i = 0; i < std::min(all.size(), maxXySeries); ++i) {
+        if (rows.size() == maxMarks) {
             points += all[i].frame->rows();
             continue;
         }
-        noticeMissingXyFields(all[i], view.notices);
+        warnMissingXyFields(all[i], view.notices);
         body.layers.push_back(xyLayerOf(all[i], i, input, body.legend, axes));
         points += addXyMarks(all[i], all.size() == 1, input.context, body.layers.back(), rows);
     }
     if (points == 0)
-        return showUnfitAsTable(input, "An XY chart needs a number for x and one for y in the same row", view);
+        return showUnfitAsTable(input, userText("panels.xyChartFields", u"An XY chart needs numeric x and y values in the same row"_s),
+                                view);
     std::set<const PanelFrame *> drawn;
     for (const XySeries &series : all)
         drawn.insert(series.frame);
-    if (!isManualXy(input.options()) && all.size() <= mostXySeries)
+    if (!isManualXy(input.options()) && all.size() <= maxXySeries)
         noteFramesLeftOut(drawn.size(), input.frames, view.notices);
-    noteCut(mostXySeries, all.size(), "series", view);
-    noteCut(mostMarks, points, "points", view);
+    if (all.size() > maxXySeries)
+        view.notices.push_back(
+            {"warning", userText("panels.seriesLimited", u"The first %1 of %2 series are shown."_s, maxXySeries, all.size())});
+    if (points > maxMarks)
+        view.notices.push_back({"warning", userText("panels.pointsLimited", u"The first %1 of %2 points are shown."_s, maxMarks, points)});
     body.x = horizontalAxis(*all.front().x, input.context);
     body.axes = axes.take();
     for (view::Axis &axis : body.axes) {
