@@ -1,5 +1,5 @@
 # Builds the browser UI with npm into ${MDASH_WEB_DIST}; the target mdash_web is up to date when the folder is, and the
-# library mdash_webfiles holds the files, plain and compressed (features/frontend/webfiles.h).
+# library mdash_webfiles holds the files, plain and compressed (features/api/frontend/webfiles.h).
 # Nothing built is committed. Node too old for Vite (Debian 12 has 18)? Then the pinned one of node/package.json is used.
 find_program(MDASH_NPM npm REQUIRED)
 find_program(MDASH_NODE NAMES node nodejs REQUIRED)

@@ -1,4 +1,4 @@
-// Logic that the browser shares with C++ passes the same cases, those of tests/vectors.
+// Logic that exists in both TypeScript and C++ must pass the same cases in tests/vectors.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -6,8 +6,8 @@ import { resolveTime, type TimeContext } from './dashboards/time/timetext'
 import { changesBetween } from './editor/document/changes'
 import { rowsOf } from './editor/document/classicrows'
 import { annotationLens, panelLens, settingsLens, variableLens } from './editor/document/lenses'
-import { merged } from './editor/document/merge'
-import { rebased } from './editor/document/rebase'
+import { mergeJson } from './editor/document/merge'
+import { rebaseDashboard } from './editor/document/rebase'
 import { objectsAt, type JsonObject } from './editor/json'
 import { durationOf, secondsOf } from './pages/alerting/forms/durations'
 import { msg } from './ui/i18n'
@@ -28,7 +28,7 @@ describe('times', () => {
     expectEnds(one, { ...one, now: Date.parse(one.now), weekStart: { sunday: 0, monday: 1, saturday: 6 }[one.weekStart] }),
   )
   it.each(cases<Ends>('times', 'dates'))('$text', (one) => expectEnds(one, berlin))
-  it.each(cases<string>('times', 'refused'))('refuses %j', (text) => expect(resolveTime(text, berlin)).toBeNull())
+  it.each(cases<string>('times', 'refused'))('rejects %j', (text) => expect(resolveTime(text, berlin)).toBeNull())
 })
 
 describe('durations', () => {
@@ -37,7 +37,7 @@ describe('durations', () => {
     expect(durationOf(millis / 1000)).toMatch(/^\d+(ms|[ywdhms])$/)
     expect(secondsOf(durationOf(millis / 1000))).toBe(millis / 1000)
   })
-  it.each(cases<string>('durations', 'refused'))('refuses %j', (text) => expect(secondsOf(text)).toBeUndefined())
+  it.each(cases<string>('durations', 'refused'))('rejects %j', (text) => expect(secondsOf(text)).toBeUndefined())
 })
 
 describe('three-way merge', () => {
@@ -45,7 +45,7 @@ describe('three-way merge', () => {
 
   it.each(cases<Sides & { merged: JsonObject; conflicts: string[] }>('merges', 'values'))('$name', (one) => {
     const conflicts: string[] = []
-    const both = merged(one.base, one.mine, one.theirs, ({ path, mine }) => {
+    const both = mergeJson(one.base, one.mine, one.theirs, ({ path, mine }) => {
       conflicts.push(path.join('.'))
       return mine
     })
@@ -53,7 +53,7 @@ describe('three-way merge', () => {
   })
   it.each(cases<Sides & { panels: JsonObject[]; conflicts: number }>('merges', 'dashboards'))('$name', (one) => {
     let conflicts = 0
-    const both = rebased(one.base, one.mine, one.theirs, ({ mine }) => {
+    const both = rebaseDashboard(one.base, one.mine, one.theirs, ({ mine }) => {
       conflicts++
       return mine
     })

@@ -19,10 +19,11 @@ function messageOf(context, attributes, body) {
   const forms = [...inner.matchAll(/<numerusform[^>]*>([\s\S]*?)<\/numerusform>/g)].map((form) => plain(form[1]))
   const translation = forms.length > 0 ? forms : plain(inner)
   const isFinished = !marks.includes('type="') && [translation].flat().every(Boolean)
-  return { context, id: /\bid="([^"]*)"/.exec(attributes)?.[1], source: plain(/<source>([\s\S]*?)<\/source>/.exec(body)?.[1] ?? ''), translation, isFinished }
+  const id = (context === 'Server' ? /<comment>(.*?)<\/comment>/.exec(body) : /\bid="([^"]*)"/.exec(attributes))?.[1]
+  return { context, id, source: plain(/<source>([\s\S]*?)<\/source>/.exec(body)?.[1] ?? ''), translation, isFinished }
 }
 
-/** The messages of a file: `context`, the `id` if it is the browser's, `source`, `translation` as a text or plural forms, `isFinished`. */
+/** The messages of a file: `context`, the `id` of a browser or server text, `source`, `translation` as a text or plural forms, `isFinished`. */
 export function parseLinguist(xml) {
   return [...xml.matchAll(/<context>([\s\S]*?)<\/context>/g)].flatMap(([, messages]) => {
     const context = /<name>(.*?)<\/name>/.exec(messages)?.[1] ?? ''
@@ -41,10 +42,10 @@ export function browserPart(messages, known) {
   const finished = messages.filter((message) => message.isFinished)
   return {
     texts: Object.fromEntries([
-      ...finished.filter(({ id }) => known.has(id)).map(({ id, translation }) => [id, translation]),
+      ...finished.filter(({ context, id }) => context !== 'Server' && known.has(id)).map(({ id, translation }) => [id, translation]),
       ...finished.filter(({ context }) => context === 'Unit').map(({ source, translation }) => [`unit:${source}`, translation]),
     ]),
-    sentences: Object.fromEntries(finished.filter(({ context }) => context === 'Server').map(({ source, translation }) => [source, translation])),
+    sentences: Object.fromEntries(finished.filter(({ context }) => context === 'Server').map(({ id, translation }) => [id, translation])),
   }
 }
 
@@ -53,6 +54,6 @@ export function localeModules(tag, path, known) {
   const { texts, sentences } = browserPart(parseLinguist(readFileSync(path, 'utf8')), known)
   return {
     language: `export default { ...${JSON.stringify({ tag, forms: formsOf(tag), texts })}, sentences: () => import('virtual:locale/sentences-${tag}') }`,
-    sentences: `import { sentencesOf } from '/src/ui/sentences'\nexport default sentencesOf(${JSON.stringify(sentences)})`,
+    sentences: `import { translatorOf } from '/src/ui/servertexts'\nexport default translatorOf(${JSON.stringify(sentences)})`,
   }
 }

@@ -9,7 +9,7 @@ const file = `<?xml version="1.0"?><TS version="2.1" language="ru"><context><nam
 <message id="a.gone"><source>Old</source><translation type="vanished">Старое</translation></message>
 <message id="a.unused"><source>Unused</source><translation>Лишнее</translation></message>
 </context><context><name>Server</name>
-<message><source>%1 ended.</source><translation>%1 завершён.</translation></message>
+<message><source>%1 stopped.</source><comment>a.b</comment><translation>%1 завершён.</translation></message>
 </context><context><name>Console</name>
 <message><source>Quit</source><translation>Выход</translation></message>
 </context></TS>`
@@ -18,7 +18,7 @@ describe('browserPart', () => {
   it('takes finished texts and plural forms only', () => {
     expect(browserPart(parseLinguist(file), new Set(['a.b', 'a.n', 'a.todo', 'a.gone']))).toEqual({
       texts: { 'a.b': 'Сохранить & "закрыть"', 'a.n': ['%n узел', '%n узла', '%n узлов'] },
-      sentences: { '%1 ended.': '%1 завершён.' },
+      sentences: { 'a.b': '%1 завершён.' },
     })
   })
 })

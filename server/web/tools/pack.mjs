@@ -31,7 +31,7 @@ const paths = readdirSync(dist, { recursive: true }).filter((path) => statSync(j
 const rows = paths.map(entry)
 writeFileSync(bytesFile, Buffer.concat(chunks))
 writeFileSync(tableFile, `// Made by server/web/tools/pack.mjs.
-#include "features/frontend/webfiles.h"
+#include "features/api/frontend/webfiles.h"
 
 asm(".pushsection .rodata\\n"
     ".balign 16\\n"

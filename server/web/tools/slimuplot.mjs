@@ -1,6 +1,6 @@
-// Switches off what charts do not use of uPlot, and the bundler drops its code: the legend, the time axis, join() and cursors in step, where
-// ours are our own; faceted data, an upright x axis, focus, and changing the series of a chart that stands.
-// Charts must say `time: false`. A release that reads otherwise stops the build.
+// Disables unused uPlot features, so that the bundler drops their code. We have our own legend, time axis, join() and cursor sync. Faceted
+// data, a vertical x axis, focus and changing the series of an existing chart are unused. Charts must set `time: false`. The build fails if
+// the source of a new uPlot release no longer matches.
 const SWITCHES = [
   ['const showLegend = legend.show;', 'const showLegend = false;'],
   [/let isTime = [^;]+;/g, 'const isTime = false;'],

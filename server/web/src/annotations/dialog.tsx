@@ -1,21 +1,21 @@
-// Adding, changing and deleting the annotations of a panel.
+// The dialog for adding, editing and deleting a panel's annotations.
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { deleteNote, findNotes, saveNote, type Note } from '../api/annotations'
+import { deleteAnnotation, findAnnotations, saveAnnotation, type StoredAnnotation } from '../api/annotations'
 import { opened } from '../dashboards/dialogs'
-import type { DashboardModel } from '../dashboards/model'
+import type { DashboardModel } from '../dashboards/dashboardmodel'
 import { resolveTime } from '../dashboards/time/timetext'
 import { dateTimeText } from '../dashboards/time/zone'
 import { Button } from '../ui/button'
 import { Check, Field, SelectField, TextField } from '../ui/field'
 import { t } from '../ui/i18n'
-import { askToDelete, FormDialog, told } from '../ui/saving'
+import { confirmDelete, FormDialog, reportResult } from '../ui/saving'
 import { toast } from '../ui/toast'
 import { useData } from '../ui/usedata'
 
-type Draft = { note: Note; text: string; tags: string; from: string; to: string; isOfAll: boolean }
+type Draft = { note: StoredAnnotation; text: string; tags: string; from: string; to: string; isOfAll: boolean }
 
-function draftOf(note: Note, zone: string): Draft {
+function toFormDraft(note: StoredAnnotation, zone: string): Draft {
   const written = (at: number): string => dateTimeText(at, zone, at % 1000 ? 'ms' : 'second')
   return {
     note,
@@ -27,19 +27,19 @@ function draftOf(note: Note, zone: string): Draft {
   }
 }
 
-const instantOf = (text: string, zone: string): number | null => resolveTime(text, { now: Date.now(), zone })
+const parseTime = (text: string, zone: string): number | null => resolveTime(text, { now: Date.now(), zone })
 
-/** What was not touched stays exactly: a time of day may occur twice, a tag may have a comma. */
-function noteOf({ note, text, tags, from, to, isOfAll }: Draft, zone: string): Note {
-  const before = draftOf(note, zone)
-  const time = from === before.from ? note.time : (instantOf(from, zone) ?? note.time)
-  const timeEnd = to && to === before.to ? note.timeEnd : (instantOf(to, zone) ?? time)
+/** Unedited fields keep their exact value, because parsing is lossy: a local time can occur twice, and a tag can contain a comma. */
+function toAnnotation({ note, text, tags, from, to, isOfAll }: Draft, zone: string): StoredAnnotation {
+  const before = toFormDraft(note, zone)
+  const time = from === before.from ? note.time : (parseTime(from, zone) ?? note.time)
+  const timeEnd = to && to === before.to ? note.timeEnd : (parseTime(to, zone) ?? time)
   return { ...note, text, time, timeEnd, tags: tags === before.tags ? note.tags : tags.split(','), panelId: isOfAll ? 0 : note.panelId }
 }
 
 function Fields({ draft, zone, onDraft }: { draft: Draft; zone: string; onDraft: (draft: Draft) => void }): JSX.Element {
   const set = (change: Partial<Draft>): void => onDraft({ ...draft, ...change })
-  const complaint = (text: string): string | undefined => (text && instantOf(text, zone) === null ? t('annotations.noTime') : undefined)
+  const timeError = (text: string): string | undefined => (text && parseTime(text, zone) === null ? t('annotations.noTime') : undefined)
   return (
     <>
       <Field label={t('annotations.text')}>
@@ -59,14 +59,14 @@ function Fields({ draft, zone, onDraft }: { draft: Draft; zone: string; onDraft:
         label={t('annotations.from')}
         help={zone}
         required
-        error={complaint(draft.from)}
+        error={timeError(draft.from)}
         value={draft.from}
         onValue={(from) => set({ from })}
       />
       <TextField
         label={t('annotations.to')}
         help={t('annotations.toHelp')}
-        error={complaint(draft.to)}
+        error={timeError(draft.to)}
         value={draft.to}
         onValue={(to) => set({ to })}
       />
@@ -75,8 +75,8 @@ function Fields({ draft, zone, onDraft }: { draft: Draft; zone: string; onDraft:
   )
 }
 
-/** At the time that was clicked or is under the cursor, else at the end of the range. */
-function blankNote(model: DashboardModel, key: string): Note {
+/** A new annotation at the clicked time or the cursor position, or else at the end of the time range. */
+function newAnnotation(model: DashboardModel, key: string): StoredAnnotation {
   const panelId =
     model.session.cells
       .peek()
@@ -88,20 +88,28 @@ function blankNote(model: DashboardModel, key: string): Note {
   return { id: 0, dashboardUID: model.uid, panelId, time, timeEnd, text: '', tags: [], login: '' }
 }
 
-export default function NoteDialog({ model, panel, onClose }: { model: DashboardModel; panel: string; onClose: () => void }): JSX.Element {
-  const [blank] = useState(() => blankNote(model, panel))
+export default function AnnotationDialog({
+  model,
+  panel,
+  onClose,
+}: {
+  model: DashboardModel
+  panel: string
+  onClose: () => void
+}): JSX.Element {
+  const [blank] = useState(() => newAnnotation(model, panel))
   const zone = model.zone.value
-  const [draft, setDraft] = useState(draftOf(blank, zone))
-  const found = useData('', (signal) => findNotes({ dashboardUID: model.uid, ...model.instants.peek(), limit: 500 }, signal))
+  const [draft, setDraft] = useState(toFormDraft(blank, zone))
+  const found = useData('', (signal) => findAnnotations({ dashboardUID: model.uid, ...model.instants.peek(), limit: 500 }, signal))
   const notes = (found.value ?? []).filter((one) => !one.panelId || one.panelId === blank.panelId)
   const options = notes.map((one) => ({
     value: String(one.id),
     text: `${dateTimeText(one.time, zone, 'minute')} ${one.text.slice(0, 60)}`,
   }))
-  const choose = (id: string): void => setDraft(draftOf(notes.find((one) => String(one.id) === id) ?? blank, zone))
+  const choose = (id: string): void => setDraft(toFormDraft(notes.find((one) => String(one.id) === id) ?? blank, zone))
   const remove = async (): Promise<void> => {
-    if (await askToDelete(draft.note.text.slice(0, 60), t('annotations.deleteEffect')))
-      await told(deleteNote(draft.note.id), t('annotations.deleted'), () => {
+    if (await confirmDelete(draft.note.text.slice(0, 60), t('annotations.deleteEffect')))
+      await reportResult(deleteAnnotation(draft.note.id), t('annotations.deleted'), () => {
         onClose()
         model.reload()
       })
@@ -110,7 +118,7 @@ export default function NoteDialog({ model, panel, onClose }: { model: Dashboard
     <FormDialog
       narrow
       title={draft.note.id ? t('annotations.edit') : t('annotations.add')}
-      save={() => saveNote(noteOf(draft, zone))}
+      save={() => saveAnnotation(toAnnotation(draft, zone))}
       onClose={onClose}
       onSaved={() => {
         toast(t('annotations.saved'))

@@ -1,7 +1,7 @@
-// The panel that lists annotations.
+// The annotations list panel.
 import type { JSX } from 'preact'
 import { useContext } from 'preact/hooks'
-import { findNotes, type Note } from '../api/annotations'
+import { findAnnotations, type StoredAnnotation } from '../api/annotations'
 import type { Annotation, ListBody } from '../api/panelview'
 import { ok } from '../api/result'
 import { isVisit } from '../app/kiosk'
@@ -14,44 +14,44 @@ import { Blank, Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
 import tagIcon from 'icon:tag'
 
-type Entry = Annotation & Partial<Pick<Note, 'login' | 'dashboardUID'>>
+type Entry = Annotation & Partial<Pick<StoredAnnotation, 'login' | 'dashboardUID'>>
 
-const AROUND_MS = 10 * 60_000
+const TIME_MARGIN_MS = 10 * 60_000
 
-/** Those that are marked on the dashboard, and the stored ones, each once. */
-function merged(marked: Annotation[], notes: Note[]): Entry[] {
+/** Merges the annotations shown on the dashboard with the stored ones, without duplicates. */
+function mergeAnnotations(marked: Annotation[], storedAnnotations: StoredAnnotation[]): Entry[] {
   const keyOf = (one: Annotation): string => `${one.time} ${one.title}`
   const colours = new Map(marked.map((one) => [keyOf(one), one.colour]))
-  const stored = notes.map((note) => ({ ...note, title: note.text.split('\n')[0] ?? '', colour: 'blue' }))
+  const stored = storedAnnotations.map((note) => ({ ...note, title: note.text.split('\n')[0] ?? '', colour: 'blue' }))
   const keys = new Set(stored.map(keyOf))
   for (const one of stored) one.colour = colours.get(keyOf(one)) ?? one.colour
   return [...marked.filter((one) => !keys.has(keyOf(one))), ...stored].toSorted((a, b) => b.time - a.time)
 }
 
-/** Newest first; a press shows the time around one, on its dashboard. */
+/** Lists annotations, newest first. Clicking one opens its dashboard at that time. */
 export function AnnotationList({ body }: { body: ListBody }): JSX.Element {
   const environment = usePanels()
   const model = useContext(DashboardContext)
   const { limit, tags = [] } = body
   const query = { limit, tags, ...(body.ofDashboard && { dashboardUID: model?.uid ?? '' }), ...(body.keepTime && model?.instants.value) }
-  const isAsked = !isVisit.value && (!body.ofDashboard || Boolean(model?.session.dashboard.value?.version))
-  const notes = useData<Note[]>(JSON.stringify([query, model?.session.lastGood.value]), async (signal) =>
-    isAsked ? findNotes(query, signal) : ok([]),
+  const shouldLoad = !isVisit.value && (!body.ofDashboard || Boolean(model?.session.dashboard.value?.version))
+  const storedAnnotations = useData<StoredAnnotation[]>(JSON.stringify([query, model?.session.lastGood.value]), async (signal) =>
+    shouldLoad ? findAnnotations(query, signal) : ok([]),
   )
   const marked =
-    body.ofDashboard && isAsked ? [] : environment.annotations.value.filter((one) => tags.every((tag) => one.tags?.includes(tag)))
-  const entries = merged(marked, notes.value ?? []).slice(0, limit)
+    body.ofDashboard && shouldLoad ? [] : environment.annotations.value.filter((one) => tags.every((tag) => one.tags?.includes(tag)))
+  const entries = mergeAnnotations(marked, storedAnnotations.value ?? []).slice(0, limit)
   if (!entries.length)
-    return notes.error ? (
-      <Failed error={notes.error} />
-    ) : notes.value ? (
+    return storedAnnotations.error ? (
+      <Failed error={storedAnnotations.error} />
+    ) : storedAnnotations.value ? (
       <Blank state="unknown" icon={tagIcon} title={t('list.noAnnotations')} />
     ) : (
       <Loading />
     )
   const [zone, now] = [environment.zone.value, Date.now()]
   const show = (one: Entry): void => {
-    const [from, to] = [one.time - AROUND_MS, (one.timeEnd ?? one.time) + AROUND_MS]
+    const [from, to] = [one.time - TIME_MARGIN_MS, (one.timeEnd ?? one.time) + TIME_MARGIN_MS]
     if (one.dashboardUID && one.dashboardUID !== model?.uid) navigate(`d/${one.dashboardUID}?from=${from}&to=${to}`)
     else environment.select(from, to)
   }

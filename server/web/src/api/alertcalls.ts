@@ -1,8 +1,9 @@
-// How the alerting pages ask. They ask again by themselves and say when a node is away, so no request waits for one.
+// Request helpers for the alerting pages. These pages poll and report outages themselves, so requests do not wait for a node to return.
 import { request } from './client'
 import {
   array,
   boolean,
+  fieldOf,
   ignored,
   isRecord,
   number,
@@ -24,27 +25,30 @@ export const listOf = <T>(item: Decoder<T>): Decoder<T[]> => withDefault(array(i
 export type LabelSet = Record<string, string>
 
 type Shape = Record<string, Decoder<unknown>>
-type Editable<Always, Sometimes> = { [K in keyof Always]: Decoded<Always[K]> } & {
-  [K in keyof Sometimes]?: Decoded<Sometimes[K]> | undefined
+type Editable<RequiredFields, OptionalFields> = { [K in keyof RequiredFields]: Decoded<RequiredFields[K]> } & {
+  [K in keyof OptionalFields]?: Decoded<OptionalFields[K]> | undefined
 }
 
-/** An object that is sent back after an edit: members that this page does not know stay as they came. */
-export function editable<Always extends Shape, Sometimes extends Shape>(
-  always: Always,
-  sometimes: Sometimes,
-): Decoder<Editable<Always, Sometimes>> {
-  const known = object({ ...always, ...Object.fromEntries(Object.entries(sometimes).map(([name, inner]) => [name, optional(inner)])) })
+/** Decodes an object that is sent back after editing. Unknown fields are preserved. */
+export function editable<RequiredFields extends Shape, OptionalFields extends Shape>(
+  requiredFields: RequiredFields,
+  optionalFields: OptionalFields,
+): Decoder<Editable<RequiredFields, OptionalFields>> {
+  const known = object({
+    ...requiredFields,
+    ...Object.fromEntries(Object.entries(optionalFields).map(([name, inner]) => [name, optional(inner)])),
+  })
   return (value, field) => {
     const decoded = known(value, field)
-    return decoded.ok ? ok({ ...(value as object), ...decoded.value } as Editable<Always, Sometimes>) : decoded
+    return decoded.ok ? ok({ ...(value as object), ...decoded.value } as Editable<RequiredFields, OptionalFields>) : decoded
   }
 }
 
-/** The list in an answer `{name: […]}`. */
+/** Decodes the array in a response of the form `{name: […]}`. */
 export const listIn =
   <T>(name: string, item: Decoder<T>): Decoder<T[]> =>
   (value, field) =>
-    isRecord(value) ? listOf(item)(value[name], name) : fail({ field, expected: 'an object' })
+    isRecord(value) ? listOf(item)(fieldOf(value, name), name) : fail({ field, expected: 'an object' })
 
 export const get = <T>(path: string, decoder: Decoder<T>, signal?: AbortSignal): Promise<Result<T>> =>
   request(path, decoder, { patient: false, ...(signal && { signal }) })

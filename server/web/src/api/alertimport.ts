@@ -1,5 +1,5 @@
-// Taking over from another system: at once, or after a trial beside it.
-import type { AlertImportReport, AlertTrialMessage, AlertTrialReport, AlertTrialStart } from '../../generated/api'
+// Imports alerting configuration from another system, either directly or in shadow mode.
+import type { AlertImportReport, AlertShadowNotification, AlertShadowReport, AlertShadowStart } from '../../generated/api'
 import { countOrZero, get, labelsDecoder, listIn, listOf, post, remove, textOrEmpty } from './alertcalls'
 import { ignored, number, object, oneOf, string, type Decoded, type Reads } from './decode'
 
@@ -15,20 +15,25 @@ const reportDecoder = object({
   templates: countOrZero,
   inhibitRules: countOrZero,
 } satisfies Reads<AlertImportReport>)
-const startDecoder = object({
+const shadowSetupDecoder = object({
   report: reportDecoder,
   prometheusSnippet: string,
   alertmanagerSnippet: string,
-} satisfies Reads<AlertTrialStart>)
-const unpairedDecoder = object({ at: number, receiver: string, status: string, labels: labelsDecoder } satisfies Reads<AlertTrialMessage>)
-const trialDecoder = object({
+} satisfies Reads<AlertShadowStart>)
+const unpairedDecoder = object({
+  at: number,
+  receiver: string,
+  status: string,
+  labels: labelsDecoder,
+} satisfies Reads<AlertShadowNotification>)
+const shadowComparisonDecoder = object({
   state: oneOf('none', 'running', 'real'),
   startedAt: countOrZero,
   paired: countOrZero,
   waiting: countOrZero,
   onlyOurs: listOf(unpairedDecoder),
   onlyTheirs: listOf(unpairedDecoder),
-} satisfies Reads<AlertTrialReport>)
+} satisfies Reads<AlertShadowReport>)
 
 export type Upload = {
   files: ({ name: string } & ({ content: string } | { contentBase64: string }))[]
@@ -38,15 +43,15 @@ export type Upload = {
   /** How imported routes join the policy tree: separate, merge or replace. */
   routes?: string
 }
-export type TakenOver = Decoded<typeof reportDecoder>
-export type StartedTrial = Decoded<typeof startDecoder>
-export type Unpaired = Decoded<typeof unpairedDecoder>
-export type Comparison = Decoded<typeof trialDecoder>
+export type ImportResult = Decoded<typeof reportDecoder>
+export type ShadowSetup = Decoded<typeof shadowSetupDecoder>
+export type UnpairedNotification = Decoded<typeof unpairedDecoder>
+export type ShadowComparison = Decoded<typeof shadowComparisonDecoder>
 
-const TRIAL = 'api/alerting/trial'
+const SHADOW_PATH = 'api/alerting/trial'
 export const importFiles = (upload: Upload, signal?: AbortSignal) => post('api/alerting/import', upload, reportDecoder, signal)
 export const importLegacy = () => post('api/alerting/legacy/import', {}, listIn('rules', string))
-export const getTrial = (signal: AbortSignal) => get(TRIAL, trialDecoder, signal)
-export const startTrial = (upload: Upload) => post(TRIAL, upload, startDecoder)
-export const turnTrial = (to: 'promote' | 'revert') => post(`${TRIAL}/${to}`, {}, ignored)
-export const endTrial = () => remove(TRIAL)
+export const getShadowComparison = (signal: AbortSignal) => get(SHADOW_PATH, shadowComparisonDecoder, signal)
+export const startShadowMode = (upload: Upload) => post(SHADOW_PATH, upload, shadowSetupDecoder)
+export const switchShadowMode = (to: 'promote' | 'revert') => post(`${SHADOW_PATH}/${to}`, {}, ignored)
+export const endShadowMode = () => remove(SHADOW_PATH)

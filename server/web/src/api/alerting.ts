@@ -1,4 +1,4 @@
-// Alert rules and how they stand, silences, and the messages that were sent. Times are epoch ms of the database unless said otherwise.
+// Alert rules and their state, silences, and sent notifications. Unless noted, times are epoch ms by the database clock.
 import type {
   FlushedIntegration,
   NotificationAttempt,
@@ -59,24 +59,24 @@ const groupDecoder = object({
 const rulesDecoder = object({ data: object({ groups: array(groupDecoder) }) })
 
 export type Alert = Decoded<typeof alertDecoder>
-/** Since when an alert is in its state; 0 of a normal one, for which the node says its last evaluation. */
-export const sinceOf = ({ state, activeAt }: Pick<Alert, 'state' | 'activeAt'>): number =>
+/** When the alert entered its state. Returns 0 for a normal alert, where the server reports the last evaluation time instead. */
+export const stateSince = ({ state, activeAt }: Pick<Alert, 'state' | 'activeAt'>): number =>
   state.startsWith('Normal') ? 0 : Date.parse(activeAt) || 0
-/** A rule with the folder and group it stands in. */
+/** A rule with its folder and group. */
 export type AlertRule = Decoded<typeof ruleDecoder> & { folder: string; folderUid: string; group: string; interval: number }
 
-/** Instances of one rule that an answer carries; `totals` counts all of them. */
-export const MOST_ALERTS = 200
+/** The maximum number of instances per rule in a response. `totals` counts all instances. */
+export const MAX_ALERTS = 200
 
 export async function listRules(filter: Parameters<typeof withQuery>[1], signal: AbortSignal): Promise<Result<AlertRule[]>> {
-  const answer = await request(withQuery('api/prometheus/grafana/api/v1/rules', { limit_alerts: MOST_ALERTS, ...filter }), rulesDecoder, {
+  const response = await request(withQuery('api/prometheus/grafana/api/v1/rules', { limit_alerts: MAX_ALERTS, ...filter }), rulesDecoder, {
     signal,
     patient: false,
   })
-  if (!answer.ok) return answer
+  if (!response.ok) return response
   return {
     ok: true,
-    value: answer.value.data.groups.flatMap((group) =>
+    value: response.value.data.groups.flatMap((group) =>
       group.rules.map((rule) => ({ ...rule, folder: group.file, folderUid: group.folderUid, group: group.name, interval: group.interval })),
     ),
   }
@@ -112,21 +112,21 @@ const activeDecoder = object({
 export type ActiveAlert = Decoded<typeof activeDecoder>
 export type Matcher = Decoded<typeof matcherDecoder>
 export type Silence = Decoded<typeof silenceDecoder>
-/** Times as ISO text. With the id of a silence it changes that one. */
+/** Times are ISO 8601 strings. With an `id`, the draft updates that silence. */
 export type SilenceDraft = { id?: string; matchers: Matcher[]; startsAt: string; endsAt: string; createdBy: string; comment: string }
 
 const SILENCES = 'api/alertmanager/grafana/api/v2'
 export const listSilences = (signal: AbortSignal): Promise<Result<Silence[]>> =>
   request(`${SILENCES}/silences?ruleMetadata=true&accesscontrol=true`, array(silenceDecoder), { signal, patient: false })
-/** All that fire, received ones too, and fit the matchers in `filter`. */
+/** Lists the firing alerts that match `filter`, including alerts received from external sources. */
 export const listFiring = (signal: AbortSignal, filter: string[] = []) =>
   get(withQuery(`${SILENCES}/alerts`, { filter, details: true }), array(activeDecoder), signal)
 export const saveSilence = (draft: SilenceDraft): Promise<Result<{ silenceID: string }>> =>
   request(`${SILENCES}/silences`, object({ silenceID: string }), { method: 'POST', body: draft })
-export const endSilence = (id: string): Promise<Result<null>> =>
+export const expireSilence = (id: string): Promise<Result<null>> =>
   request(`${SILENCES}/silence/${encodeURIComponent(id)}`, ignored, { method: 'DELETE' })
 
-export const messageDecoder = object({
+export const notificationDecoder = object({
   nkey: string,
   groupId: withDefault(string, ''),
   integration: withDefault(string, ''),
@@ -158,9 +158,12 @@ const attemptDecoder = object({
   outcome: withDefault(string, ''),
   detail: withDefault(string, ''),
 } satisfies Reads<NotificationAttempt>)
-const messagesDecoder = object({ notifications: array(messageDecoder), next: optional(string) } satisfies Reads<NotificationList>)
+const notificationPageDecoder = object({
+  notifications: array(notificationDecoder),
+  next: optional(string),
+} satisfies Reads<NotificationList>)
 const detailsDecoder = object({
-  notification: messageDecoder,
+  notification: notificationDecoder,
   attempts: withDefault(array(attemptDecoder), []),
   explanation: withDefault(array(string), []),
   payload: optional(unknown),
@@ -182,27 +185,27 @@ const alertGroupDecoder = object({
   integrations: withDefault(array(decisionDecoder), []),
 } satisfies Reads<NotificationGroup>)
 
-export type Message = Decoded<typeof messageDecoder>
-export type Messages = Decoded<typeof messagesDecoder>
+export type LoggedNotification = Decoded<typeof notificationDecoder>
+export type NotificationPage = Decoded<typeof notificationPageDecoder>
 export type Attempt = Decoded<typeof attemptDecoder>
-export type MessageDetails = Decoded<typeof detailsDecoder>
+export type NotificationDetail = Decoded<typeof detailsDecoder>
 export type AlertGroup = Decoded<typeof alertGroupDecoder>
 
-const MESSAGES = 'api/alerting/notifications'
-/** Newest first; `cursor` is `next` of the page before. */
-export const listMessages = (filter: Parameters<typeof withQuery>[1], signal?: AbortSignal): Promise<Result<Messages>> =>
-  request(withQuery(MESSAGES, filter), messagesDecoder, { ...(signal ? { signal } : {}), patient: false })
-export const getMessage = (nkey: string, signal: AbortSignal): Promise<Result<MessageDetails>> =>
-  request(`${MESSAGES}/${encodeURIComponent(nkey)}`, detailsDecoder, { signal, patient: false })
+const NOTIFICATIONS = 'api/alerting/notifications'
+/** Newest first. `cursor` is the `next` value of the previous page. */
+export const listNotifications = (filter: Parameters<typeof withQuery>[1], signal?: AbortSignal): Promise<Result<NotificationPage>> =>
+  request(withQuery(NOTIFICATIONS, filter), notificationPageDecoder, { ...(signal ? { signal } : {}), patient: false })
+export const getNotification = (nkey: string, signal: AbortSignal): Promise<Result<NotificationDetail>> =>
+  request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}`, detailsDecoder, { signal, patient: false })
 /** For a notification whose delivery status is unknown. */
 export const markDelivered = (nkey: string): Promise<Result<null>> =>
-  request(`${MESSAGES}/${encodeURIComponent(nkey)}/settle`, ignored, { method: 'POST', body: { as: 'sent' } })
-export const retryMessage = (nkey: string): Promise<Result<null>> =>
-  request(`${MESSAGES}/${encodeURIComponent(nkey)}/retry`, ignored, { method: 'POST' })
-export const dismissMessage = (nkey: string): Promise<Result<null>> =>
-  request(`${MESSAGES}/${encodeURIComponent(nkey)}/dismiss`, ignored, { method: 'POST' })
+  request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}/settle`, ignored, { method: 'POST', body: { as: 'sent' } })
+export const retryNotification = (nkey: string): Promise<Result<null>> =>
+  request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}/retry`, ignored, { method: 'POST' })
+export const dismissNotification = (nkey: string): Promise<Result<null>> =>
+  request(`${NOTIFICATIONS}/${encodeURIComponent(nkey)}/dismiss`, ignored, { method: 'POST' })
 
 export async function listAlertGroups(signal: AbortSignal): Promise<Result<AlertGroup[]>> {
-  const answer = await request('api/alerting/groups', object({ groups: array(alertGroupDecoder) }), { signal, patient: false })
-  return answer.ok ? { ok: true, value: answer.value.groups } : answer
+  const response = await request('api/alerting/groups', object({ groups: array(alertGroupDecoder) }), { signal, patient: false })
+  return response.ok ? { ok: true, value: response.value.groups } : response
 }

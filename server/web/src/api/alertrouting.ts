@@ -1,4 +1,4 @@
-// The one document of contact points, policies, timings, inhibit rules and templates, and what tries its parts.
+// The Alertmanager configuration (contact points, policies, mute timings, inhibition rules, templates) and the routes that test it.
 import type { PreviewedRoute } from '../../generated/api'
 import { editable, flagOrFalse, get, labelsDecoder, listIn, listOf, post, textOrEmpty, type LabelSet } from './alertcalls'
 import { GROUPING, type Grouping, type Rule } from './alertrules'
@@ -48,10 +48,10 @@ const integrationDecoder = editable(
     provenance: string,
   },
 )
-const pointDecoder = editable({ name: string, grafana_managed_receiver_configs: listOf(integrationDecoder) }, {})
-/** YAML files have days and years as numbers. */
+const contactPointDecoder = editable({ name: string, grafana_managed_receiver_configs: listOf(integrationDecoder) }, {})
+/** In YAML files, days and years can be numbers. */
 const ranges = array<string>((value, field) => string(typeof value === 'number' ? String(value) : value, field))
-const periodDecoder = editable(
+const timeIntervalDecoder = editable(
   {},
   {
     times: array(object({ start_time: string, end_time: string })),
@@ -62,8 +62,8 @@ const periodDecoder = editable(
     location: string,
   },
 )
-/** Its periods go back letter for letter: the node refuses a document in which a provisioned timing reads differently. */
-const timingDecoder = editable({ name: string, time_intervals: listOf(unknown) }, { provenance: string })
+/** Time intervals are sent back unchanged, because the server rejects a configuration that alters a provisioned mute timing. */
+const muteTimingDecoder = editable({ name: string, time_intervals: listOf(unknown) }, { provenance: string })
 const inhibitionDecoder = editable(
   {},
   {
@@ -79,8 +79,8 @@ const inhibitionDecoder = editable(
 const routingDecoder = editable(
   {
     route: policyDecoder,
-    receivers: listOf(pointDecoder),
-    mute_time_intervals: listOf(timingDecoder),
+    receivers: listOf(contactPointDecoder),
+    mute_time_intervals: listOf(muteTimingDecoder),
     inhibit_rules: listOf(inhibitionDecoder),
   },
   {},
@@ -113,7 +113,7 @@ const deliveryDecoder = object({
   name: string,
   integrations: listOf(object({ lastNotifyAttempt: textOrEmpty, lastNotifyAttemptError: textOrEmpty })),
 })
-const takerDecoder = object({
+const routeMatchDecoder = object({
   path: listOf(number),
   own: flagOrFalse,
   receiver: string,
@@ -124,32 +124,32 @@ const takerDecoder = object({
   muteTimings: listOf(string),
   activeTimings: listOf(string),
 } satisfies Reads<PreviewedRoute>)
-const testedDecoder = object({
+const testResultDecoder = object({
   status: string,
   error: textOrEmpty,
   title: textOrEmpty,
   message: optional(string),
   templateProblems: listOf(string),
 })
-const testsDecoder = listIn('receivers', listIn('grafana_managed_receiver_configs', testedDecoder))
+const testsDecoder = listIn('receivers', listIn('grafana_managed_receiver_configs', testResultDecoder))
 const renderedDecoder = object({
   results: listOf(object({ name: string, text: textOrEmpty })),
   errors: listOf(object({ message: string })),
 })
 
 export type Integration = Decoded<typeof integrationDecoder>
-export type ContactPoint = Decoded<typeof pointDecoder>
-export type Period = Decoded<typeof periodDecoder>
-export type Timing = Decoded<typeof timingDecoder>
+export type ContactPoint = Decoded<typeof contactPointDecoder>
+export type TimeInterval = Decoded<typeof timeIntervalDecoder>
+export type MuteTiming = Decoded<typeof muteTimingDecoder>
 export type Inhibition = Decoded<typeof inhibitionDecoder>
 export type Routing = Decoded<typeof routingDecoder>
 export type Config = Decoded<typeof configDecoder>
 export type NotifierOption = Decoded<typeof optionDecoder>
 export type Notifier = Decoded<typeof notifierDecoder>
 export type Deliveries = Decoded<typeof deliveryDecoder>
-export type Taker = Decoded<typeof takerDecoder>
-export type Tested = Decoded<typeof testedDecoder>
-export type RouteQuestion = {
+export type RouteMatch = Decoded<typeof routeMatchDecoder>
+export type IntegrationTestResult = Decoded<typeof testResultDecoder>
+export type RouteRequest = {
   labels: LabelSet
   ruleUid?: string | undefined
   folderUid?: string
@@ -157,28 +157,28 @@ export type RouteQuestion = {
   notification_settings?: Rule['notification_settings']
 }
 
-export const periodsOf = (timing: Timing): Period[] =>
-  timing.time_intervals.map((one) => periodDecoder(one, '')).flatMap((read) => (read.ok ? [read.value] : []))
+export const timeIntervalsOf = (timing: MuteTiming): TimeInterval[] =>
+  timing.time_intervals.map((one) => timeIntervalDecoder(one, '')).flatMap((read) => (read.ok ? [read.value] : []))
 
 const CONFIG = 'api/alertmanager/grafana/config/api/v1'
 export const getConfig = (signal?: AbortSignal) => get(`${CONFIG}/alerts`, configDecoder, signal)
 export const saveConfig = (config: Config) => post(`${CONFIG}/alerts?checkVersion=true`, config, listIn('warnings', string))
 export const listNotifiers = (signal: AbortSignal) => get('api/alert-notifiers', array(notifierDecoder), signal)
 export const listDeliveries = (signal: AbortSignal) => get(`${CONFIG}/receivers`, array(deliveryDecoder), signal)
-export const findTakers = (question: RouteQuestion, signal: AbortSignal) =>
-  post('api/alerting/routes', question, listIn('routes', takerDecoder), signal)
+export const findRouteMatches = (routeRequest: RouteRequest, signal: AbortSignal) =>
+  post('api/alerting/routes', routeRequest, listIn('routes', routeMatchDecoder), signal)
 export const renderTemplate = (name: string, template: string, signal: AbortSignal) =>
   post(`${CONFIG}/templates/test`, { name, template }, renderedDecoder, signal)
 
-/** Sends a test notification. Why it failed is in the body, whatever the status. */
-export async function testIntegration(name: string, integration: Integration): Promise<Result<Tested>> {
-  const answer = await post(
+/** Sends a test notification. The response body holds the reason for a failure, regardless of the status code. */
+export async function testIntegration(name: string, integration: Integration): Promise<Result<IntegrationTestResult>> {
+  const response = await post(
     `${CONFIG}/receivers/test`,
     { receivers: [{ name, grafana_managed_receiver_configs: [{ ...integration, name }] }] },
     testsDecoder,
   )
-  const tests = answer.ok ? answer : testsDecoder(answer.error.body, '')
+  const tests = response.ok ? response : testsDecoder(response.error.body, '')
   const tested = tests.ok ? tests.value.flat()[0] : undefined
   if (tested) return ok(tested)
-  return answer.ok ? fail({ kind: 'malformed', status: 0, message: 'Expected the result of the test.' }) : answer
+  return response.ok ? fail({ kind: 'malformed', status: 0, message: 'Expected the result of the test.' }) : response
 }

@@ -1,5 +1,5 @@
-// Alert rules: their list, one to edit, its versions, and the bin.
-import type { RuleBinEntry, RuleForm, RuleListEntry, RuleListPage, RulePreview, RuleVersion } from '../../generated/api'
+// Alert rules: listing, editing, versions and recently deleted rules.
+import type { RuleTrashEntry, RuleForm, RuleListEntry, RuleListPage, RulePreview, RuleVersion } from '../../generated/api'
 import {
   countOrZero,
   editable,
@@ -92,6 +92,7 @@ const rowDecoder = object({
   provenance: textOrEmpty,
   panelId: optional(number),
   receivers: listOf(string),
+  notEvaluated: flagOrFalse,
 } satisfies Reads<RuleListEntry>)
 const rowsDecoder = object({
   total: number,
@@ -105,14 +106,14 @@ const versionDecoder = object({
   rule: optional(object({ data: listOf(object({ refId: textOrEmpty })) })),
   changes: listOf(object({ path: string, before: unknown, after: unknown })),
 } satisfies Reads<RuleVersion>)
-const binnedDecoder = object({
+const deletedRuleDecoder = object({
   uid: string,
   title: string,
   folderTitle: textOrEmpty,
   group: textOrEmpty,
   deletedAt: number,
   deletedBy: textOrEmpty,
-} satisfies Reads<RuleBinEntry>)
+} satisfies Reads<RuleTrashEntry>)
 const previewDecoder = object({
   error: textOrEmpty,
   instances: listOf(object({ labels: labelsDecoder, annotations: labelsDecoder, state: string, value: textOrEmpty })),
@@ -130,7 +131,7 @@ export type RuleDraft = Omit<StoredRule, 'canEdit'> & { isIntervalChosen?: boole
 export type RuleRow = Decoded<typeof rowDecoder>
 export type RuleRows = Decoded<typeof rowsDecoder>
 export type Revision = Decoded<typeof versionDecoder>
-export type Binned = Decoded<typeof binnedDecoder>
+export type DeletedRule = Decoded<typeof deletedRuleDecoder>
 export type Preview = Decoded<typeof previewDecoder>
 export type BulkEdit = {
   uids: string[]
@@ -144,7 +145,7 @@ export type BulkEdit = {
 
 const RULES = 'api/alerting/rules'
 const pathOf = (uid: string): string => `${RULES}/${encodeURIComponent(uid)}`
-const inBin = (uid: string): string => `api/alerting/bin/${encodeURIComponent(uid)}`
+const deletedRulePath = (uid: string): string => `api/alerting/bin/${encodeURIComponent(uid)}`
 
 export const findRules = (filter: Parameters<typeof withQuery>[1], signal?: AbortSignal) =>
   get(withQuery(RULES, filter), rowsDecoder, signal)
@@ -163,6 +164,6 @@ export const previewRule = (rule: Rule, signal: AbortSignal) => post('api/alerti
 export const editRules = (edit: BulkEdit, signal?: AbortSignal) => post('api/alerting/bulk-edit', edit, listIn('changed', string), signal)
 export const listVersions = (uid: string, signal: AbortSignal) => get(`${pathOf(uid)}/versions`, listIn('versions', versionDecoder), signal)
 export const restoreVersion = (uid: string, version: number) => post(`${pathOf(uid)}/restore`, { version }, ignored)
-export const listBin = (signal: AbortSignal) => get('api/alerting/bin', listIn('rules', binnedDecoder), signal)
-export const restoreRule = (uid: string, folderUid = '') => post(`${inBin(uid)}/restore`, folderUid ? { folderUid } : {}, ignored)
-export const purgeRule = (uid: string) => remove(inBin(uid))
+export const listDeletedRules = (signal: AbortSignal) => get('api/alerting/bin', listIn('rules', deletedRuleDecoder), signal)
+export const restoreRule = (uid: string, folderUid = '') => post(`${deletedRulePath(uid)}/restore`, folderUid ? { folderUid } : {}, ignored)
+export const purgeRule = (uid: string) => remove(deletedRulePath(uid))

@@ -1,7 +1,7 @@
 import { request, send, withQuery } from './client'
 import { array, number, object, optional, string, type Decoded } from './decode'
 
-const noteDecoder = object({
+const annotationDecoder = object({
   id: number,
   dashboardUID: optional(string),
   panelId: number,
@@ -11,17 +11,17 @@ const noteDecoder = object({
   tags: array(string),
   login: string,
 })
-export type Note = Decoded<typeof noteDecoder>
-export type NoteQuery = { dashboardUID?: string; from?: number; to?: number; tags?: string[]; limit: number }
+export type StoredAnnotation = Decoded<typeof annotationDecoder>
+export type AnnotationQuery = { dashboardUID?: string; from?: number; to?: number; tags?: string[]; limit: number }
 
-/** Annotations that people and programs made, latest first. */
-export function findNotes({ from, to, ...rest }: NoteQuery, signal: AbortSignal) {
+/** Lists the annotations created by users or through the API, newest first. */
+export function findAnnotations({ from, to, ...rest }: AnnotationQuery, signal: AbortSignal) {
   const query = { type: 'annotation', from: from && Math.floor(from), to: to && Math.ceil(to), ...rest }
-  return request(withQuery('api/annotations', query), array(noteDecoder), { signal })
+  return request(withQuery('api/annotations', query), array(annotationDecoder), { signal })
 }
 
-/** A new one has the id 0. */
-export const saveNote = (note: Note) =>
-  send(`api/annotations${note.id ? `/${note.id}` : ''}`, { method: note.id ? 'PUT' : 'POST', body: note })
+/** A new annotation has the id 0. */
+export const saveAnnotation = (annotation: StoredAnnotation) =>
+  send(`api/annotations${annotation.id ? `/${annotation.id}` : ''}`, { method: annotation.id ? 'PUT' : 'POST', body: annotation })
 
-export const deleteNote = (id: number) => send(`api/annotations/${id}`, { method: 'DELETE' })
+export const deleteAnnotation = (id: number) => send(`api/annotations/${id}`, { method: 'DELETE' })

@@ -47,10 +47,17 @@ function pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
   })
 }
 
-/** The sentence of the first failed query of an answer `{results: {A: {error}}}`. */
-function queryError(body: unknown): string | undefined {
-  const results = isRecord(body) && isRecord(body['results']) ? Object.values(body['results']) : []
-  return results.flatMap((one) => (isRecord(one) && typeof one['error'] === 'string' ? [one['error']] : []))[0]
+/** The message of an error response, or else that of the first failed query in `{results: {A: {error}}}`. */
+function messageIn(body: unknown): Pick<ApiError, 'message' | 'translation'> | undefined {
+  if (!isRecord(body)) return undefined
+  const { message, translation, error, errorTranslation, results } = body
+  if (typeof message !== 'string') {
+    const failed = Object.values(isRecord(results) ? results : {}).filter(isRecord).find((one) => typeof one['error'] === 'string')
+    return failed && messageIn({ message: failed['error'], translation: failed['errorTranslation'] })
+  }
+  if (!message || !error || typeof error !== 'string') return { message, translation }
+  // Messages that clients compare are short, and have their reason beside them.
+  return { message: `${message}: ${error}`, translation: { id: 'text.withReason', args: [translation ?? message, errorTranslation ?? error] } }
 }
 
 /** The problem body `{message, messageId, traceID}`, or the bare text of a proxy in front. */
@@ -59,9 +66,7 @@ async function problemOf(response: Response): Promise<ApiError> {
   let body: unknown
   try { body = JSON.parse(text) } catch { body = undefined }
   const field = (name: string): string | undefined => (isRecord(body) && typeof body[name] === 'string' ? body[name] : undefined)
-  const error: ApiError = { kind: kindOf(response.status), status: response.status, message: field('message') ?? queryError(body) ?? `HTTP ${response.status}` }
-  // Messages that clients compare are short, and have their reason beside them.
-  if (field('message') && field('error')) error.message += `: ${field('error')}`
+  const error: ApiError = { kind: kindOf(response.status), status: response.status, message: `HTTP ${response.status}`, ...messageIn(body) }
   const [messageId, traceId, retryAfter] = [field('messageId'), field('traceID'), Number(response.headers.get('Retry-After'))]
   if (body && !field('message')) error.body = body
   if (messageId) error.messageId = messageId
@@ -124,6 +129,7 @@ export async function decodedAnswer<T>(response: Response, decoder: Decoder<T>, 
   try {
     const text = await response.text()
     body = text === '' ? null : JSON.parse(text)
+    if (text.includes('Translation":')) await loadSentences() // the decoders translate, see fieldOf()
   } catch (problem) {
     if (signal?.aborted) return fail(aborted)
     if (decoder !== ignored) return fail({ kind: 'malformed', status: response.status, message: problem instanceof Error ? problem.message : String(problem) })

@@ -1,7 +1,7 @@
 // The cluster and its nodes, for server administrators. Times are epoch ms of the database unless said otherwise.
 import { basePath, request, withQuery } from './client'
 import { array, boolean, ignored, isRecord, number, object, oneOf, optional, string, withDefault, type Decoded, type Reads } from './decode'
-import type { ClusterReport, EventReport, FindingReport, JobReport, LeaseReport, LoadReport, MemberReport } from '../../generated/api'
+import type { ClusterReport, EventReport, ClusterWarningReport, JobReport, LeaseReport, LoadReport, MemberReport } from '../../generated/api'
 import { frameDecoder, type Frame } from './queries'
 import type { Result } from './result'
 
@@ -15,7 +15,7 @@ const nodeDecoder = object({
 } satisfies Reads<MemberReport>)
 const findingDecoder = object({
   id: string, level: withDefault(string, 'yellow'), kind: string, key: optional(string), nodes: withDefault(array(string), []), since: withDefault(number, 0), messageId: withDefault(string, ''), text: string, advice: withDefault(string, ''),
-} satisfies Reads<FindingReport>)
+} satisfies Reads<ClusterWarningReport>)
 const leaseDecoder = object({ name: string, node: withDefault(string, ''), epoch: withDefault(number, 0), takenAt: withDefault(number, 0), leaseUntil: withDefault(number, 0) } satisfies Reads<LeaseReport>)
 const jobDecoder = object({
   name: string, dueAt: withDefault(number, 0), owner: withDefault(string, ''), startedAt: withDefault(number, 0), finishedAt: withDefault(number, 0), result: withDefault(string, ''), message: withDefault(string, ''),

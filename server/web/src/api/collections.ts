@@ -1,7 +1,7 @@
-// What is kept beside dashboards: playlists, library panels, snapshots, public links.
+// Playlists, library panels, snapshots and public dashboards.
 import { request, withQuery } from './client'
 import { array, boolean, number, object, optional, record, string, unknown, withDefault, type Decoded } from './decode'
-import { countedList, mapped, order, PAGE_SIZE, plainList, type Lister } from './lists'
+import { countedList, mapResult, sendWrite, PAGE_SIZE, plainList, type PageLoader } from './lists'
 
 const item = object({ type: string, value: string })
 const playlist = object({
@@ -18,8 +18,8 @@ const playlistPath = (uid: string): string => `api/playlists/${encodeURIComponen
 export const listPlaylists = plainList('api/playlists', playlist)
 export const getPlaylist = (uid: string, signal: AbortSignal) => request(playlistPath(uid), playlist, { signal })
 export const savePlaylist = ({ uid, ...draft }: Playlist) =>
-  uid ? order('PUT', playlistPath(uid), draft) : order('POST', 'api/playlists', draft)
-export const deletePlaylist = (uid: string) => order('DELETE', playlistPath(uid))
+  uid ? sendWrite('PUT', playlistPath(uid), draft) : sendWrite('POST', 'api/playlists', draft)
+export const deletePlaylist = (uid: string) => sendWrite('DELETE', playlistPath(uid))
 
 const PANEL_KIND = 1
 const libraryPanel = object({
@@ -35,27 +35,27 @@ const connection = object({ connectionUid: string, title: withDefault(string, ''
 export type LibraryPanel = Decoded<typeof libraryPanel>
 const libraryPath = (uid: string): string => `api/library-elements/${encodeURIComponent(uid)}`
 
-export const listLibraryPanels: Lister<LibraryPanel> = async ({ query, page }, signal) => {
+export const listLibraryPanels: PageLoader<LibraryPanel> = async ({ query, page }, signal) => {
   const path = withQuery('api/library-elements', { kind: PANEL_KIND, searchString: query, page, perPage: PAGE_SIZE })
-  const answer = await request(path, object({ result: object({ totalCount: number, elements: array(libraryPanel) }) }), { signal })
-  return mapped(answer, ({ result }) => ({ rows: result.elements, total: result.totalCount }))
+  const response = await request(path, object({ result: object({ totalCount: number, elements: array(libraryPanel) }) }), { signal })
+  return mapResult(response, ({ result }) => ({ rows: result.elements, total: result.totalCount }))
 }
 export const getLibraryPanel = async (uid: string, signal: AbortSignal) =>
-  mapped(await request(libraryPath(uid), object({ result: libraryPanel }), { signal }), ({ result }) => result)
+  mapResult(await request(libraryPath(uid), object({ result: libraryPanel }), { signal }), ({ result }) => result)
 export const connectionsOf = async (uid: string) =>
-  mapped(
+  mapResult(
     await request(`${libraryPath(uid)}/connections`, object({ result: array(connection) }), { patient: false }),
     ({ result }) => result,
   )
 export const saveLibraryPanel = ({ uid, name, folderUid, model, version }: LibraryPanel) =>
-  order(uid ? 'PATCH' : 'POST', uid ? libraryPath(uid) : 'api/library-elements', { kind: PANEL_KIND, name, folderUid, model, version })
-export const deleteLibraryPanel = (uid: string) => order('DELETE', libraryPath(uid))
+  sendWrite(uid ? 'PATCH' : 'POST', uid ? libraryPath(uid) : 'api/library-elements', { kind: PANEL_KIND, name, folderUid, model, version })
+export const deleteLibraryPanel = (uid: string) => sendWrite('DELETE', libraryPath(uid))
 
 const snapshot = object({ key: string, name: string, created: string, expires: string })
 export type Snapshot = Decoded<typeof snapshot>
 
 export const listSnapshots = plainList('api/dashboard/snapshots', snapshot)
-export const deleteSnapshot = (key: string) => order('DELETE', `api/snapshots/${encodeURIComponent(key)}`)
+export const deleteSnapshot = (key: string) => sendWrite('DELETE', `api/snapshots/${encodeURIComponent(key)}`)
 
 const publicLink = object({ uid: string, accessToken: string, title: string, dashboardUid: string, isEnabled: boolean })
 const publicOptions = object({ isEnabled: boolean, timeSelectionEnabled: boolean, annotationsEnabled: boolean })
@@ -66,6 +66,6 @@ const linkPath = (link: PublicLink): string => `${publicPath(link.dashboardUid)}
 
 export const listPublicLinks = countedList('api/dashboards/public-dashboards', 'publicDashboards', publicLink)
 export const publicOptionsOf = (link: PublicLink) => request(publicPath(link.dashboardUid), publicOptions, { patient: false })
-export const createPublicLink = (dashboardUid: string, options: PublicOptions) => order('POST', publicPath(dashboardUid), options)
-export const changePublicLink = (link: PublicLink, options: PublicOptions) => order('PATCH', linkPath(link), options)
-export const deletePublicLink = (link: PublicLink) => order('DELETE', linkPath(link))
+export const createPublicLink = (dashboardUid: string, options: PublicOptions) => sendWrite('POST', publicPath(dashboardUid), options)
+export const changePublicLink = (link: PublicLink, options: PublicOptions) => sendWrite('PATCH', linkPath(link), options)
+export const deletePublicLink = (link: PublicLink) => sendWrite('DELETE', linkPath(link))

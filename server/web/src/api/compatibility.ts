@@ -1,4 +1,4 @@
-// The cluster's compatibility switch.
+// The cluster-wide alerting compatibility setting.
 import { get } from './alertcalls'
 import { request } from './client'
 import { array, boolean, object, string } from './decode'

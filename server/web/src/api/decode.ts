@@ -1,4 +1,5 @@
 // Checks of foreign data where it enters. A decoder gives the value or says which field was not as expected.
+import { readable } from '../ui/i18n'
 import { fail, ok, type Result } from './result'
 
 export type Mismatch = { field: string; expected: string }
@@ -56,12 +57,20 @@ type Loose<T> = T extends (infer Item)[] ? Loose<Item>[] : T extends string ? st
 type Shape = Record<string, Decoder<unknown>>
 type Shaped<S extends Shape> = { [K in keyof S]: Decoded<S[K]> }
 
+/** A field of an object. A server text, or a list of them, is translated by the field `<key>Translation` if there is one. */
+export function fieldOf(from: Record<string, unknown>, key: string): unknown {
+  const [value, translation] = [from[key], from[`${key}Translation`]]
+  if (!translation) return value
+  const text = (english: unknown, own: unknown): unknown => (typeof english === 'string' ? readable(english, own) : english)
+  return Array.isArray(value) && Array.isArray(translation) ? value.map((each, index) => text(each, translation[index])) : text(value, translation)
+}
+
 /** An object with at least these fields; others are left out. */
 export const object = <S extends Shape>(shape: S): Decoder<Shaped<S>> => (value, field) => {
   if (!isRecord(value)) return fail({ field, expected: 'an object' })
   const entries: [string, unknown][] = []
   for (const [key, inner] of Object.entries(shape)) {
-    const decoded = inner(value[key], field ? `${field}.${key}` : key)
+    const decoded = inner(fieldOf(value, key), field ? `${field}.${key}` : key)
     if (!decoded.ok) return decoded
     entries.push([key, decoded.value])
   }

@@ -1,7 +1,7 @@
 // Folders.
 import { request } from './client'
 import { array, boolean, ignored, number, object, optional, string, withDefault, type Decoded } from './decode'
-import { order } from './lists'
+import { sendWrite } from './lists'
 import type { Result } from './result'
 
 const parentDecoder = object({ uid: string, title: string })
@@ -24,4 +24,4 @@ export const createFolder = (title: string, parentUid: string | undefined): Prom
 export const renameFolder = (uid: string, title: string, version: number): Promise<Result<Folder>> => request(path(uid), folderDecoder, { method: 'PUT', body: { title, version } })
 export const moveFolder = (uid: string, parentUid: string): Promise<Result<null>> => request(`${path(uid)}/move`, ignored, { method: 'POST', body: { parentUid } })
 /** With its alert rules: whoever calls this has named them. */
-export const deleteFolder = (uid: string): Promise<Result<null>> => order('DELETE', `${path(uid)}?forceDeleteRules=true`)
+export const deleteFolder = (uid: string): Promise<Result<null>> => sendWrite('DELETE', `${path(uid)}?forceDeleteRules=true`)

@@ -1,42 +1,42 @@
-// What the pages of administration share in speaking to a node: pages of lists, and changes.
+// Helpers for paged lists and write requests, shared by the administration pages.
 import { decodedAnswer, request, send, withQuery, type Method } from './client'
 import { array, ignored, number, object, record, unknown, type Decoder } from './decode'
 import { fail, ok, type Result } from './result'
 
 export const PAGE_SIZE = 50
-/** Pages count from 1. */
-export type Wanted = { query: string; page: number }
-export type Listed<Row> = { rows: Row[]; total: number }
-export type Lister<Row> = (wanted: Wanted, signal: AbortSignal) => Promise<Result<Listed<Row>>>
+/** Page numbers start at 1. */
+export type PageRequest = { query: string; page: number }
+export type ListPage<Row> = { rows: Row[]; total: number }
+export type PageLoader<Row> = (pageRequest: PageRequest, signal: AbortSignal) => Promise<Result<ListPage<Row>>>
 
-export const mapped = <A, B>(answer: Result<A>, map: (value: A) => B): Result<B> => (answer.ok ? ok(map(answer.value)) : answer)
+export const mapResult = <A, B>(response: Result<A>, map: (value: A) => B): Result<B> => (response.ok ? ok(map(response.value)) : response)
 
-/** A list that is answered as `{totalCount, <member>: […]}`. */
-export function countedList<Row>(path: string, member: string, row: Decoder<Row>): Lister<Row> {
-  const decoder: Decoder<Listed<Row>> = (value, field) => {
-    const whole = record(unknown)(value, field)
-    return whole.ok
-      ? object({ rows: array(row), total: number })({ rows: whole.value[member], total: whole.value['totalCount'] }, member)
-      : whole
+/** For endpoints that return `{totalCount, <fieldName>: […]}`. */
+export function countedList<Row>(path: string, fieldName: string, row: Decoder<Row>): PageLoader<Row> {
+  const decoder: Decoder<ListPage<Row>> = (value, field) => {
+    const body = record(unknown)(value, field)
+    return body.ok
+      ? object({ rows: array(row), total: number })({ rows: body.value[fieldName], total: body.value['totalCount'] }, fieldName)
+      : body
   }
-  return (wanted, signal) => request(withQuery(path, { ...wanted, perpage: PAGE_SIZE }), decoder, { signal })
+  return (pageRequest, signal) => request(withQuery(path, { ...pageRequest, perpage: PAGE_SIZE }), decoder, { signal })
 }
 
-/** A list that is answered as an array, with X-Total-Count. */
-export function plainList<Row>(path: string, row: Decoder<Row>): Lister<Row> {
-  return async (wanted, signal) => {
-    const answer = await send(withQuery(path, { ...wanted, limit: PAGE_SIZE }), { signal })
-    if (!answer.ok) return answer
-    const total = answer.value.headers.get('X-Total-Count')
-    return mapped(await decodedAnswer(answer.value, array(row), signal), (rows) => ({ rows, total: Number(total ?? rows.length) }))
+/** For endpoints that return an array and an X-Total-Count header. */
+export function plainList<Row>(path: string, row: Decoder<Row>): PageLoader<Row> {
+  return async (pageRequest, signal) => {
+    const response = await send(withQuery(path, { ...pageRequest, limit: PAGE_SIZE }), { signal })
+    if (!response.ok) return response
+    const total = response.value.headers.get('X-Total-Count')
+    return mapResult(await decodedAnswer(response.value, array(row), signal), (rows) => ({ rows, total: Number(total ?? rows.length) }))
   }
 }
 
-/** Where the node says why it did not do it (no such user, a quota, the mail server), that sentence is the one to show. */
+/** If the server explains a failure (unknown user, quota, mail server), its message is shown instead of the generic one for the status. */
 export async function write<T>(method: Method, path: string, body: unknown, decoder: Decoder<T>): Promise<Result<T>> {
-  const answer = await request(path, decoder, { method, body })
-  if (answer.ok || answer.error.messageId === 'accesscontrol.denied' || !answer.error.traceId) return answer
-  return [403, 404, 502].includes(answer.error.status) ? fail({ ...answer.error, kind: 'refused' }) : answer
+  const response = await request(path, decoder, { method, body })
+  if (response.ok || response.error.messageId === 'accesscontrol.denied' || !response.error.traceId) return response
+  return [403, 404, 502].includes(response.error.status) ? fail({ ...response.error, kind: 'refused' }) : response
 }
 
-export const order = (method: Method, path: string, body?: unknown): Promise<Result<null>> => write(method, path, body, ignored)
+export const sendWrite = (method: Method, path: string, body?: unknown): Promise<Result<null>> => write(method, path, body, ignored)

@@ -2,12 +2,12 @@
 import type { OrganisationHit, ProfileReport, UserReport } from '../../generated/api'
 import { request } from './client'
 import { array, boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from './decode'
-import { countedList, order, plainList, write } from './lists'
+import { countedList, sendWrite, plainList, write } from './lists'
 import type { Result } from './result'
 
 const person = { login: string, name: string, email: string }
-const made = object({ id: number })
-type Done = Promise<Result<null>>
+const createdDecoder = object({ id: number })
+type WriteResult = Promise<Result<null>>
 
 const listedUser = object({ ...person, id: number, isAdmin: boolean, isDisabled: boolean, lastSeenAt: string } satisfies Reads<UserReport>)
 const profile = object({
@@ -23,23 +23,23 @@ export type Profile = Decoded<typeof profile>
 export type Person = Pick<Profile, 'login' | 'name' | 'email'>
 export type Membership = Decoded<typeof membership>
 
-/** Without an id: who is signed in. */
+/** Without an id, the path refers to the signed-in user. */
 const userPath = (id: number | string | undefined): string => (id === undefined ? 'api/user' : `api/users/${encodeURIComponent(id)}`)
 
 export const listUsers = countedList('api/users/search', 'users', listedUser)
 export const getUser = (id: string, signal: AbortSignal) => request(userPath(id), profile, { signal })
-export const createUser = (user: Person & { password: string; orgId?: number }) => write('POST', 'api/admin/users', user, made)
-export const setPassword = (id: number, password: string): Done => order('PUT', `api/admin/users/${id}/password`, { password })
-export const setServerAdmin = (id: number, isGrafanaAdmin: boolean): Done =>
-  order('PUT', `api/admin/users/${id}/permissions`, { isGrafanaAdmin })
-export const setDisabled = (id: number, isDisabled: boolean): Done =>
-  order('POST', `api/admin/users/${id}/${isDisabled ? 'disable' : 'enable'}`)
-export const deleteUser = (id: number): Done => order('DELETE', `api/admin/users/${id}`)
+export const createUser = (user: Person & { password: string; orgId?: number }) => write('POST', 'api/admin/users', user, createdDecoder)
+export const setPassword = (id: number, password: string): WriteResult => sendWrite('PUT', `api/admin/users/${id}/password`, { password })
+export const setServerAdmin = (id: number, isGrafanaAdmin: boolean): WriteResult =>
+  sendWrite('PUT', `api/admin/users/${id}/permissions`, { isGrafanaAdmin })
+export const setDisabled = (id: number, isDisabled: boolean): WriteResult =>
+  sendWrite('POST', `api/admin/users/${id}/${isDisabled ? 'disable' : 'enable'}`)
+export const deleteUser = (id: number): WriteResult => sendWrite('DELETE', `api/admin/users/${id}`)
 export const membershipsOf = (id: number | undefined, signal: AbortSignal) => request(`${userPath(id)}/orgs`, array(membership), { signal })
 
-export async function changeProfile(id: number | undefined, { login, name, email }: Person): Done {
+export async function changeProfile(id: number | undefined, { login, name, email }: Person): WriteResult {
   const stored = await request(userPath(id), profile, { patient: false })
-  return stored.ok ? order('PUT', userPath(id), { login, name, email, theme: stored.value.theme }) : stored
+  return stored.ok ? sendWrite('PUT', userPath(id), { login, name, email, theme: stored.value.theme }) : stored
 }
 
 const organisation = object({ id: number, name: string } satisfies Reads<OrganisationHit>)
@@ -50,17 +50,17 @@ export type Member = Decoded<typeof member>
 export const listOrganisations = countedList('api/orgs/search', 'orgs', organisation)
 export const getOrganisation = (id: number, signal: AbortSignal) => request(`api/orgs/${id}`, organisation, { signal })
 export const createOrganisation = (name: string) => write('POST', 'api/orgs', { name }, object({ orgId: number }))
-export const renameOrganisation = (id: number, name: string): Done => order('PUT', `api/orgs/${id}`, { name })
-export const deleteOrganisation = (id: number): Done => order('DELETE', `api/orgs/${id}`)
-export const switchOrganisation = (id: number): Done => order('POST', `api/user/using/${id}`)
+export const renameOrganisation = (id: number, name: string): WriteResult => sendWrite('PUT', `api/orgs/${id}`, { name })
+export const deleteOrganisation = (id: number): WriteResult => sendWrite('DELETE', `api/orgs/${id}`)
+export const switchOrganisation = (id: number): WriteResult => sendWrite('POST', `api/user/using/${id}`)
 export const membersOf = (orgId: number) => countedList(`api/orgs/${orgId}/users/search`, 'orgUsers', member)
 export const lookUpMembers = plainList('api/org/users/lookup', object({ userId: number, login: string, name: withDefault(string, '') }))
-export const addMember = (orgId: number, loginOrEmail: string, role: string): Done =>
-  order('POST', `api/orgs/${orgId}/users`, { loginOrEmail, role })
-export const setMemberRole = (orgId: number, userId: number, role: string): Done =>
-  order('PATCH', `api/orgs/${orgId}/users/${userId}`, { role })
-/** By this path the account stays, also where it was in no other organisation. */
-export const removeMember = (orgId: number, userId: number): Done => order('DELETE', `api/orgs/${orgId}/users/${userId}`)
+export const addMember = (orgId: number, loginOrEmail: string, role: string): WriteResult =>
+  sendWrite('POST', `api/orgs/${orgId}/users`, { loginOrEmail, role })
+export const setMemberRole = (orgId: number, userId: number, role: string): WriteResult =>
+  sendWrite('PATCH', `api/orgs/${orgId}/users/${userId}`, { role })
+/** This route keeps the user's account, even if the user belongs to no other organisation. */
+export const removeMember = (orgId: number, userId: number): WriteResult => sendWrite('DELETE', `api/orgs/${orgId}/users/${userId}`)
 
 const invitation = object({
   code: string,
@@ -75,10 +75,10 @@ const invitation = object({
 export type Invitation = Decoded<typeof invitation>
 
 export const listInvitations = plainList('api/org/invites', invitation)
-/** Answers a `userId` where somebody had an account already and is a member now. */
-export const invite = (offer: { loginOrEmail: string; name: string; role: string; sendEmail: boolean }) =>
-  write('POST', 'api/org/invites', offer, object({ userId: optional(number) }))
-export const revokeInvitation = (code: string): Done => order('PATCH', `api/org/invites/${code}/revoke`)
+/** Returns a `userId` if the user already had an account and was added as a member directly. */
+export const invite = (invitationForm: { loginOrEmail: string; name: string; role: string; sendEmail: boolean }) =>
+  write('POST', 'api/org/invites', invitationForm, object({ userId: optional(number) }))
+export const revokeInvitation = (code: string): WriteResult => sendWrite('PATCH', `api/org/invites/${code}/revoke`)
 
 const team = object({ id: number, name: string, email: string, memberCount: number })
 const teamMember = object({ ...person, userId: number, permission: number })
@@ -90,8 +90,8 @@ export const listTeams = countedList('api/teams/search', 'teams', team)
 export const teamsOf = (userId: number | undefined, signal: AbortSignal) => request(`${userPath(userId)}/teams`, array(team), { signal })
 export const getTeam = (id: string, signal: AbortSignal) => request(`api/teams/${encodeURIComponent(id)}`, team, { signal })
 export const createTeam = (draft: TeamDraft) => write('POST', 'api/teams', draft, object({ teamId: number }))
-export const changeTeam = (id: number, draft: TeamDraft): Done => order('PUT', `api/teams/${id}`, draft)
-export const deleteTeam = (id: number): Done => order('DELETE', `api/teams/${id}`)
+export const changeTeam = (id: number, draft: TeamDraft): WriteResult => sendWrite('PUT', `api/teams/${id}`, draft)
+export const deleteTeam = (id: number): WriteResult => sendWrite('DELETE', `api/teams/${id}`)
 export const teamMembersOf = (id: number) => plainList(`api/teams/${id}/members`, teamMember)
 
 const account = object({ id: number, orgId: number, name: string, login: string, role: string, isDisabled: boolean, tokens: number })
@@ -110,10 +110,10 @@ const accountPath = (id: number | string): string => `api/serviceaccounts/${enco
 
 export const listAccounts = countedList('api/serviceaccounts/search', 'serviceAccounts', account)
 export const getAccount = (id: string, signal: AbortSignal) => request(accountPath(id), account, { signal })
-export const createAccount = (draft: { name: string; role: string }) => write('POST', 'api/serviceaccounts', draft, made)
-export const changeAccount = (id: number, change: Partial<ServiceAccount>): Done => order('PATCH', accountPath(id), change)
-export const deleteAccount = (id: number): Done => order('DELETE', accountPath(id))
+export const createAccount = (draft: { name: string; role: string }) => write('POST', 'api/serviceaccounts', draft, createdDecoder)
+export const changeAccount = (id: number, change: Partial<ServiceAccount>): WriteResult => sendWrite('PATCH', accountPath(id), change)
+export const deleteAccount = (id: number): WriteResult => sendWrite('DELETE', accountPath(id))
 export const tokensOf = (id: number, signal: AbortSignal) => request(`${accountPath(id)}/tokens`, array(token), { signal })
 export const issueToken = (id: number, name: string, secondsToLive: number) =>
   write('POST', `${accountPath(id)}/tokens`, { name, secondsToLive }, object({ key: string }))
-export const deleteToken = (id: number, tokenId: number): Done => order('DELETE', `${accountPath(id)}/tokens/${tokenId}`)
+export const deleteToken = (id: number, tokenId: number): WriteResult => sendWrite('DELETE', `${accountPath(id)}/tokens/${tokenId}`)

@@ -1,11 +1,11 @@
-// Who may do what and why, and what depends on a thing.
+// Permissions, access explanations, and the objects that depend on a resource.
 import type { AccessExplanation, AccessReason, Dependants, OrganisationAccess } from '../../generated/api'
 import { request } from './client'
 import { array, boolean, number, object, optional, string, withDefault, type Decoded, type Reads } from './decode'
-import { order } from './lists'
+import { sendWrite } from './lists'
 import { ok, type Result } from './result'
 
-export type Secured = { kind: 'dashboards' | 'folders' | 'serviceaccounts' | 'teams'; uid: string }
+export type SecuredResource = { kind: 'dashboards' | 'folders' | 'serviceaccounts' | 'teams'; uid: string }
 export type Grantee = { userId?: number | undefined; teamId?: number | undefined; builtInRole?: string | undefined }
 
 const grant = object({
@@ -37,36 +37,36 @@ const explanation = object({
   permission: string,
   reasons: array(reason),
 } satisfies Reads<AccessExplanation>)
-const use = object({ kind: string, count: number, titles: array(string) } satisfies Reads<Dependants>)
+const usage = object({ kind: string, count: number, titles: array(string) } satisfies Reads<Dependants>)
 export type Grant = Decoded<typeof grant>
 export type Reason = Decoded<typeof reason>
 export type Explanation = Decoded<typeof explanation>
-export type Use = Decoded<typeof use>
+export type Usage = Decoded<typeof usage>
 
-const pathOf = ({ kind, uid }: Secured): string => `api/access-control/${kind}/${encodeURIComponent(uid)}`
+const pathOf = ({ kind, uid }: SecuredResource): string => `api/access-control/${kind}/${encodeURIComponent(uid)}`
 
-export const grantsOn = (secured: Secured, signal: AbortSignal) => request(pathOf(secured), array(grant), { signal })
-/** An empty permission takes what there was. All of them, or none. */
-export const setPermission = (secured: Secured, grantees: Grantee[], permission: string) =>
-  order('POST', pathOf(secured), {
+export const grantsOn = (resource: SecuredResource, signal: AbortSignal) => request(pathOf(resource), array(grant), { signal })
+/** An empty `permission` revokes the existing one. The change is atomic across all grantees. */
+export const setPermission = (resource: SecuredResource, grantees: Grantee[], permission: string) =>
+  sendWrite('POST', pathOf(resource), {
     permissions: grantees.map(({ userId, teamId, builtInRole }) => ({ userId, teamId, builtInRole, permission })),
   })
-export const explainAccess = (secured: Secured, userId: number, signal: AbortSignal) =>
-  request(`${pathOf(secured)}/users/${userId}`, explanation, { signal })
+export const explainAccess = (resource: SecuredResource, userId: number, signal: AbortSignal) =>
+  request(`${pathOf(resource)}/users/${userId}`, explanation, { signal })
 
 export const getViewerAccess = (signal: AbortSignal) =>
   request('api/org/access', object({ viewersMayQuery: boolean } satisfies Reads<OrganisationAccess>), { signal })
-export const setViewerAccess = (access: OrganisationAccess) => order('PUT', 'api/org/access', access)
+export const setViewerAccess = (access: OrganisationAccess) => sendWrite('PUT', 'api/org/access', access)
 
-/** Of several things together, each by its path below `api/`. */
-export async function usesOf(...paths: string[]): Promise<Result<Use[]>> {
-  const byKind = new Map<string, Use>()
+/** Returns the combined usages of several resources, each identified by its path below `api/`. */
+export async function usagesOf(...paths: string[]): Promise<Result<Usage[]>> {
+  const byKind = new Map<string, Usage>()
   for (const path of paths) {
-    const answer = await request(`api/${path}/usage`, object({ uses: array(use) }), { patient: false })
-    if (!answer.ok) return answer
-    for (const { kind, count, titles } of answer.value.uses) {
-      const before: Use = byKind.get(kind) ?? { kind, count: 0, titles: [] }
-      // Only a playlist can use several of them.
+    const response = await request(`api/${path}/usage`, object({ uses: array(usage) }), { patient: false })
+    if (!response.ok) return response
+    for (const { kind, count, titles } of response.value.uses) {
+      const before: Usage = byKind.get(kind) ?? { kind, count: 0, titles: [] }
+      // Only a playlist can reference more than one of the resources.
       const others = kind === 'playlists' ? titles.filter((title) => !before.titles.includes(title)) : titles
       byKind.set(kind, { kind, count: before.count + count - (titles.length - others.length), titles: [...before.titles, ...others] })
     }

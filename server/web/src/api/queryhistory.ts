@@ -1,4 +1,4 @@
-// What a person has run in Explore.
+// The user's query history in Explore.
 import { request, withQuery } from './client'
 import { array, boolean, ignored, number, object, string, unknown, withDefault, type Decoded } from './decode'
 import type { Result } from './result'

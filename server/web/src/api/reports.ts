@@ -2,7 +2,7 @@
 import type { Report as Written, ReportingStatus, ReportRun } from '../../generated/api'
 import { request } from './client'
 import { array, boolean, number, object, optional, record, string, withDefault, type Decoded, type Decoder, type Reads } from './decode'
-import { order } from './lists'
+import { sendWrite } from './lists'
 import type { Result } from './result'
 
 const text = withDefault(string, '')
@@ -32,7 +32,7 @@ const schedule = object({
   workdaysOnly: flag,
   timeZone: text,
 })
-const shown = object({
+const reportDashboard = object({
   dashboard: object({ uid: string, name: text }),
   timeRange: withDefault(object({ from: text, to: text }), { from: '', to: '' }),
   reportVariables: withDefault(record(values), {}),
@@ -48,7 +48,7 @@ const definition = {
   schedule,
   options: object({ orientation: text }),
   enableDashboardUrl: flag,
-  dashboards: array(shown),
+  dashboards: array(reportDashboard),
 }
 const draft = object(definition)
 const report = object({
@@ -64,22 +64,23 @@ const status = object({ isLicensed: boolean, licenceMessage: string, problem: te
 
 export type Run = Decoded<typeof run>
 export type Schedule = Decoded<typeof schedule>
-export type ShownDashboard = Decoded<typeof shown>
-/** A new one has the id 0. */
+export type ReportDashboard = Decoded<typeof reportDashboard>
+/** A new report has the id 0. */
 export type ReportDraft = Decoded<typeof draft>
 export type Report = Decoded<typeof report>
-export type Reporting = Decoded<typeof status>
+export type ReportingState = Decoded<typeof status>
 
 export const listReports = (signal: AbortSignal): Promise<Result<Report[]>> => request('api/reports', array(report), { signal })
 export const getReport = (id: number, signal: AbortSignal): Promise<Result<Report>> => request(`api/reports/${id}`, report, { signal })
 export const getDraft = (id: number, signal: AbortSignal): Promise<Result<ReportDraft>> => request(`api/reports/${id}`, draft, { signal })
-export const getReporting = (signal: AbortSignal): Promise<Result<Reporting>> => request('api/reports/status', status, { signal })
+export const getReportingStatus = (signal: AbortSignal): Promise<Result<ReportingState>> =>
+  request('api/reports/status', status, { signal })
 export const getHistory = (id: number, signal: AbortSignal): Promise<Result<{ runs: Run[] }>> =>
   request(`api/reports/${id}/history`, object({ runs: array(run) }), { signal })
 
 export const saveReport = ({ id, ...body }: ReportDraft): Promise<Result<null>> =>
-  id ? order('PUT', `api/reports/${id}`, body) : order('POST', 'api/reports', body)
+  id ? sendWrite('PUT', `api/reports/${id}`, body) : sendWrite('POST', 'api/reports', body)
 export const setReportState = (id: number, state: 'scheduled' | 'paused'): Promise<Result<null>> =>
-  order('PATCH', `api/reports/${id}`, { state })
-export const deleteReport = (id: number): Promise<Result<null>> => order('DELETE', `api/reports/${id}`)
-export const sendReport = (id: number): Promise<Result<null>> => order('POST', 'api/reports/email', { id, useEmailsFromReport: true })
+  sendWrite('PATCH', `api/reports/${id}`, { state })
+export const deleteReport = (id: number): Promise<Result<null>> => sendWrite('DELETE', `api/reports/${id}`)
+export const sendReport = (id: number): Promise<Result<null>> => sendWrite('POST', 'api/reports/email', { id, useEmailsFromReport: true })

@@ -15,6 +15,8 @@ export type ApiError = {
   status: number
   /** The server's sentence in English, or ours. */
   message: string
+  /** The id and arguments of `message`, for `readable()`. */
+  translation?: unknown
   /** The JSON of the answer, for the few that say more than a sentence. */
   body?: unknown
   messageId?: string

@@ -1,7 +1,7 @@
 // Deleted folders and dashboards.
 import { request } from './client'
 import { array, number, object, optional, string, type Decoded } from './decode'
-import { mapped, PAGE_SIZE, write, type Lister } from './lists'
+import { mapResult, PAGE_SIZE, write, type PageLoader } from './lists'
 import type { Result } from './result'
 import { search } from './search'
 
@@ -17,18 +17,18 @@ const item = object({
   alertRules: array(string),
 })
 export type TrashItem = Decoded<typeof item> & {
-  /** Unless it is at the top level, or its folder is gone. */ folderTitle?: string | undefined
+  /** Absent if the item was at the top level or its folder no longer exists. */ folderTitle?: string | undefined
 }
 const itemList = object({ items: array(item) })
 const pathOf = ({ kind, id }: TrashItem): string => `api/trash/${kind}s/${id}`
 
-export const listTrash: Lister<TrashItem> = async ({ query, page }, signal) => {
+export const listTrash: PageLoader<TrashItem> = async ({ query, page }, signal) => {
   const [trash, folders] = await Promise.all([
     request('api/trash', itemList, { signal }),
     search({ type: 'dash-folder', limit: 5000 }, signal),
   ])
   if (!folders.ok) return folders
-  return mapped(trash, ({ items }) => {
+  return mapResult(trash, ({ items }) => {
     const titles = new Map([...folders.value, ...items.filter((one) => one.kind === 'folder')].map(({ uid, title }) => [uid, title]))
     const found = items.filter((one) => one.title.toLowerCase().includes(query.trim().toLowerCase()))
     const rows = found
@@ -38,9 +38,9 @@ export const listTrash: Lister<TrashItem> = async ({ query, page }, signal) => {
   })
 }
 
-/** The item, the deleted folders above it, and what was deleted with it. */
-export const restoredWith = async (one: TrashItem): Promise<Result<TrashItem[]>> =>
-  mapped(await request(pathOf(one), itemList, { patient: false }), ({ items }) => items)
+/** Lists everything that a restore brings back: the item, its deleted parent folders, and the items deleted with it. */
+export const previewRestore = async (one: TrashItem): Promise<Result<TrashItem[]>> =>
+  mapResult(await request(pathOf(one), itemList, { patient: false }), ({ items }) => items)
 
 export const restoreItem = (one: TrashItem): Promise<Result<{ warnings: string[] }>> =>
   write('POST', `${pathOf(one)}/restore`, {}, object({ warnings: array(string) }))

@@ -12,5 +12,5 @@ describe('nearestLanguage', () => {
     ['tlh', undefined],
     ['no tag', undefined],
     ['', undefined],
-  ])('serves "%s" with %s', (wanted, tag) => expect(nearestLanguage(wanted)).toBe(tag))
+  ])('resolves "%s" to %s', (wanted, tag) => expect(nearestLanguage(wanted)).toBe(tag))
 })

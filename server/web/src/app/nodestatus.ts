@@ -1,4 +1,4 @@
-// The node in the status line: good, bad or unknown, and since when.
+// The node status in the status bar: healthy, failing or unknown, and for how long.
 import { useEffect, useState } from 'preact/hooks'
 import { away, lastAnswer, oldSince } from '../api/connection'
 import type { State } from '../ui/glyph'
@@ -6,26 +6,26 @@ import { t } from '../ui/i18n'
 
 export type NodeStatus = { state: State; text: string }
 
-/** After this long without a response, the page no longer knows how its node is. */
-const CURRENT_MS = 60_000
+/** After this long without a response, the node's status is unknown. */
+const STALE_AFTER_MS = 60_000
 const TICK_MS = 15_000
 
 const minutesSince = (then: number, now: number): number => Math.floor((now - then) / 60_000)
 
 export function nodeStatus(now: number): NodeStatus {
-  const [answer, gone] = [lastAnswer.value, away.value]
+  const [response, gone] = [lastAnswer.value, away.value]
   if (gone) {
     const text = gone.busy ? t('status.waits') : t('status.noAnswer')
     const minutes = minutesSince(gone.since, now)
     return { state: 'down', text: minutes > 0 ? t('status.forMinutes', text, minutes) : text }
   }
-  if (!answer) return { state: 'unknown', text: '–' }
-  if (now - answer.at > CURRENT_MS) return { state: 'unknown', text: t('status.lastResponse', minutesSince(answer.at, now)) }
+  if (!response) return { state: 'unknown', text: '–' }
+  if (now - response.at > STALE_AFTER_MS) return { state: 'unknown', text: t('status.lastResponse', minutesSince(response.at, now)) }
   if (oldSince.value !== undefined) return { state: 'down', text: t('status.waits') }
-  return { state: 'ok', text: t('status.ms', Math.max(1, Math.round(answer.ms))) }
+  return { state: 'ok', text: t('status.ms', Math.max(1, Math.round(response.ms))) }
 }
 
-/** Renders again as the status ages. */
+/** Re-renders as the status ages. */
 export function useNodeStatus(): NodeStatus {
   const [, setTick] = useState(0)
   useEffect(() => {

@@ -1,19 +1,13 @@
 // What lies over the page and is seldom needed: palette and key help. Their code comes when they are first opened.
 import { signal } from '@preact/signals'
-import type { ComponentType, JSX } from 'preact'
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
+import type { ComponentType } from 'preact'
 
-type Overlay = 'palette' | 'help'
+export type Overlay = 'palette' | 'help'
 /** `start`: text that stands in its field; `go`: Enter was pressed already. */
 export type OverlayProps = { onClose: () => void; start?: string; go?: boolean }
 
-const open = signal<{ which: Overlay; start: string; go: boolean } | undefined>(undefined)
-const arrived: Partial<Record<Overlay, ComponentType<OverlayProps>>> = {}
-
-const LOADERS: Record<Overlay, () => Promise<{ default: ComponentType<OverlayProps> }>> = {
-  palette: () => import('./palette/palette'),
-  help: () => import('./help'),
-}
+export const open = signal<{ which: Overlay; start: string; go: boolean } | undefined>(undefined)
+export const arrived: Partial<Record<Overlay, ComponentType<OverlayProps>>> = {}
 
 export const openPalette = (): void => show('palette')
 export const openActs = (): void => show('palette', '> ')
@@ -35,18 +29,4 @@ export function keepKey(event: KeyboardEvent): void {
   else return
   event.preventDefault()
   event.stopPropagation()
-}
-
-/** Stands once in the frame. */
-export function OverlayHost(): JSX.Element | null {
-  const wanted = open.value
-  const [, setRound] = useState(0)
-  const Component = wanted && arrived[wanted.which]
-  useEffect(() => {
-    if (!wanted || arrived[wanted.which]) return
-    LOADERS[wanted.which]().then((module) => { arrived[wanted.which] = module.default; setRound((before) => before + 1) }, () => { open.value = undefined })
-  }, [wanted?.which])
-  // From now on the component has the focus, or nothing is wanted any more.
-  useLayoutEffect(() => { if (!wanted || Component) document.removeEventListener('keydown', keepKey, true) }, [wanted, Component])
-  return Component ? <Component onClose={() => { open.value = undefined }} start={wanted.start} go={wanted.go} /> : null
 }

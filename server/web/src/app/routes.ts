@@ -1,17 +1,13 @@
-import { loadSentences } from '../ui/i18n'
 import type { Route } from './router'
-
-/** For a page that shows the node's sentences through `readable()`. */
-const withSentences = async (page: ReturnType<Route['load']>): ReturnType<Route['load']> => (await Promise.all([page, loadSentences()]))[0]
 
 const browse = (): ReturnType<Route['load']> => import('../pages/browse/page')
 const sources = (): ReturnType<Route['load']> => import('../pages/datasources/page')
-const source = (): ReturnType<Route['load']> => withSentences(import('../pages/datasources/edit'))
+const source = (): ReturnType<Route['load']> => import('../pages/datasources/edit')
 const admin = (): ReturnType<Route['load']> => import('../pages/admin/page')
 const collections = (): ReturnType<Route['load']> => import('../pages/browse/collections')
 const imported = (): ReturnType<Route['load']> => import('../pages/import/page')
-const alerting = (): ReturnType<Route['load']> => withSentences(import('../pages/alerting/page'))
-const visit = (): ReturnType<Route['load']> => import('../sharing/visit')
+const alerting = (): ReturnType<Route['load']> => import('../pages/alerting/page')
+const visit = (): ReturnType<Route['load']> => import('../sharing/shareddashboard')
 const dashboard = (): ReturnType<Route['load']> => import('../dashboards/page')
 const created = (): ReturnType<Route['load']> => import('../pages/newdashboard/page')
 
@@ -23,7 +19,7 @@ export const routes: Route[] = [
   { pattern: 'dashboard/snapshot/:key', page: 'visit', load: visit },
   { pattern: 'public-dashboards/:token', page: 'visit', load: visit },
   { pattern: 'playlists/play/:uid', page: 'player', load: () => import('../sharing/player') },
-  { pattern: 'd-edit/:uid', page: 'editor', load: () => withSentences(import('../editor/page')) },
+  { pattern: 'd-edit/:uid', page: 'editor', load: () => import('../editor/page') },
   { pattern: 'dashboards/import', page: 'import', load: imported },
   { pattern: 'dashboard/import', page: 'import', load: imported },
   { pattern: 'dashboards/new', page: 'newdashboard', load: created },
@@ -38,10 +34,10 @@ export const routes: Route[] = [
   { pattern: 'connections/datasources/edit/:uid', page: 'datasource', load: source },
   { pattern: 'profile/:tab?', page: 'profile', load: () => import('../pages/profile/page') },
   { pattern: 'explore', page: 'explore', load: () => import('../pages/explore/page') },
-  { pattern: 'admin/cluster', page: 'cluster', load: () => withSentences(import('../pages/cluster/page')) },
+  { pattern: 'admin/cluster', page: 'cluster', load: () => import('../pages/cluster/page') },
   { pattern: 'alerting/*', page: 'alerting', load: alerting },
   { pattern: 'alerting', page: 'alerting', load: alerting },
-  { pattern: 'reports/*', page: 'reports', load: () => withSentences(import('../pages/reports/page')) },
+  { pattern: 'reports/*', page: 'reports', load: () => import('../pages/reports/page') },
   { pattern: 'api-docs', page: 'apidocs', load: () => import('../pages/apidocs/page') },
   ...['admin/*', 'org/*'].map((pattern) => ({ pattern, page: 'admin', load: admin })),
   ...['playlists/*', 'library-panels/*', 'dashboard/snapshots', 'dashboard/public', 'dashboard/recently-deleted', 'dashboards/f/*'].map((pattern) => ({ pattern, page: 'collections', load: collections })),

@@ -1,36 +1,37 @@
-// The rules that are linked to a dashboard's panels: their state in the panel's head, their past as annotations.
+// Shows the alert rules linked to panels: their state in the panel header, and their history as annotations.
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { Annotation } from '../../generated/api'
-import { listTransitions, MOST_TRANSITIONS, type Transition } from '../api/alerthistory'
+import { listTransitions, MAX_TRANSITIONS, type Transition } from '../api/alerthistory'
 import { listRules } from '../api/alerting'
 import { findRules, type RuleRow } from '../api/alertrules'
 import { withQuery } from '../api/client'
 import type { Result } from '../api/result'
 import { url } from '../app/router'
-import { ruleAddress } from '../pages/alerting/addresses'
+import { ruleUrl } from '../pages/alerting/urls'
 import { lanesOf, steadyLanes, type Lane } from '../pages/alerting/rules/lanes'
-import { instanceState, RULE_STATES, ruleState } from '../pages/alerting/words'
+import { instanceState, listedRuleState, RULE_STATES, ruleState } from '../pages/alerting/statelabels'
 import { Glyph } from '../ui/glyph'
 import { t } from '../ui/i18n'
 import { useLive } from '../ui/uselive'
-import type { DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
 import type { Instants } from './time/range'
 
-const EVERY_MS = 10_000
-const MOST_RULES = 500
+const POLL_INTERVAL_MS = 10_000
+const MAX_RULES = 500
 const COLOURS: Record<string, string> = { down: 'red', degraded: 'yellow', warning: 'orange', unknown: 'blue' }
 
-function marksOf(dashboardUid: string, rules: RuleRow[], isCurrent = true): Record<number, JSX.Element> {
+function panelBadges(dashboardUid: string, rules: RuleRow[], isCurrent = true): Record<number, JSX.Element> {
   const marks: Record<number, JSX.Element> = {}
-  for (const { panelId, uid, state } of rules.toSorted((a, b) => RULE_STATES.indexOf(a.state) - RULE_STATES.indexOf(b.state))) {
+  const states = rules.map((rule) => ({ panelId: rule.panelId, uid: rule.uid, state: listedRuleState(rule) }))
+  for (const { panelId, uid, state } of states.toSorted((a, b) => RULE_STATES.indexOf(a.state) - RULE_STATES.indexOf(b.state))) {
     if (!panelId || marks[panelId]) continue
     const titles = rules.filter((one) => one.panelId === panelId).map((one) => one.title)
     const shown = isCurrent ? ruleState(state) : ({ state: 'unknown', word: t('panel.alertUnknown') } as const)
     marks[panelId] = (
       <a
         class={`badge alert-mark ${shown.state}`}
-        href={titles.length > 1 ? url(withQuery('alerting/list', { dashboardUid })) : ruleAddress(uid)}
+        href={titles.length > 1 ? url(withQuery('alerting/list', { dashboardUid })) : ruleUrl(uid)}
         data-tip={titles.join(', ')}
         aria-label={`${shown.word}: ${titles.join(', ')}`}
       >
@@ -42,10 +43,10 @@ function marksOf(dashboardUid: string, rules: RuleRow[], isCurrent = true): Reco
   return marks
 }
 
-/** A band for each time in which some alert of the rule was in a state; a band for each alert would bury the chart. */
+/** One band per period in which any alert of the rule was in a given state. One band per alert would hide the chart. */
 export function bandsOf({ title, panelId }: Pick<RuleRow, 'title' | 'panelId'>, lanes: Lane[]): Annotation[] {
   const bands: Annotation[] = []
-  for (const { state, from, to } of lanes.flatMap((lane) => lane.stretches).toSorted((a, b) => a.from - b.from)) {
+  for (const { state, from, to } of lanes.flatMap((lane) => lane.segments).toSorted((a, b) => a.from - b.from)) {
     const shown = instanceState(state)
     const colour = COLOURS[shown.state]
     const last = bands.findLast((one) => one.colour === colour)
@@ -56,10 +57,13 @@ export function bandsOf({ title, panelId }: Pick<RuleRow, 'title' | 'panelId'>, 
   return bands
 }
 
-/** Those after the range too, unless they are too many: only they tell of an alert that fired all through it and has resolved since. */
+/**
+ * Also loads the transitions after the range, unless there are too many. Only they reveal an alert that fired throughout the range and has
+ * since resolved.
+ */
 async function transitionsFor(dashboardUid: string, range: Instants, signal: AbortSignal): Promise<Result<Transition[]>> {
   const since = await listTransitions({ dashboardUid, from: range.from }, signal)
-  return since.ok && since.value.length >= MOST_TRANSITIONS ? listTransitions({ dashboardUid, ...range }, signal) : since
+  return since.ok && since.value.length >= MAX_TRANSITIONS ? listTransitions({ dashboardUid, ...range }, signal) : since
 }
 
 async function annotationsOf(
@@ -88,15 +92,15 @@ export default function AlertStates({ model }: { model: DashboardModel }): null 
   const known = useRef<RuleRow[]>([])
   useLive(
     async (signal) => {
-      const found = await findRules({ dashboardUid: uid, limit: MOST_RULES }, signal)
+      const found = await findRules({ dashboardUid: uid, limit: MAX_RULES }, signal)
       if (found.ok) known.current = found.value.rules
-      if (!signal.aborted) alerts.marks.value = marksOf(uid, known.current, found.ok)
+      if (!signal.aborted) alerts.marks.value = panelBadges(uid, known.current, found.ok)
       if (!found.ok) return found
       const bands = await annotationsOf(uid, found.value.rules, instants.peek(), signal)
       if (bands && JSON.stringify(bands) !== JSON.stringify(alerts.bands.peek())) alerts.bands.value = bands
       return found
     },
-    EVERY_MS,
+    POLL_INTERVAL_MS,
     JSON.stringify(instants.value),
   )
   return null

@@ -1,6 +1,6 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import type { DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
 
 export const DashboardContext = createContext<DashboardModel | null>(null)
 

@@ -1,11 +1,11 @@
-// What the dashboard page gives to the clipboard and takes from it.
+// Clipboard actions of the dashboard page.
 import { announce } from '../ui/announce'
 import { copyText, pastedText } from '../ui/clipboard'
 import { t } from '../ui/i18n'
 import { toast } from '../ui/toast'
-import type { DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
 import { lockedLink } from './sharelink'
-import { parseClipboard } from './time/offers'
+import { parseClipboard } from './time/rangeoptions'
 import { rangeProblem } from './time/range'
 
 export function copyPanelLink(model: DashboardModel, key: string): void {

@@ -1,26 +1,27 @@
 import { getDashboard } from '../api/dashboards'
 import { navigate } from '../app/router'
 import { objectsAt, type JsonObject } from '../editor/json'
-import { storedPanels } from '../pages/alerting/editor/storedpanels'
 import { addressOf } from '../pages/explore/place'
 import { t } from '../ui/i18n'
 import { toast } from '../ui/toast'
-import { withValues } from './alertfrompanel'
+import { interpolateVariables } from './alertfrompanel'
 import type { PanelCell } from './cell'
-import { askedQuery, askFullView } from './fullview'
-import type { DashboardModel } from './model'
+import { executedQuery, fetchFullView } from './fullview'
+import type { DashboardModel } from './dashboardmodel'
+import { loadPanelModel } from './panelmodel'
 
-/** Opens Explore on the panel's queries, with their variables replaced and with the names of their series. */
+/** Opens the panel's queries in Explore, with variables replaced and the legend format kept. */
 export async function explorePanel(model: DashboardModel, cell: PanelCell): Promise<void> {
   const { href } = location
-  const [view, stored] = await Promise.all([askFullView(model, cell, new AbortController().signal), getDashboard(model.uid)])
+  const { signal } = new AbortController()
+  const [view, stored] = await Promise.all([fetchFullView(model, cell, signal), getDashboard(model.uid)])
+  const panel = stored.ok ? await loadPanelModel(stored.value.dashboard, cell.placed.peek().id, signal) : undefined
   if (location.href !== href) return
-  const panel = stored.ok ? storedPanels(stored.value.dashboard).find((one) => one['id'] === cell.placed.peek().id) : undefined
   const targets = objectsAt(panel as JsonObject | undefined, 'targets')
   const queries = (view?.queries ?? []).flatMap((query, index) => {
     const { legendFormat, alias, editorMode } = targets.find((one) => one['refId'] === query.refId) ?? targets[index] ?? {}
-    const kept = withValues({ legendFormat, alias, editorMode }, model.session.variables.peek()) as JsonObject
-    return query.expression ? { ...kept, refId: query.refId, datasource: query.sourceUid, ...askedQuery(query) } : []
+    const kept = interpolateVariables({ legendFormat, alias, editorMode }, model.session.variables.peek()) as JsonObject
+    return query.expression ? { ...kept, refId: query.refId, datasource: query.sourceUid, ...executedQuery(query) } : []
   })
   if (queries.length > 0) navigate(addressOf([{ queries, range: model.range.peek() }]))
   else toast(t('menu.nothingToExplore'), { state: 'info' })

@@ -3,7 +3,9 @@ import { errorSentence } from '../ui/errors'
 import { toast } from '../ui/toast'
 import { download } from './download'
 
-/** Without its id, which means nothing on another server. One that names an `apiVersion` becomes a resource, as other programs want it. */
+/**
+ * Omits the id, which is meaningless on another server. A dashboard with an `apiVersion` is wrapped as a resource, as other tools expect.
+ */
 export function downloadDashboard(dashboard: Record<string, unknown>): void {
   const { apiVersion, uid } = dashboard
   const spec = { ...dashboard, apiVersion: undefined, id: undefined, uid: undefined, version: undefined }
@@ -13,7 +15,7 @@ export function downloadDashboard(dashboard: Record<string, unknown>): void {
   download(new Blob([JSON.stringify(file, null, 2), '\n'], { type: 'application/json' }), String(dashboard['title']), 'json')
 }
 
-/** The dashboard as it is stored, as a file. */
+/** Downloads the stored dashboard as a file. */
 export async function exportJson(uid: string): Promise<void> {
   const stored = await getDashboardAs(uid, 'stored')
   if (stored.ok) downloadDashboard(stored.value.dashboard)

@@ -7,32 +7,31 @@ import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
 import { SelectField } from '../ui/field'
-import { t, translated } from '../ui/i18n'
+import { t } from '../ui/i18n'
 import { Failed } from '../ui/states'
 import { useData } from '../ui/usedata'
 import { downloadDashboard } from './export'
-import type { DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
 
-type Exported = { form: string; dashboard: Record<string, unknown>; lost: string[] }
+type ExportResult = { form: string; dashboard: Record<string, unknown>; lost: string[] }
 
-async function exported(uid: string, form: string): Promise<Result<Exported>> {
+async function prepareExport(uid: string, form: string): Promise<Result<ExportResult>> {
   const stored = await getDashboardAs(uid, 'stored')
   const converted = stored.ok ? await convertDashboard(stored.value.dashboard, form === 'v2' ? 'v2' : 'classic') : stored
   if (!converted.ok) return converted
-  const { dashboard } = converted.value
-  const lost = await Promise.all(converted.value.lost.map(translated))
+  const { dashboard, lost } = converted.value
   if (form === 'v2') return { ok: true, value: { form, lost, dashboard: { ...dashboard, apiVersion: 'dashboard.grafana.app/v2' } } }
   const whole = await withLibraryPanels(dashboard)
   return whole.ok ? { ok: true, value: { form, lost, dashboard: whole.value } } : whole
 }
 
-/** The dashboard as a file of either schema, saying beforehand what that one cannot hold. */
+/** Exports the dashboard in either schema, and first lists what that schema cannot represent. */
 export default function ExportDialog({ model, onClose }: { model: DashboardModel; panel: string; onClose: () => void }): JSX.Element {
   const [form, setForm] = useState('v2')
-  const { value, error, loading } = useData(form, () => exported(model.uid, form))
+  const { value, error, loading } = useData(form, () => prepareExport(model.uid, form))
   const file = value?.form === form ? value : undefined
   const save = async (): Promise<void> => {
-    const ready = file ? { ok: true as const, value: file } : await exported(model.uid, form)
+    const ready = file ? { ok: true as const, value: file } : await prepareExport(model.uid, form)
     if (!ready.ok) return
     downloadDashboard(ready.value.dashboard)
     onClose()

@@ -10,7 +10,7 @@ import { useDashboard } from './context'
 import { openDialog } from './dialogs'
 import { download } from './download'
 import { exportJson } from './export'
-import type { DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
 import { lockedLink, renderPath } from './sharelink'
 import codeIcon from 'icon:code'
 import fileIcon from 'icon:file-text'
@@ -31,7 +31,7 @@ function scheduleItem(model: DashboardModel): MenuItem {
   return { kind: 'link', label: t('export.schedule'), icon: mailIcon, href: url(`reports/new?${query}`) }
 }
 
-/** The dashboard as a file. Images have the range, the variables and the theme that are on the screen. */
+/** The export menu. Images use the current time range, variables and theme. */
 export default function ExportList({ anchor, onClose }: Opened): JSX.Element {
   const model = useDashboard()
   const disabledReason = !user.value ? t('export.signIn') : settings.value?.rendererAvailable ? undefined : t('export.noRenderer')

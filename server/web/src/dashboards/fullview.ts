@@ -4,10 +4,11 @@ import type { Line, PanelView, QueryInfo } from '../api/panelview'
 import { reader } from '../app/session'
 import { readView, viewPath } from '../live/viewstream'
 import type { PanelCell } from './cell'
-import { panelSize, type DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
+import { panelSize } from './model'
 
-/** All points of one panel, with what was sent to its sources; null if that did not come. */
-export async function askFullView(
+/** Fetches all data points of one panel and the queries sent to its data sources. Returns null on failure. */
+export async function fetchFullView(
   model: DashboardModel,
   cell: PanelCell,
   signal: AbortSignal,
@@ -35,8 +36,8 @@ export async function askFullView(
   return view
 }
 
-/** The node reports a query of SQL, Graphite or Elasticsearch as JSON, and others by their text. */
-export function askedQuery({ expression: expr = '' }: QueryInfo): Record<string, unknown> {
+/** The server reports SQL, Graphite and Elasticsearch queries as JSON, and other queries as text. */
+export function executedQuery({ expression: expr = '' }: QueryInfo): Record<string, unknown> {
   try {
     const whole: unknown = JSON.parse(expr)
     return isRecord(whole) ? whole : { expr }

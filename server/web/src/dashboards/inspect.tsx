@@ -9,8 +9,8 @@ import { t } from '../ui/i18n'
 import { Loading } from '../ui/states'
 import type { PanelCell } from './cell'
 import { downloadCsv } from './csv'
-import type { DashboardModel } from './model'
-import { askFullView } from './fullview'
+import type { DashboardModel } from './dashboardmodel'
+import { fetchFullView } from './fullview'
 import downloadIcon from 'icon:download'
 
 /** Asks for all points of one panel, with what was sent to its sources. */
@@ -19,7 +19,7 @@ function useFullView(model: DashboardModel, cell: PanelCell | undefined, frame: 
   useEffect(() => {
     if (!cell) return undefined
     const abort = new AbortController()
-    void askFullView(model, cell, abort.signal, frame).then((view) => { if (!abort.signal.aborted) setState({ view, failed: view === null }) })
+    void fetchFullView(model, cell, abort.signal, frame).then((view) => { if (!abort.signal.aborted) setState({ view, failed: view === null }) })
     return () => abort.abort()
   }, [cell, frame])
   return state

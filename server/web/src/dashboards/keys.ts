@@ -4,10 +4,10 @@ import { announce } from '../ui/announce'
 import { t } from '../ui/i18n'
 import { useShortcuts, type Shortcut } from '../app/shortcuts'
 import { openDialog } from './dialogs'
-import type { DashboardModel } from './model'
-import { isAnnotatable, togglePanelView } from './panelacts'
+import type { DashboardModel } from './dashboardmodel'
+import { isAnnotatable, togglePanelView } from './panelactions'
 import { absoluteText } from './time/range'
-import { isEditable, toEditor } from './toeditor'
+import { isEditable, openEditor } from './openeditor'
 
 /** The panel that keys act on: the one with the focus, else the one under the pointer, else the one shown alone. */
 export function chosenPanel(model: DashboardModel): string | null {
@@ -56,10 +56,10 @@ function timeKeys(model: DashboardModel): Shortcut[] {
 export function useDashboardKeys(model: DashboardModel) {
   const mayEdit = isEditable(model)
   const isSentOn = mayEdit && /[?&]edit(Panel|view)=/.test(location.search)
-  useEffect(() => { if (isSentOn) toEditor(model, {}, true) }, [isSentOn])
+  useEffect(() => { if (isSentOn) openEditor(model, {}, true) }, [isSentOn])
   useShortcuts(t('keys.time'), timeKeys(model))
   useShortcuts(t('keys.dashboard'), [
-    ...(mayEdit ? [{ keys: 'd e', label: t('edit.edit'), run: () => toEditor(model) }] : []),
+    ...(mayEdit ? [{ keys: 'd e', label: t('edit.edit'), run: () => openEditor(model) }] : []),
     { keys: 'd r', label: t('refresh.now'), run: model.reload },
     { keys: 'd k', label: t('dash.kiosk'), run: () => cycleKiosk(model) },
     { keys: 'd E', label: t('keys.openRows'), run: () => model.session.toggleRows(true) },
@@ -69,7 +69,7 @@ export function useDashboardKeys(model: DashboardModel) {
     { keys: 'Esc', label: t('keys.leave'), run: () => { if (model.url.peek().viewPanel) model.change({ viewPanel: null }); else if (new URLSearchParams(location.search).has('kiosk')) model.change({ kiosk: null }) } },
   ])
   useShortcuts(t('keys.panel'), [
-    ...(mayEdit ? [{ keys: 'e', label: t('edit.edit'), run: () => toEditor(model, { editPanel: chosenPanel(model) ?? '' }) }] : []),
+    ...(mayEdit ? [{ keys: 'e', label: t('edit.edit'), run: () => openEditor(model, { editPanel: chosenPanel(model) ?? '' }) }] : []),
     { keys: 'v', label: t('menu.view'), run: () => onPanel(model, (key) => togglePanelView(model, key)) },
     { keys: 'f', label: t('menu.view'), run: () => onPanel(model, (key) => togglePanelView(model, key)) },
     { keys: 'i', label: t('menu.inspect'), run: () => onPanel(model, (key) => openDialog(model, 'inspect', key)) },

@@ -1,27 +1,25 @@
 // One open dashboard as the page sees it: the address says what is wanted, the session fetches it, the environment draws it.
-import { computed, effect, signal, untracked, type ReadonlySignal, type Signal } from '@preact/signals'
-import type { JSX } from 'preact'
+import { computed, effect, signal, untracked, type ReadonlySignal } from '@preact/signals'
 import { send } from '../api/client'
 import { noteAnswer } from '../api/connection'
 import type { Annotation, Placed } from '../api/panelview'
 import { navigate, place } from '../app/router'
 import { reader, timeZone } from '../app/session'
-import type { News } from '../live/dashboardnews'
 import { createAsk, takeEarlyView, type Ask } from '../live/viewstream'
 import { missingCode } from '../panels/body'
-import type { PanelEnvironment } from '../panels/environment'
 import { isPhone } from '../ui/phone'
 import type { PanelCell } from './cell'
 import { openDialog } from './dialogs'
 import { createDrawQueue } from './drawqueue'
 import { createEnvironment } from './environment'
 import { markFirstPanel } from './marks'
-import { isAnnotatable } from './panelacts'
+import { isAnnotatable } from './panelactions'
 import { DashboardSession } from './session'
 import { absoluteText, between, resolveRange, shareable, shift, zoomOut, type Instants, type RangeText } from './time/range'
 import { isRelative } from './time/timetext'
 import { isZone, zoneName } from './time/zone'
-import { readTabs, readUrl, refreshMs, writeUrl, type DashboardUrl, type UrlChange } from './urlstate'
+import { readTabs, readUrl, refreshMs, writeUrl, type UrlChange } from './urlstate'
+import type { DashboardModel } from './dashboardmodel'
 
 /** Under which the node shows the home dashboard of its settings, which is not stored. */
 export const HOME_UID = '~home'
@@ -33,35 +31,6 @@ const sidePx = 18
 export function panelSize(placed: Pick<Placed, 'w' | 'h'>): { width: number; height: number } {
   const columns = isPhone() ? 24 : placed.w
   return { width: Math.max(40, Math.round((innerWidth - 16) * columns / 24 - sidePx)), height: Math.max(20, placed.h * 38 - 8 - headPx) }
-}
-
-export type DashboardModel = {
-  uid: string
-  session: DashboardSession
-  environment: PanelEnvironment
-  url: ReadonlySignal<DashboardUrl>
-  /** Range as text: of the address, else as saved */
-  range: ReadonlySignal<RangeText>
-  /** Range in instants, moving on with each refresh */
-  instants: ReadonlySignal<Instants>
-  zone: ReadonlySignal<string>
-  refresh: ReadonlySignal<string>
-  /** Key of the panel under the pointer, for keys that act on a panel */
-  pointed: Signal<string | null>
-  /** What somebody else did with the dashboard since it was opened */
-  news: Signal<News | null>
-  /** Of the rules that are linked to panels: a mark for the head of each by its id, and bands for their charts */
-  alerts: { marks: Signal<Record<number, JSX.Element>>; bands: Signal<Annotation[]> }
-  change(change: UrlChange, options?: { replace?: boolean }): void
-  setRange(range: RangeText): void
-  setInstants(range: Instants): void
-  shiftRange(direction: -1 | 1): void
-  zoomRange(factor: number): void
-  /** `again` joins the change with the one before: Back undoes both */
-  setVariable(name: string, values: string[], again?: boolean): void
-  /** Asks again at once; a relative range moves on */
-  reload(): void
-  close(): void
 }
 
 const fallback: RangeText = { from: 'now-6h', to: 'now' }

@@ -1,5 +1,5 @@
-// What both the keys and the menu of a panel offer.
-import type { DashboardModel } from './model'
+// Panel actions shared by the keyboard shortcuts and the panel menu.
+import type { DashboardModel } from './dashboardmodel'
 
 export function togglePanelView(model: DashboardModel, key: string): void {
   model.change({ viewPanel: model.url.peek().viewPanel === key ? null : key })

@@ -2,10 +2,8 @@ import type { JSX } from 'preact'
 import { Button } from '../ui/button'
 import { later } from '../ui/later'
 import { MenuButton, type Opened } from '../ui/menu'
-import type { PanelCell } from './cell'
+import type { PanelMenuProps } from './panelmenuprops'
 import moreIcon from 'icon:ellipsis-vertical'
-
-export type PanelMenuProps = { cell: PanelCell; label: string; tabular: boolean; onTabular: () => void }
 
 export const usePanelMenuList = later(() => import('./panelmenulist'))
 

@@ -10,10 +10,11 @@ import { useDashboard } from './context'
 import { copyPanelLink } from './copying'
 import { openDialog } from './dialogs'
 import { download } from './download'
-import { HOME_UID, type DashboardModel } from './model'
-import { isAnnotatable, togglePanelView } from './panelacts'
-import type { PanelMenuProps } from './panelmenu'
-import { isEditable, toEditor } from './toeditor'
+import type { DashboardModel } from './dashboardmodel'
+import { HOME_UID } from './model'
+import { isAnnotatable, togglePanelView } from './panelactions'
+import type { PanelMenuProps } from './panelmenuprops'
+import { isEditable, openEditor } from './openeditor'
 import pencilIcon from 'icon:pencil'
 import copyIcon from 'icon:copy'
 import downloadIcon from 'icon:download'
@@ -24,7 +25,7 @@ import searchIcon from 'icon:search'
 import tableIcon from 'icon:table-2'
 import bellIcon from 'icon:bell'
 
-async function savePicture(cell: PanelCell, title: string) {
+async function saveImage(cell: PanelCell, title: string) {
   const panel = document.querySelector<HTMLElement>(`section[data-key="${CSS.escape(cell.key)}"]`)
   try {
     const { pictureOf } = await import('./picture')
@@ -34,38 +35,38 @@ async function savePicture(cell: PanelCell, title: string) {
   }
 }
 
-const LINE: MenuItem = { kind: 'line' }
-const offered = (isOffered: unknown, item: MenuItem): MenuItem[] => (isOffered ? [item] : [])
+const SEPARATOR: MenuItem = { kind: 'line' }
+const itemIf = (isOffered: unknown, item: MenuItem): MenuItem[] => (isOffered ? [item] : [])
 
 function openingItems(model: DashboardModel, { cell, tabular, onTabular }: PanelMenuProps): MenuItem[] {
   const view = cell.view.value
   const viewed = model.url.value.viewPanel === cell.key
   return [
     { label: viewed ? t('menu.back') : t('menu.view'), icon: eyeIcon, keys: 'v', run: () => togglePanelView(model, cell.key) },
-    ...offered(isEditable(model), {
+    ...itemIf(isEditable(model), {
       label: t('edit.edit'),
       icon: pencilIcon,
       keys: 'e',
-      run: () => toEditor(model, { editPanel: cell.key }),
+      run: () => openEditor(model, { editPanel: cell.key }),
     }),
     { label: t('menu.inspect'), icon: infoIcon, keys: 'i', run: () => openDialog(model, 'inspect', cell.key) },
-    ...offered(mayOpen('explore') && !view?.text, {
+    ...itemIf(mayOpen('explore') && !view?.text, {
       label: t('nav.explore'),
       icon: searchIcon,
       run: () => void import('./explorepanel').then(({ explorePanel }) => explorePanel(model, cell)),
     }),
-    ...offered(may('alert.rules:create') && !view?.text && !view?.list, {
+    ...itemIf(may('alert.rules:create') && !view?.text && !view?.list, {
       label: t('alerting.newFromPanel'),
       icon: bellIcon,
-      run: () => void import('./alertfrompanel').then(({ alertOnPanel }) => alertOnPanel(model, cell)),
+      run: () => void import('./alertfrompanel').then(({ createAlertFromPanel }) => createAlertFromPanel(model, cell)),
     }),
-    ...offered(isAnnotatable(model) && view?.timeseries, {
+    ...itemIf(isAnnotatable(model) && view?.timeseries, {
       label: t('annotations.open'),
       icon: pencilIcon,
       keys: 'p a',
       run: () => openDialog(model, 'annotate', cell.key),
     }),
-    ...offered(view?.state === 'done' && hasTable(view) && !view.table, {
+    ...itemIf(view?.state === 'done' && hasTable(view) && !view.table, {
       label: tabular ? t('menu.asDrawing') : t('menu.asTable'),
       icon: tableIcon,
       keys: 'Alt+t',
@@ -76,7 +77,7 @@ function openingItems(model: DashboardModel, { cell, tabular, onTabular }: Panel
 
 const copyingItems = (model: DashboardModel, cell: PanelCell): MenuItem[] => [
   { label: t('menu.copyLink'), icon: copyIcon, keys: 'p s', run: () => copyPanelLink(model, cell.key) },
-  ...offered(may('dashboards:write') && model.uid !== HOME_UID, {
+  ...itemIf(may('dashboards:write') && model.uid !== HOME_UID, {
     label: t('edit.copy'),
     icon: copyIcon,
     run: () => void import('../editor/copying').then(({ copyStoredPanel }) => copyStoredPanel(model.uid, cell.key)),
@@ -88,19 +89,19 @@ function downloadItems(model: DashboardModel, cell: PanelCell): MenuItem[] {
   if (view?.state !== 'done') return []
   const name = view.title || cell.key
   return [
-    ...offered(hasTable(view), {
+    ...itemIf(hasTable(view), {
       label: t('menu.csv'),
       icon: downloadIcon,
       run: () => void import('./csv').then(({ downloadView }) => downloadView(view, name, model.zone.peek())),
     }),
-    { label: t('menu.picture'), icon: downloadIcon, run: () => void savePicture(cell, name) },
+    { label: t('menu.picture'), icon: downloadIcon, run: () => void saveImage(cell, name) },
   ]
 }
 
 function linkItems(cell: PanelCell): MenuItem[] {
   const links = (cell.view.value?.links ?? []).filter((link) => isSafe(link.url))
   return [
-    ...offered(links.length, LINE),
+    ...itemIf(links.length, SEPARATOR),
     ...links.map((link): MenuItem => ({ kind: 'link', label: link.text || link.url, icon: externalIcon, ...targetOf(link) })),
   ]
 }
@@ -108,6 +109,6 @@ function linkItems(cell: PanelCell): MenuItem[] {
 export default function PanelMenuList(props: PanelMenuProps & Opened): JSX.Element {
   const model = useDashboard()
   const { cell, label, anchor, onClose } = props
-  const items = [...openingItems(model, props), LINE, ...copyingItems(model, cell), ...downloadItems(model, cell), ...linkItems(cell)]
+  const items = [...openingItems(model, props), SEPARATOR, ...copyingItems(model, cell), ...downloadItems(model, cell), ...linkItems(cell)]
   return <MenuList items={items} align="end" label={label} anchor={anchor} onClose={onClose} />
 }

@@ -5,7 +5,7 @@ import type { PanelCell } from './cell'
 import { useDashboard } from './context'
 import chevronIcon from 'icon:chevron-right'
 
-/** The heading of a row, which opens and closes it. */
+/** A row header, which expands and collapses the row. */
 export function Row({ cell }: { cell: PanelCell }): JSX.Element {
   const { session } = useDashboard()
   const { id, title, collapsed, panels, y, repeatIndex } = cell.placed.value

@@ -1,4 +1,4 @@
-// Rows and tabs within each other, as schema v2 has them. The node sends only what is open, each cell naming what it stands in.
+// Nested rows and tabs of schema v2. The server sends only the cells of open sections, and each cell names its parent section.
 import type { JSX } from 'preact'
 import { useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import type { Placed } from '../api/panelview'
@@ -12,7 +12,7 @@ import { Row } from './row'
 import '../ui/tabs.css'
 import './sections.css'
 
-/** Cells by the key of their section; '' is the dashboard. */
+/** Cells by the key of their section. The empty key is the dashboard itself. */
 type Tree = Map<PanelKey, PanelCell[]>
 
 function treeOf(cells: PanelCell[]): Tree {
@@ -80,7 +80,7 @@ function Tabs({ tabs, tree, label }: { tabs: PanelCell[]; tree: Tree; label: str
       </div>
       {open && (
         <div key={open.key} id={id} role="tabpanel" aria-labelledby={`${id}-${open.key}`} class={classOf(open.placed.value)}>
-          <Within section={open} tree={tree} />
+          <SectionContent section={open} tree={tree} />
           {!tree.has(open.key) && <p class="muted">{t('tab.empty')}</p>}
         </div>
       )}
@@ -95,12 +95,12 @@ function RowSection({ cell, tree }: { cell: PanelCell; tree: Tree }): JSX.Elemen
   return (
     <div class={classOf(placed)}>
       {placed.h > 0 && <Row cell={cell} />}
-      {!placed.collapsed && <Within section={cell} tree={tree} />}
+      {!placed.collapsed && <SectionContent section={cell} tree={tree} />}
     </div>
   )
 }
 
-function Within({ section, tree }: { section?: PanelCell; tree: Tree }): JSX.Element {
+function SectionContent({ section, tree }: { section?: PanelCell; tree: Tree }): JSX.Element {
   const placed = section?.placed.value
   const cells = tree.get(section?.key ?? '') ?? []
   const first = cells[0]?.placed.value
@@ -115,5 +115,5 @@ function Within({ section, tree }: { section?: PanelCell; tree: Tree }): JSX.Ele
 }
 
 export default function Sections({ cells }: { cells: PanelCell[] }): JSX.Element {
-  return <Within tree={useMemo(() => treeOf(cells), [cells])} />
+  return <SectionContent tree={useMemo(() => treeOf(cells), [cells])} />
 }

@@ -9,7 +9,8 @@ import { ShareSnapshot } from '../sharing/snapshot'
 import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
 import { t } from '../ui/i18n'
-import { HOME_UID, type DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
+import { HOME_UID } from './model'
 import '../sharing/sharing.css'
 
 /** The ways in which this person may give others what is on the screen. */

@@ -1,6 +1,6 @@
 import { shownTheme } from '../app/theme'
 import { absoluteText } from './time/range'
-import type { DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
 import { writeUrl } from './urlstate'
 
 export type LinkOptions = {

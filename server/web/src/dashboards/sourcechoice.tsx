@@ -5,7 +5,7 @@ import { t } from '../ui/i18n'
 
 export const nameOf = (source: MissingSource): string => source.name || source.type || t('sources.unnamed')
 
-/** For each data source that a dashboard lacks, which one stands in. */
+/** Selects a substitute for each data source that the dashboard references but that does not exist. */
 export function SourceChoice({
   missing,
   onChange,

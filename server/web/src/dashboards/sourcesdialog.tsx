@@ -6,19 +6,19 @@ import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
 import { errorSentence } from '../ui/errors'
 import { t } from '../ui/i18n'
-import type { DashboardModel } from './model'
+import type { DashboardModel } from './dashboardmodel'
 import { SourceChoice } from './sourcechoice'
 
-/** Chooses, for everybody, which data sources stand in for those that the dashboard lacks. */
+/** Sets the substitutes for the dashboard's missing data sources. The choice applies to all users. */
 export default function SourcesDialog({ model, onClose }: { model: DashboardModel; panel: string; onClose: () => void }): JSX.Element {
   const [missing, setMissing] = useState(model.session.dashboard.peek()?.missingSources ?? [])
   const [error, setError] = useState('')
   const [busy, setBusy] = useState(false)
   const keep = async (): Promise<void> => {
     setBusy(true)
-    const answer = await chooseSources(model.uid, missing)
+    const response = await chooseSources(model.uid, missing)
     setBusy(false)
-    if (!answer.ok) return setError(errorSentence(answer.error))
+    if (!response.ok) return setError(errorSentence(response.error))
     model.session.open(model.url.peek())
     return onClose()
   }

@@ -5,13 +5,13 @@ import { Button } from '../ui/button'
 import { t } from '../ui/i18n'
 import { nameOf } from './sourcechoice'
 
-function sentenceOf(source: MissingSource): string {
-  const standIn = source.candidates.find((one) => one.uid === source.uid)
-  if (standIn) return t('sources.shownFrom', nameOf(source), standIn.name)
+function messageFor(source: MissingSource): string {
+  const substitute = source.candidates.find((one) => one.uid === source.uid)
+  if (substitute) return t('sources.shownFrom', nameOf(source), substitute.name)
   return source.candidates.length > 0 ? t('sources.severalFit', nameOf(source)) : t('sources.noneFits', nameOf(source), source.type)
 }
 
-/** Says once for all panels which data sources are not here, and what is shown instead. */
+/** One notice for all panels that lists the missing data sources and their substitutes. */
 export default function SourcesNotice({
   missing,
   onChoose,
@@ -19,13 +19,13 @@ export default function SourcesNotice({
   missing: MissingSource[]
   onChoose: (() => void) | undefined
 }): JSX.Element {
-  const act = onChoose && missing.some((source) => source.candidates.length > 0) && (
+  const action = onChoose && missing.some((source) => source.candidates.length > 0) && (
     <Button small label={t('sources.choose')} onClick={onChoose} />
   )
   return (
     <div class="dash-notice">
-      <Banner state={missing.every((source) => source.uid) ? 'info' : 'warning'} word={t('sources.word')} act={act}>
-        {missing.map(sentenceOf).join(' ')}
+      <Banner state={missing.every((source) => source.uid) ? 'info' : 'warning'} word={t('sources.word')} act={action}>
+        {missing.map(messageFor).join(' ')}
       </Banner>
     </div>
   )

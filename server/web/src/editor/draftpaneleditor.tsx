@@ -1,4 +1,4 @@
-// The panel editor on a panel of the draft, which it sees as a classic one of today, whatever is stored.
+// Opens the panel editor on a panel of the draft. It always receives the current classic format, regardless of the stored one.
 import type { JSX } from 'preact'
 import { useLayoutEffect, useMemo } from 'preact/hooks'
 import { ok, type Result } from '../api/result'
@@ -8,45 +8,45 @@ import { Button } from '../ui/button'
 import { t } from '../ui/i18n'
 import { Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
-import { showPanel } from './acts'
-import { contentOf, idOf, panelOf, placeOf, settingsOf, variablesAt, withPanel, type Board } from './document/board'
+import { showPanel } from './actions'
+import { contentOf, idOf, panelOf, positionOf, settingsOf, variablesAt, withPanel, type DashboardDraft } from './document/dashboarddraft'
 import { numberAt } from './document/layout'
 import { panelTitle } from './document/names'
 import { useEditing } from './editing'
-import { isSame, textAt, withValue, type JsonObject } from './json'
+import { isDeepEqual, textAt, withValue, type JsonObject } from './json'
 import { unlink } from './library/dialogs'
 import { loadLibraryPanel, modelOf, type LibraryPanel } from './library/elements'
 import { PanelEditor } from './panel/paneleditor'
-import { upgradedPanel } from './stored'
+import { upgradePanel } from './stored'
 
-/** A panel of an old kind stays as it is until something of it is changed. */
-type Opened = { asStored: JsonObject; upgraded: JsonObject; shared: LibraryPanel | undefined }
+/** A panel of a legacy type is not upgraded until it is edited. */
+type LoadedPanel = { asStored: JsonObject; upgraded: JsonObject; shared: LibraryPanel | undefined }
 
-async function open(board: Board, name: string, libraryUid: string): Promise<Result<Opened>> {
+async function open(draft: DashboardDraft, name: string, libraryUid: string): Promise<Result<LoadedPanel>> {
   const shared = libraryUid ? await loadLibraryPanel(libraryUid) : ok(undefined)
   if (!shared.ok) return shared
-  const asStored = shared.value ? modelOf(shared.value.model) : panelOf(board, name)
-  const upgraded = await upgradedPanel(asStored, numberAt(board.rest, 'schemaVersion', 0) || undefined)
+  const asStored = shared.value ? modelOf(shared.value.model) : panelOf(draft, name)
+  const upgraded = await upgradePanel(asStored, numberAt(draft.rest, 'schemaVersion', 0) || undefined)
   return upgraded.ok ? ok({ asStored, upgraded: upgraded.value, shared: shared.value }) : upgraded
 }
 
-function OpenPanel({ name, opened: { asStored, upgraded, shared } }: { name: string; opened: Opened }): JSX.Element {
+function OpenPanel({ name, opened: { asStored, upgraded, shared } }: { name: string; opened: LoadedPanel }): JSX.Element {
   const [editing, model] = [useEditing(), useDashboard()]
-  const [board, { library }] = [editing.board.value, editing.work.value]
+  const [draft, { library }] = [editing.draft.value, editing.work.value]
   const panel = useMemo(() => {
-    const now = shared ? (library[shared.uid]?.model ?? asStored) : panelOf(board, name)
-    return withValue(upgraded !== asStored && isSame(now, asStored) ? upgraded : now, 'id', idOf(board, name))
-  }, [board, asStored])
+    const now = shared ? (library[shared.uid]?.model ?? asStored) : panelOf(draft, name)
+    return withValue(upgraded !== asStored && isDeepEqual(now, asStored) ? upgraded : now, 'id', idOf(draft, name))
+  }, [draft, asStored])
   const dashboard = {
-    ...settingsOf(board),
+    ...settingsOf(draft),
     uid: editing.uid,
-    templating: { list: variablesAt(board, placeOf(board, name)?.gridSteps ?? []) },
+    templating: { list: variablesAt(draft, positionOf(draft, name)?.gridSteps ?? []) },
   }
-  const others = Object.keys(board.elements)
+  const others = Object.keys(draft.elements)
     .filter((other) => other !== name)
-    .map((other) => contentOf(board, other))
+    .map((other) => contentOf(draft, other))
   const onChange = (next: JsonObject, mergeKey?: string): void => {
-    const [label, how] = [t('edit.editNamed', panelTitle(board, name)), { key: mergeKey && `${name} ${mergeKey}` }]
+    const [label, how] = [t('edit.editNamed', panelTitle(draft, name)), { key: mergeKey && `${name} ${mergeKey}` }]
     if (!shared) return editing.change(label, (now) => withPanel(now, name, next), how)
     editing.set(
       label,
@@ -83,12 +83,12 @@ function OpenPanel({ name, opened: { asStored, upgraded, shared } }: { name: str
   )
 }
 
-export default function OnePanel({ name }: { name: string }): JSX.Element {
+export default function DraftPanelEditor({ name }: { name: string }): JSX.Element {
   const editing = useEditing()
-  const libraryUid = textAt(contentOf(editing.board.value, name), 'libraryPanel.uid')
-  // A library panel is read again when its edits have been saved.
+  const libraryUid = textAt(contentOf(editing.draft.value, name), 'libraryPanel.uid')
+  // Reload a library panel after its edits are saved.
   const { value, error, again } = useData(`${libraryUid} ${libraryUid in editing.work.value.library}`, () =>
-    open(editing.board.peek(), name, libraryUid),
+    open(editing.draft.peek(), name, libraryUid),
   )
   useLayoutEffect(() => showPanel(editing, name), [])
   if (value && (value.shared?.uid ?? '') === libraryUid) return <OpenPanel name={name} opened={value} />

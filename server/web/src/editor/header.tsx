@@ -11,10 +11,10 @@ import { Menu } from '../ui/menu'
 import { useDiscardPanel } from './discardpanel'
 import type { Drafts } from './drafts'
 import { useEditing, type Editing } from './editing'
-import { held } from './grid/holding'
+import { draggedPanel } from './grid/dragstate'
 import { addItems } from './grid/menus'
 import { textAt } from './json'
-import { leaveEditor, openPart, partAddress } from './places'
+import { leaveEditor, openEditorView, editorViewUrl } from './views'
 import { SaveDialog } from './saving/savedialog'
 import plusIcon from 'icon:plus'
 import redoIcon from 'icon:redo-2'
@@ -23,7 +23,7 @@ import settingsIcon from 'icon:settings'
 import undoIcon from 'icon:undo-2'
 
 const hasInvalidField = (): boolean => reportInvalidField(document.querySelector('.edit-panel, .edit-settings'))
-const back = (): unknown => hasInvalidField() || openPart({})
+const back = (): unknown => hasInvalidField() || openEditorView({})
 
 async function leave(editing: Editing): Promise<void> {
   const question = { title: t('edit.discardTitle'), effect: t('edit.discardEffect'), act: t('edit.discard'), danger: true }
@@ -37,15 +37,16 @@ function useEditorKeys(editing: Editing, save: () => void): void {
     { keys: 'Ctrl+z', label: t('edit.undo'), run: editing.undo },
     { keys: 'Ctrl+y', label: t('edit.redo'), run: editing.redo },
     { keys: 'Ctrl+s', label: t('edit.saveTitle'), run: save },
-    { keys: 'd s', label: t('edit.settings'), run: () => openPart({ editview: 'settings' }) },
+    { keys: 'd s', label: t('edit.settings'), run: () => openEditorView({ editview: 'settings' }) },
     { keys: 'd e', label: t('edit.close'), run: () => void leave(editing) },
     { keys: 'Esc', label: t('edit.back'), run: back },
   ])
-  // The body hears a key before the shortcuts do, which neither leave Ctrl+Z to a dialogue's fields nor tell it from Ctrl+Shift+Z.
+  // Listen on the body, which gets the key before the global shortcuts. Those neither leave Ctrl+Z to a dialog's fields nor distinguish it
+  // from Ctrl+Shift+Z.
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || !['Ctrl+z', 'Ctrl+y'].includes(keyName(event))) return
-      if (held.peek() || document.querySelector('dialog[open], .popover')) return event.stopPropagation()
+      if (draggedPanel.peek() || document.querySelector('dialog[open], .popover')) return event.stopPropagation()
       if (!event.shiftKey) return
       event.preventDefault()
       editing.redo()
@@ -89,10 +90,10 @@ function DraftBadge({ drafts }: { drafts: Drafts }): JSX.Element {
   )
 }
 
-/** `part` is the title of what is open in place of the panels, `panel` the name of an open panel. */
-type HeadProps = { part: string | undefined; panel: string | undefined; drafts: Drafts; locked: string }
+/** `part` is the title of the view that replaces the panels. `panel` is the name of the open panel. */
+type EditorHeaderProps = { part: string | undefined; panel: string | undefined; drafts: Drafts; locked: string }
 
-export function Head({ part, panel, drafts, locked }: HeadProps): JSX.Element {
+export function EditorHeader({ part, panel, drafts, locked }: EditorHeaderProps): JSX.Element {
   const editing = useEditing()
   const title = textAt(editing.work.value.json, 'title') || t('edit.untitled')
   const save = (): void => {
@@ -105,7 +106,7 @@ export function Head({ part, panel, drafts, locked }: HeadProps): JSX.Element {
       <div class="row edit-title">
         {part && (
           <span class="crumb clip">
-            <a href={url(partAddress({}))}>{title}</a> /
+            <a href={url(editorViewUrl({}))}>{title}</a> /
           </span>
         )}
         <h1 class="clip">{part ?? title}</h1>
@@ -118,7 +119,9 @@ export function Head({ part, panel, drafts, locked }: HeadProps): JSX.Element {
           trigger={(button) => <Button {...button} icon={plusIcon} label={t('edit.add')} />}
         />
       )}
-      {!part && <Button icon={settingsIcon} label={t('edit.settings')} keys="d s" onClick={() => openPart({ editview: 'settings' })} />}
+      {!part && (
+        <Button icon={settingsIcon} label={t('edit.settings')} keys="d s" onClick={() => openEditorView({ editview: 'settings' })} />
+      )}
       {part && <Button label={t('edit.back')} keys="Esc" onClick={back} />}
       <History />
       <TimePicker plain />

@@ -1,4 +1,4 @@
-// What somebody who edits must know: other drafts, other people's saves, and why a save may not hold.
+// Editor notices: other drafts, saves by other users, and reasons why a save may be overwritten.
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { organisationId, settings, timeZone } from '../app/session'
@@ -7,27 +7,30 @@ import { Banner } from '../ui/banner'
 import { Button } from '../ui/button'
 import { exactText } from '../ui/format'
 import { t } from '../ui/i18n'
-import { isV2 } from './document/board'
+import { isV2 } from './document/dashboarddraft'
 import type { Drafts } from './drafts'
 import { useEditing } from './editing'
 
-function useNews(onEditors: (names: string[]) => void): News | undefined {
+function useRemoteChange(onEditors: (names: string[]) => void): News | undefined {
   const { uid, stored, dialog } = useEditing()
-  const [heard, setHeard] = useState<{ news: News; after: number }>()
+  const [received, setReceived] = useState<{ change: News; after: number }>()
   const [orgId, after] = [settings.value?.liveEnabled && organisationId.value, stored.value.version]
-  useEffect(() => (orgId ? followNews(orgId, uid, after, (news) => setHeard({ news, after }), onEditors) : undefined), [orgId, after])
-  // The socket may tell of one's own save before its answer has come.
-  return heard?.after === after && !dialog.value ? heard.news : undefined
+  useEffect(
+    () => (orgId ? followNews(orgId, uid, after, (change) => setReceived({ change, after }), onEditors) : undefined),
+    [orgId, after],
+  )
+  // The WebSocket can report the user's own save before the save response arrives.
+  return received?.after === after && !dialog.value ? received.change : undefined
 }
 
 export function EditorNotices({ drafts, locked }: { drafts: Drafts; locked: string }): JSX.Element {
   const editing = useEditing()
   const { provisioned, provisionedExternalId, isUpgraded, json } = editing.stored.value
   const [editors, setEditors] = useState<string[]>([])
-  const news = useNews(setEditors)
-  const who = news?.by || t('notice.somebody')
+  const change = useRemoteChange(setEditors)
+  const author = change?.by || t('notice.somebody')
   const [draft] = editing.isChanged.value ? [] : drafts.others.value
-  const draftActs = draft && (
+  const draftActions = draft && (
     <>
       <Button small label={t('edit.takeDraft')} onClick={() => void drafts.take(draft)} />
       <Button small kind="ghost" label={t('edit.discardTitle')} onClick={() => void drafts.drop(draft)} />
@@ -36,22 +39,22 @@ export function EditorNotices({ drafts, locked }: { drafts: Drafts; locked: stri
   return (
     <div class="dash-notice stack tight edit-notices">
       {draft && (
-        <Banner state="info" word={t('edit.otherDraft', exactText(draft.at, timeZone.value))} act={draftActs}>
+        <Banner state="info" word={t('edit.otherDraft', exactText(draft.at, timeZone.value))} act={draftActions}>
           {t('edit.otherDraftFrom')}
         </Banner>
       )}
-      {editors.length > 0 && !news && (
+      {editors.length > 0 && !change && (
         <Banner state="info" word={t('edit.alsoEditing', editors.join(', '))}>
           {t('edit.laterMerges')}
         </Banner>
       )}
-      {news?.action === 'saved' && (
-        <Banner state="info" word={t('notice.changedBy', who)}>
+      {change?.action === 'saved' && (
+        <Banner state="info" word={t('notice.changedBy', author)}>
           {t('edit.willMerge')}
         </Banner>
       )}
-      {news?.action === 'deleted' && (
-        <Banner state="warning" word={t('notice.deletedBy', who)}>
+      {change?.action === 'deleted' && (
+        <Banner state="warning" word={t('notice.deletedBy', author)}>
           {t('edit.gone')}
         </Banner>
       )}

@@ -6,7 +6,7 @@ import { place, url, type PageProps } from '../app/router'
 import { mayOpen, sessionKnown } from '../app/session'
 import { Variables } from '../dashboards/bar/variables'
 import { DashboardContext } from '../dashboards/context'
-import type { DashboardModel } from '../dashboards/model'
+import type { DashboardModel } from '../dashboards/dashboardmodel'
 import { Notices } from '../dashboards/notices'
 import { NotPermitted } from '../pages/notpermitted'
 import { PanelContext } from '../panels/environment'
@@ -15,59 +15,59 @@ import { t } from '../ui/i18n'
 import { later } from '../ui/later'
 import { Blank, Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
-import { paste } from './acts'
+import { paste } from './actions'
 import { childrenOf, layoutsIn } from './document/layout'
 import { panelTitle } from './document/names'
 import { Drafts } from './drafts'
 import { Editing, EditingContext, useEditing } from './editing'
 import { Canvas } from './grid/canvas'
-import { takeHandedPanel } from './handover'
-import { Head } from './head'
+import { takePendingPanel } from './pendingpanel'
+import { EditorHeader } from './header'
 import { textAt, valueAt } from './json'
 import { openLivePanels } from './livepanels'
 import { EditorNotices } from './notices'
-import { panelNamed } from './places'
+import { findPanel } from './views'
 import { loadStored, managingTool, type Stored } from './stored'
 import '../dashboards/dashboard.css'
 import '../panels/panels.css'
 import './editor.css'
 
-type Opened = { editing: Editing; drafts: Drafts; locked: string }
+type EditorSession = { editing: Editing; drafts: Drafts; locked: string }
 
-const PAUSE_MS = 100
-const MOST_PARTS = 2000
-const useOnePanel = later(() => import('./onepanel'))
+const DEBOUNCE_MS = 100
+const MAX_PARTS = 2000
+const useDraftPanelEditor = later(() => import('./draftpaneleditor'))
 const useSettings = later(() => import('./settings/settings'))
 
-function lockOf(stored: Stored, tool: string): string {
+function lockReason(stored: Stored, tool: string): string {
   if (!stored.canSave) return t('edit.lockedRight')
   if (!tool) return ''
   return stored.provisioned ? t('edit.lockedFile', stored.provisionedExternalId) : t('edit.lockedTool', tool)
 }
 
-async function open(uid: string, signal: AbortSignal): Promise<Result<Opened>> {
+async function open(uid: string, signal: AbortSignal): Promise<Result<EditorSession>> {
   const [stored, tool] = await Promise.all([loadStored(uid, signal), managingTool(uid, signal)])
   if (!stored.ok) return stored
   const editing = new Editing(uid, stored.value)
   const drafts = new Drafts(editing)
   await drafts.resume()
-  const handed = takeHandedPanel(uid)
+  const handed = takePendingPanel(uid)
   if (handed) await paste(editing, handed)
-  return ok({ editing, drafts, locked: lockOf(stored.value, tool.ok ? tool.value : '') })
+  return ok({ editing, drafts, locked: lockReason(stored.value, tool.ok ? tool.value : '') })
 }
 
-/** The panels are asked for again after a change, once they are on screen. */
+/** After a change, the panels are queried again once they are visible. */
 function useLivePanels(editing: Editing, areShown: boolean): DashboardModel {
   const model = useMemo(() => openLivePanels(editing), [])
   const revision = editing.revision.value
-  const asked = useRef(revision)
+  const requestedRevision = useRef(revision)
   useEffect(() => model.close, [])
   useEffect(() => {
-    if (!areShown || asked.current === revision) return undefined
+    if (!areShown || requestedRevision.current === revision) return undefined
     const timer = setTimeout(() => {
-      asked.current = revision
+      requestedRevision.current = revision
       model.session.open(model.url.peek())
-    }, PAUSE_MS)
+    }, DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [revision, areShown])
   return model
@@ -75,7 +75,7 @@ function useLivePanels(editing: Editing, areShown: boolean): DashboardModel {
 
 function Body({ panel, view, locked }: { panel: string | undefined; view: string | null; locked: string }): JSX.Element {
   const editing = useEditing()
-  const [OnePanel, Settings] = [useOnePanel(panel), useSettings(view)]
+  const [DraftPanelEditor, Settings] = [useDraftPanelEditor(panel), useSettings(view)]
   const { json } = editing.work.value
   if (view) return Settings ? <Settings view={view} locked={locked} /> : <Loading />
   if (json['editable'] === false && !editing.isChanged.value) {
@@ -88,30 +88,30 @@ function Body({ panel, view, locked }: { panel: string | undefined; view: string
       />
     )
   }
-  const parts = layoutsIn(editing.board.value.layout).flatMap(({ layout }) => childrenOf(layout))
-  const count = parts.filter((part) => editing.board.value.isV2 || !valueAt(part, 'spec.hideHeader')).length
-  if (!panel && count > MOST_PARTS)
+  const parts = layoutsIn(editing.draft.value.layout).flatMap(({ layout }) => childrenOf(layout))
+  const count = parts.filter((part) => editing.draft.value.isV2 || !valueAt(part, 'spec.hideHeader')).length
+  if (!panel && count > MAX_PARTS)
     return (
       <Blank state="info" title={t('edit.tooLarge')}>
-        {t('edit.tooLargeDo', MOST_PARTS, count)}
+        {t('edit.tooLargeDo', MAX_PARTS, count)}
       </Blank>
     )
   return (
     <>
       <Notices />
       <Variables />
-      {!panel ? <Canvas /> : OnePanel ? <OnePanel key={panel} name={panel} /> : <Loading />}
+      {!panel ? <Canvas /> : DraftPanelEditor ? <DraftPanelEditor key={panel} name={panel} /> : <Loading />}
     </>
   )
 }
 
 const OpenDialog = (): JSX.Element | null => useEditing().dialog.value
 
-function Editor({ editing, drafts, locked }: Opened): JSX.Element {
-  const [{ query }, board] = [place.value, editing.board.value]
+function Editor({ editing, drafts, locked }: EditorSession): JSX.Element {
+  const [{ query }, draft] = [place.value, editing.draft.value]
   const view = query.get('editview')
-  const panel = !view && query.has('editPanel') ? panelNamed(board, query.get('editPanel') ?? '') : undefined
-  const part = view ? t('edit.settings') : panel && panelTitle(board, panel)
+  const panel = !view && query.has('editPanel') ? findPanel(draft, query.get('editPanel') ?? '') : undefined
+  const part = view ? t('edit.settings') : panel && panelTitle(draft, panel)
   const model = useLivePanels(editing, !part)
   useLayoutEffect(() => drafts.follow(), [])
   useLayoutEffect(() => {
@@ -125,11 +125,11 @@ function Editor({ editing, drafts, locked }: Opened): JSX.Element {
           <Page
             name="editor"
             state="ready"
-            title={t('edit.editNamed', textAt(board.rest, 'title'))}
+            title={t('edit.editNamed', textAt(draft.rest, 'title'))}
             class="dash edit"
             data={{ 'data-dashboard-uid': editing.uid }}
           >
-            <Head part={part} panel={panel} drafts={drafts} locked={locked} />
+            <EditorHeader part={part} panel={panel} drafts={drafts} locked={locked} />
             <EditorNotices drafts={drafts} locked={locked} />
             <Body panel={panel} view={view} locked={locked} />
             <OpenDialog />
@@ -140,7 +140,7 @@ function Editor({ editing, drafts, locked }: Opened): JSX.Element {
   )
 }
 
-function Opening({ uid }: { uid: string }): JSX.Element {
+function EditorLoader({ uid }: { uid: string }): JSX.Element {
   const { value, error } = useData(uid, (signal) => open(uid, signal))
   if (value && (value.editing.stored.peek().canSave || mayOpen('newdashboard'))) return <Editor {...value} />
   return (
@@ -165,5 +165,5 @@ function Opening({ uid }: { uid: string }): JSX.Element {
 
 export default function EditorPage({ params }: PageProps): JSX.Element {
   const uid = params['uid'] ?? ''
-  return sessionKnown.value ? <Opening key={uid} uid={uid} /> : <Page name="editor" state="loading" title="" />
+  return sessionKnown.value ? <EditorLoader key={uid} uid={uid} /> : <Page name="editor" state="loading" title="" />
 }

@@ -1,17 +1,17 @@
-// How another page brings a panel to the editor.
+// Passes a panel from another page to the editor.
 import { navigate } from '../app/router'
 
-let handed: { text: string; to: string | undefined } | undefined
+let pendingPanel: { text: string; to: string | undefined } | undefined
 
-/** Adds a classic panel to the draft of a dashboard; without a uid, to a new one. */
+/** Adds a classic panel to a dashboard's draft or, without a uid, to a new dashboard. */
 export function openInEditor(panel: object, dashboardUid?: string): void {
-  handed = { text: JSON.stringify(panel), to: dashboardUid }
+  pendingPanel = { text: JSON.stringify(panel), to: dashboardUid }
   navigate(dashboardUid ? `d-edit/${encodeURIComponent(dashboardUid)}` : 'dashboards/new')
 }
 
-/** The JSON of the panel that was brought for this dashboard, once. */
-export function takeHandedPanel(dashboardUid?: string): string | undefined {
-  const text = handed?.to === dashboardUid ? handed?.text : undefined
-  handed = undefined
+/** Returns the JSON of the panel passed for this dashboard, and clears it. */
+export function takePendingPanel(dashboardUid?: string): string | undefined {
+  const text = pendingPanel?.to === dashboardUid ? pendingPanel?.text : undefined
+  pendingPanel = undefined
   return text
 }

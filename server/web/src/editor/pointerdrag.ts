@@ -1,10 +1,10 @@
-// Follows the pointer from a press to its release.
-const SLACK = 4
-/** px from the window's top and bottom within which the page scrolls */
+// Tracks a pointer drag from press to release.
+const DRAG_THRESHOLD_PX = 4
+/** The distances from the top and bottom of the window, in px, within which dragging scrolls the page. */
 const [TOP_EDGE, BOTTOM_EDGE] = [100, 50]
 
-/** In a task of its own, since the browser may paint in that of a pointer's event; but before the next key or press is heard. */
-function afterwards(run: () => void): void {
+/** Runs in a separate task, because the browser may paint within a pointer event's task, but before the next key or pointer event. */
+function runInNextTask(run: () => void): void {
   const waiting = new AbortController()
   const once = (): void => {
     if (waiting.signal.aborted) return
@@ -15,8 +15,8 @@ function afterwards(run: () => void): void {
   setTimeout(once)
 }
 
-/** Calls `follow` each frame from when the pointer has moved; `end` learns where it was let go, or nothing after Esc. */
-export function track(down: PointerEvent, follow: (at: PointerEvent) => void, end: (at?: PointerEvent) => void): void {
+/** Calls `follow` on each frame once the pointer has moved. `end` receives the release event, or nothing after Esc. */
+export function trackPointer(down: PointerEvent, follow: (at: PointerEvent) => void, end: (at?: PointerEvent) => void): void {
   const listening = new AbortController()
   const options = { signal: listening.signal, capture: true }
   let [last, frame] = [down, 0]
@@ -29,13 +29,13 @@ export function track(down: PointerEvent, follow: (at: PointerEvent) => void, en
     listening.abort()
     cancelAnimationFrame(frame)
     if (frame && at) follow(at)
-    if (frame) afterwards(() => end(at))
+    if (frame) runInNextTask(() => end(at))
   }
   addEventListener(
     'pointermove',
     (event) => {
       last = event
-      if (frame || Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) < SLACK) return
+      if (frame || Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) < DRAG_THRESHOLD_PX) return
       if (down.target instanceof Element) down.target.setPointerCapture(event.pointerId)
       tick()
     },

@@ -1,10 +1,10 @@
-// Which part of the editor is open stands in the address, in the field's words.
+// The open editor view is stored in the URL, with Grafana's parameter names.
 import { navigate, place } from '../app/router'
-import { idOf, type Board } from './document/board'
+import { idOf, type DashboardDraft } from './document/dashboarddraft'
 
-type Part = { editPanel?: string; editview?: string; of?: string }
+type EditorView = { editPanel?: string; editview?: string; of?: string }
 
-export function partAddress(part: Part, path = place.value.path): string {
+export function editorViewUrl(part: EditorView, path = place.value.path): string {
   const query = new URLSearchParams(place.value.query)
   for (const name of ['editPanel', 'editview', 'of'] as const) {
     if (part[name]) query.set(name, part[name])
@@ -13,11 +13,11 @@ export function partAddress(part: Part, path = place.value.path): string {
   return query.size > 0 ? `${path}?${query}` : path
 }
 
-export const openPart = (part: Part): void => navigate(partAddress(part))
-export const leaveEditor = (uid: string): void => navigate(partAddress({}, `d/${encodeURIComponent(uid)}`))
+export const openEditorView = (part: EditorView): void => navigate(editorViewUrl(part))
+export const leaveEditor = (uid: string): void => navigate(editorViewUrl({}, `d/${encodeURIComponent(uid)}`))
 
-/** By its name, or by its id as `7`, `panel-7` or, for a clone, `7-2`. */
-export function panelNamed(board: Board, said: string): string | undefined {
-  const id = parseInt(said.replace(/^panel-/, ''))
-  return Object.hasOwn(board.elements, said) ? said : Object.keys(board.elements).find((name) => idOf(board, name) === id)
+/** Finds a panel by its name or by its id: `7`, `panel-7` or, for a repeat copy, `7-2`. */
+export function findPanel(draft: DashboardDraft, reference: string): string | undefined {
+  const id = parseInt(reference.replace(/^panel-/, ''))
+  return Object.hasOwn(draft.elements, reference) ? reference : Object.keys(draft.elements).find((name) => idOf(draft, name) === id)
 }

@@ -1,8 +1,9 @@
 // The stream that draws a dashboard: one request, many lines. How an answer ends is a value, never an exception.
 import type { Line, ViewRequest } from '../api/panelview'
 import type { ApiError, Result } from '../api/result'
+import { translated } from '../ui/i18n'
 import { readLines } from './ndjson'
-import { translateLine } from './readableline'
+import { translateLine } from './translateline'
 
 export type StreamEnd =
   | { kind: 'end'; ms: number }
@@ -21,7 +22,7 @@ export async function readView(answer: Promise<Result<Response>>, onLine: (line:
   let end: StreamEnd = { kind: 'lost' }
   try {
     const response = await answer
-    if (!response.ok) return endOf(response.error)
+    if (!response.ok) return await endOf(response.error)
     if (!response.value.body) return end
     await readLines(response.value.body, async (text) => {
       const line = parseLine(text)
@@ -36,10 +37,10 @@ export async function readView(answer: Promise<Result<Response>>, onLine: (line:
   return signal.aborted ? { kind: 'cancelled' } : end
 }
 
-function endOf(error: ApiError): StreamEnd {
+async function endOf(error: ApiError): Promise<StreamEnd> {
   if (error.kind === 'aborted') return { kind: 'cancelled' }
   if (error.kind === 'unreachable' || error.kind === 'busy') return { kind: 'lost' }
-  return { kind: 'refused', status: error.status, messageId: error.messageId ?? '', message: error.message }
+  return { kind: 'refused', status: error.status, messageId: error.messageId ?? '', message: await translated(error.message, error.translation) }
 }
 
 function parseLine(text: string): Line | null {

@@ -9,7 +9,7 @@ import { TimeSeriesPanel } from './timeseries/panel'
 
 const pricesOf = (candles: Candles) => [candles.open, candles.high, candles.low, candles.close]
 
-/** `heights`: of open, high, low and close, in device pixels. */
+/** `heights` are the positions of open, high, low and close, in device pixels. */
 function drawCandle(context: CanvasRenderingContext2D, x: number, width: number, heights: number[], style: 'bar' | 'hollow' | 'filled') {
   const [open = 0, high = 0, low = 0, close = 0] = heights
   const [top, bottom, line, left] = [Math.min(open, close), Math.max(open, close), context.lineWidth, x - (width - context.lineWidth) / 2]
@@ -25,7 +25,10 @@ function drawCandle(context: CanvasRenderingContext2D, x: number, width: number,
 function drawCandles(u: uPlot, context: CanvasRenderingContext2D, state: ChartState, candles: Candles) {
   const { series } = state.body
   const places = Array.from(u.data[0], (at) => u.valToPos(at, 'x', true))
-  const width = Math.max(1, 0.7 * places.reduce((least, x, i) => (i ? Math.min(least, x - places[i - 1]!) : least), 40 * devicePixelRatio))
+  const width = Math.max(
+    1,
+    0.7 * places.reduce((smallest, x, i) => (i ? Math.min(smallest, x - places[i - 1]!) : smallest), 40 * devicePixelRatio),
+  )
   const heightOf = (part: number, row: number) => Math.round(u.valToPos(series[part]!.values[row] ?? NaN, series[part]!.axis, true))
   const prices = pricesOf(candles)
   context.lineWidth = Math.max(1, Math.round(devicePixelRatio))
@@ -55,7 +58,7 @@ function drawCandles(u: uPlot, context: CanvasRenderingContext2D, state: ChartSt
   })
 }
 
-/** Candles over time. While the legend leaves out one of the four prices, the others are lines. */
+/** The candlestick panel. While one of the four prices is hidden in the legend, the others are drawn as lines. */
 export function CandlesPanel({ body, title, panelKey }: { body: TimeSeriesBody; title: string; panelKey: string }): JSX.Element {
   const candles = body.candles!
   const adapt: Variant['adapt'] = (options, state) => {

@@ -5,6 +5,6 @@ import { harmless } from './astable'
 
 const vectors = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../tests/vectors/formulas.json'), 'utf8')) as [string, string][]
 
-test.each(vectors)('%j starts no formula in CSV, as on the server', (text, guarded) => {
+test.each(vectors)('%j is not exported as a CSV formula, as on the server', (text, guarded) => {
   expect(harmless(text)).toBe(guarded)
 })

@@ -7,7 +7,7 @@ import { scaleOf, valueAxis, type Variant } from './timeseries/options'
 import { TimeSeriesPanel } from './timeseries/panel'
 import { formatValue } from './units'
 
-function along(axis: Axis): Variant {
+function numericAxisVariant(axis: Axis): Variant {
   return {
     key: axis,
     xText: (at) => formatValue(at, axis.unit),
@@ -24,7 +24,7 @@ function wholeRange({ x, axis }: TrendBody): Range {
   return { from, to: x.at(-1)! > from ? x.at(-1)! : from + 1 }
 }
 
-/** Series over a number. Cursor and zoom are its own: those of the dashboard are times. */
+/** The trend panel: series over a numeric axis. It has its own cursor and zoom, because the dashboard's are time-based. */
 export function TrendPanel({ body, title, panelKey }: { body: TrendBody; title: string; panelKey: string }): JSX.Element {
   const outer = usePanels()
   const [zoomed, setZoomed] = useState<Range | null>(null)
@@ -43,7 +43,7 @@ export function TrendPanel({ body, title, panelKey }: { body: TrendBody; title: 
   const zoomIn = (at: number) => setZoomed({ from: (chart.range.from + at) / 2, to: (chart.range.to + at) / 2 })
   return (
     <PanelContext.Provider value={{ ...own, zoomIn }}>
-      <TimeSeriesPanel body={chart} title={title} panelKey={panelKey} variant={along(body.axis)} />
+      <TimeSeriesPanel body={chart} title={title} panelKey={panelKey} variant={numericAxisVariant(body.axis)} />
     </PanelContext.Provider>
   )
 }

@@ -1,4 +1,4 @@
-// What shows a preview outside a dashboard.
+// Renders a panel preview outside a dashboard.
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
@@ -17,7 +17,7 @@ import type { Preview } from './preview'
 import chartIcon from 'icon:chart-line'
 import '../panels/panels.css'
 
-/** Gives the panels within it their zone, their tips, and a range that can be dragged. */
+/** Provides the time zone, tooltips and drag-to-zoom for the panels inside it. */
 export function DrawingArea({
   preview,
   onRange,
@@ -67,7 +67,7 @@ export function Drawing({
 }): JSX.Element {
   if (view.state === 'error') return <PanelError view={view} onRetry={onRetry} />
   const notices = [...(view.notices ?? []), ...(view.error ? [{ severity: 'warning', text: view.error.message }] : [])]
-  // Tables and legends take their order when they are first shown; after that it is the reader's.
+  // Tables and legends use the configured sort order on first render. After that, the user controls it.
   const legend = (view.timeseries ?? view.trend?.chart)?.legend
   const order = JSON.stringify([view.table?.sort, legend?.sortBy, legend?.sortDesc])
   return (

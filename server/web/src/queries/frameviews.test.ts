@@ -17,7 +17,7 @@ const frame = (labels: Record<string, string>, times: number[], values: unknown[
 const clock = (time: number): string => `t${time}`
 
 describe('graphOf', () => {
-  it('joins series of other moments on one axis, with gaps where they have nothing', () => {
+  it('aligns series with different timestamps on one axis, with gaps for missing values', () => {
     const body = graphOf([frame({ a: '1' }, [10, 20], [1, 2]), frame({ a: '2' }, [20, 30], [5, null])], { from: 0, to: 40 })
     expect(body?.x).toEqual({ t: [10, 20, 30] })
     expect(body?.series.map((one) => [one.name, one.values])).toEqual([
@@ -25,14 +25,14 @@ describe('graphOf', () => {
       ['{a="2"}', [null, 5, null]],
     ])
   })
-  it('is nothing without a number', () => {
+  it('returns nothing without a numeric field', () => {
     expect(graphOf([frame({}, [1], [null])], { from: 0, to: 1 })).toBeUndefined()
     expect(graphOf([], { from: 0, to: 1 })).toBeUndefined()
   })
 })
 
 describe('tableOf', () => {
-  it('shows the rows of a frame without time', () => {
+  it('shows the rows of a frame without a time field', () => {
     const plain: Frame = {
       schema: {
         name: undefined,
@@ -58,7 +58,7 @@ describe('tableOf', () => {
 })
 
 describe('seriesName', () => {
-  it('writes metric and labels as the query language does', () => {
+  it('formats the metric and labels as in the query language', () => {
     const one = frame({ __name__: 'up', job: 'a"b' }, [], [])
     expect(seriesName(one, one.schema.fields[1]!)).toBe('up{job="a\\"b"}')
   })

@@ -1,15 +1,15 @@
-// Frames of a query as what the panels of dashboards draw: lines over time, or a table.
+// Converts data frames to the panel formats for time series and tables.
 import type { Frame, Field } from '../api/queries'
 import type { Series, TableBody, TimeSeriesBody } from '../api/panelview'
 
 const UNIT = { id: 'short', kernel: 'short' }
 const SERIES_COLOURS = 14
-const MOST_SERIES = 200
+const MAX_SERIES = 200
 
-/** Name of a series: what the source says, else its labels in the form of the query language, else the column's name. */
+/** The name of a series: the name from the data source, or else its labels in query notation, or else the field name. */
 export function seriesName(frame: Frame, field: Field): string {
-  const said = field.config?.displayName ?? field.config?.displayNameFromDS
-  if (said) return said
+  const displayName = field.config?.displayName ?? field.config?.displayNameFromDS
+  if (displayName) return displayName
   const { __name__: metric = '', ...labels } = field.labels ?? {}
   const pairs = Object.entries(labels)
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
@@ -21,7 +21,7 @@ type Line = { name: string; times: number[]; values: (number | null)[] }
 
 const finite = (value: unknown): number | null => (typeof value === 'number' && Number.isFinite(value) ? value : null)
 
-/** Every number column beside the time column of its frame. */
+/** Pairs every numeric field with the time field of its frame. */
 export function linesOf(frames: Frame[]): Line[] {
   return frames.flatMap((frame) => {
     const { fields } = frame.schema
@@ -55,9 +55,9 @@ function oneSeries(line: Line, index: number, at: Map<number, number>): Series {
   }
 }
 
-/** All lines on one time axis. */
+/** Aligns all series on one time axis. */
 export function graphOfLines(all: Line[], range: { from: number; to: number }): TimeSeriesBody | undefined {
-  const lines = all.slice(0, MOST_SERIES)
+  const lines = all.slice(0, MAX_SERIES)
   if (lines.every((line) => line.values.every((value) => value === null))) return undefined
   const times = [...new Set(lines.flatMap((line) => line.times))].toSorted((a, b) => a - b)
   const at = new Map(times.map((time, index) => [time, index]))
@@ -74,13 +74,13 @@ export function graphOfLines(all: Line[], range: { from: number; to: number }): 
 export const graphOf = (frames: Frame[], range: { from: number; to: number }): TimeSeriesBody | undefined =>
   graphOfLines(linesOf(frames), range)
 
-/** As transformations and overrides know it. */
+/** The name that transformations and overrides use for the field. */
 export const fieldName = (field: Field): string => field.config?.displayName ?? field.name
 
 const columnType = (field: Field): 'time' | 'number' | 'string' =>
   field.type === 'time' || field.type === 'number' ? field.type : 'string'
 
-/** The rows of a frame as they are. */
+/** Converts a frame to a table without transforming it. */
 export function tableOf(frame: Frame, timeText: (time: number) => string): TableBody {
   const { fields } = frame.schema
   const count = frame.data.values[0]?.length ?? 0

@@ -9,10 +9,10 @@ import { TextField } from '../ui/field'
 import { countText } from '../ui/format'
 import { t } from '../ui/i18n'
 import { useData } from '../ui/usedata'
-import { askLabels, METRIC, metricMetadata, selectorOf } from './labels'
+import { fetchLabels, METRIC, metricMetadata, selectorOf } from './labels'
 import type { Source } from './sources'
 
-const MOST_LISTED = 500
+const MAX_LISTED = 500
 
 type ColumnProps = {
   title: string
@@ -25,18 +25,18 @@ type ColumnProps = {
 }
 
 function NameColumn({ title, source, label, within, multiple, chosen, onChosen }: ColumnProps): JSX.Element {
-  const [sought, setSought] = useState('')
-  const names = useData(`${label} ${within}`, () => askLabels(source, label, within))
-  const words = sought.toLowerCase().split(/\s+/)
+  const [search, setSearch] = useState('')
+  const names = useData(`${label} ${within}`, () => fetchLabels(source, label, within))
+  const words = search.toLowerCase().split(/\s+/)
   const found = (names.value ?? []).filter((name) => words.every((word) => name.toLowerCase().includes(word)))
-  const listed = [...new Set([...found.slice(0, MOST_LISTED), ...chosen])]
+  const listed = [...new Set([...found.slice(0, MAX_LISTED), ...chosen])]
   return (
     <div class="step-list" aria-busy={names.loading}>
       <TextField
         label={title}
         placeholder={t('choice.search')}
-        value={sought}
-        onValue={setSought}
+        value={search}
+        onValue={setSearch}
         autocomplete="off"
         error={names.error && errorSentence(names.error)}
       />
@@ -54,13 +54,13 @@ function NameColumn({ title, source, label, within, multiple, chosen, onChosen }
         ))}
       </select>
       <span class="help">
-        {names.value && t('query.listed', countText(Math.min(found.length, MOST_LISTED)), countText(names.value.length))}
+        {names.value && t('query.listed', countText(Math.min(found.length, MAX_LISTED)), countText(names.value.length))}
       </span>
     </div>
   )
 }
 
-/** Finds series without knowing their names: each choice narrows the other lists. */
+/** The label browser. Each selection filters the other lists. */
 export function LabelBrowser({
   title,
   source,
@@ -84,17 +84,17 @@ export function LabelBrowser({
     chosen: listAt(chosen, [name]).map(String),
     onChosen: (values) => setChosen({ ...chosen, [name]: values }),
   })
-  const lacking = selector ? undefined : t('query.chooseFirst')
+  const disabledReason = selector ? undefined : t('query.chooseFirst')
   const buttons = (
     <>
       <Button kind="ghost" label={t('query.clear')} onClick={() => setChosen({})} />
       <Button label={t('query.close')} onClick={onClose} />
       <Button
         label={t('query.useAsRate')}
-        disabledReason={lacking}
+        disabledReason={disabledReason}
         onClick={() => onUse(`rate(${selector}[${source.type === 'loki' ? '$__auto' : '$__rate_interval'}])`)}
       />
-      <Button kind="primary" label={t('query.use')} disabledReason={lacking} onClick={() => onUse(selector)} />
+      <Button kind="primary" label={t('query.use')} disabledReason={disabledReason} onClick={() => onUse(selector)} />
     </>
   )
   return (
@@ -115,7 +115,7 @@ export function LabelBrowser({
           <span class="badge">{textAt(about, 'type')}</span> {textAt(about, 'help')}
         </p>
       )}
-      <output class="query-text mono">{selector || lacking}</output>
+      <output class="query-text mono">{selector || disabledReason}</output>
     </Dialog>
   )
 }

@@ -1,36 +1,36 @@
-// Metrics, labels and their values in a Prometheus, a Loki or the node's own metrics.
+// Fetches metrics, labels and label values from Prometheus, Loki or the server's own metrics.
 import { array, object, record, string } from '../api/decode'
 import { ok, type Result } from '../api/result'
 import { listAt } from '../editor/json'
-import { askResource, resource } from './lookup'
+import { fetchResource, resource } from './lookup'
 import type { Source, SourceRef } from './sources'
 
-type Labelled = SourceRef & Pick<Source, 'range'>
+type LabelSource = SourceRef & Pick<Source, 'range'>
 
 export const METRIC = '__name__'
-const MOST_NAMES = 50_000
+const MAX_NAMES = 50_000
 
-/** The values of a label, or without one the labels, among the series that the selector matches. */
-export async function askLabels(source: Labelled, label: string | undefined, selector = ''): Promise<Result<string[]>> {
+/** Fetches the values of `label`, or the label names if it is undefined, for the series that match the selector. */
+export async function fetchLabels(source: LabelSource, label: string | undefined, selector = ''): Promise<Result<string[]>> {
   const path = label ? `label/${encodeURIComponent(label)}/values` : 'labels'
-  // Whole minutes, so that the answer can be kept.
+  // Round to whole minutes, so that the response can be cached.
   const minute = (at: number): string => new Date(at - (at % 60_000)).toISOString()
   const range = source.range && { start: minute(source.range.from), end: minute(source.range.to + 60_000) }
-  const answer = await (source.type === 'loki'
-    ? askResource(source, path, { query: selector, ...range })
-    : askResource(source, `api/v1/${path}`, { 'match[]': selector, limit: MOST_NAMES, ...range }))
-  return answer.ok
+  const response = await (source.type === 'loki'
+    ? fetchResource(source, path, { query: selector, ...range })
+    : fetchResource(source, `api/v1/${path}`, { 'match[]': selector, limit: MAX_NAMES, ...range }))
+  return response.ok
     ? ok(
-        listAt(answer.value, 'data')
+        listAt(response.value, 'data')
           .map(String)
           .filter((name) => label || name !== METRIC),
       )
-    : answer
+    : response
 }
 
-export async function labelValues(...question: Parameters<typeof askLabels>): Promise<string[]> {
-  const answer = await askLabels(...question)
-  return answer.ok ? answer.value : []
+export async function labelValues(...question: Parameters<typeof fetchLabels>): Promise<string[]> {
+  const response = await fetchLabels(...question)
+  return response.ok ? response.value : []
 }
 
 const metadataDecoder = object({ data: record(array(object({ type: string, help: string }))) })
@@ -42,7 +42,7 @@ export async function metricMetadata(source: SourceRef): Promise<Record<string, 
 
 const isPlainName = (name: string): boolean => /^[a-z_:][\w:]*$/i.test(name)
 
-/** Matches the series that have, for each label, one of its values. */
+/** Builds a selector that matches one of the selected values for each label. */
 export function selectorOf(chosen: Record<string, string[]>): string {
   const [metric = ''] = chosen[METRIC] ?? []
   const inFront = isPlainName(metric) ? metric : ''

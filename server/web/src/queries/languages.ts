@@ -11,7 +11,7 @@ import { PROMQL } from './languages/prometheus'
 import { SQL } from './languages/sql'
 import { TEST_DATA } from './languages/testdata'
 import { NO_SCOPE } from './scope'
-import { OTHER_PANEL, refOf, sourceBehind, type Source, type SourceRef } from './sources'
+import { OTHER_PANEL, refOf, resolveSource, type Source, type SourceRef } from './sources'
 import { languageName, type LanguageName } from './sourcetypes'
 
 const BY_NAME: Record<LanguageName, QueryLanguage> = {
@@ -25,34 +25,34 @@ const BY_NAME: Record<LanguageName, QueryLanguage> = {
   expression: EXPRESSIONS,
 }
 
-const OF_OTHER_PANEL: QueryLanguage = { fresh: () => ({}), settings: [flag('withTransforms', msg('query.withItsTransformations'))] }
+const DASHBOARD_LANGUAGE: QueryLanguage = { initial: () => ({}), settings: [flag('withTransforms', msg('query.withItsTransformations'))] }
 const BUILT_IN: QueryLanguage = {
-  fresh: () => ({ queryType: 'randomWalk' }),
+  initial: () => ({ queryType: 'randomWalk' }),
   settings: [choice('queryType', msg('query.scenario'), { randomWalk: msg('alerting.randomWalk') })],
 }
 
-/** Undefined for a source whose queries can be edited as JSON only. */
+/** Returns undefined for a data source whose queries can only be edited as JSON. */
 export function languageOf(source: Source): QueryLanguage | undefined {
-  if (source.uid === OTHER_PANEL.uid) return OF_OTHER_PANEL
+  if (source.uid === OTHER_PANEL.uid) return DASHBOARD_LANGUAGE
   if (source.uid === 'grafana') return BUILT_IN
   const name = languageName(source.type)
   return source.jsonData['version'] === 'Flux' ? FLUX : name && BY_NAME[name]
 }
 
 export function newQuery(datasource: SourceRef, refId: string, scope = NO_SCOPE): JsonObject {
-  const source = sourceBehind(datasource, scope)
-  return { refId, datasource, ...languageOf(source)?.fresh() }
+  const source = resolveSource(datasource, scope)
+  return { refId, datasource, ...languageOf(source)?.initial() }
 }
 
 export const languageOfQuery = (query: JsonObject): QueryLanguage | undefined =>
-  languageOf(sourceBehind(refOf(query['datasource']), NO_SCOPE))
+  languageOf(resolveSource(refOf(query['datasource']), NO_SCOPE))
 
-/** Undefined where the language has no text. */
-export function writtenText(query: JsonObject): string | undefined {
+/** Returns undefined if the language has no query text. */
+export function queryTextOf(query: JsonObject): string | undefined {
   const path = languageOfQuery(query)?.text?.path
   return path && textAt(query, path)
 }
 
-/** Nothing is written yet that a source could answer. */
+/** Whether the query has no content to run yet. */
 export const isBlank = (query: JsonObject): boolean =>
-  writtenText(query)?.trim() === '' && !query['measurement'] && languageOfQuery(query) !== LUCENE
+  queryTextOf(query)?.trim() === '' && !query['measurement'] && languageOfQuery(query) !== LUCENE

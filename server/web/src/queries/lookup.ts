@@ -1,41 +1,41 @@
-// Names that a data source knows, for completion. A source that does not answer offers nothing.
+// Fetches names from a data source for completion. A failed request gives no suggestions.
 import { request, withQuery } from '../api/client'
 import { runQuery } from '../api/queries'
 import { ok, type Result } from '../api/result'
 import type { Json, JsonObject } from '../editor/json'
 import type { SourceRef } from './sources'
 
-const KEPT_MS = 60_000
-const answers = new Map<string, Promise<unknown>>()
+const CACHE_TTL_MS = 60_000
+const cache = new Map<string, Promise<unknown>>()
 
-/** Failures are kept as well: a source that is down is not asked again at each key. */
-function remembered<T>(key: string, load: () => Promise<T>): Promise<T> {
-  if (!answers.has(key)) {
-    answers.set(key, load())
-    setTimeout(() => answers.delete(key), KEPT_MS)
+/** Failures are cached too, so that a data source that is down is not queried on every keystroke. */
+function cached<T>(key: string, load: () => Promise<T>): Promise<T> {
+  if (!cache.has(key)) {
+    cache.set(key, load())
+    setTimeout(() => cache.delete(key), CACHE_TTL_MS)
   }
-  return answers.get(key) as Promise<T>
+  return cache.get(key) as Promise<T>
 }
 
-export function askResource(
+export function fetchResource(
   source: SourceRef,
   path: string,
   query: Record<string, string | number | undefined> = {},
 ): Promise<Result<Json>> {
-  const address = withQuery(`api/datasources/uid/${encodeURIComponent(source.uid)}/resources/${path}`, query)
-  return remembered(address, () => request(address, (value) => ok(value as Json), { patient: false }))
+  const url = withQuery(`api/datasources/uid/${encodeURIComponent(source.uid)}/resources/${path}`, query)
+  return cached(url, () => request(url, (value) => ok(value as Json), { patient: false }))
 }
 
-export async function resource(...question: Parameters<typeof askResource>): Promise<Json> {
-  const answer = await askResource(...question)
-  return answer.ok ? answer.value : null
+export async function resource(...question: Parameters<typeof fetchResource>): Promise<Json> {
+  const response = await fetchResource(...question)
+  return response.ok ? response.value : null
 }
 
-/** The distinct texts in a column of what a query answers: the named one, else the first of texts. */
+/** Runs a query and returns the distinct strings in the named column, or else in the first string column. */
 export async function columnOf({ type, uid }: SourceRef, query: JsonObject, name?: string): Promise<string[]> {
   const body = { from: 'now-1h', to: 'now', queries: [{ ...query, refId: 'A', datasource: { type, uid } }] }
-  const answer = await remembered(JSON.stringify(body), () => runQuery(body, AbortSignal.timeout(KEPT_MS)))
-  const texts = (answer.ok ? answer.value : []).flatMap(
+  const response = await cached(JSON.stringify(body), () => runQuery(body, AbortSignal.timeout(CACHE_TTL_MS)))
+  const texts = (response.ok ? response.value : []).flatMap(
     ({ schema: { fields }, data }) =>
       data.values[fields.findIndex((field) => field.name === name)] ??
       data.values[fields.findIndex((field) => field.type === 'string')] ??

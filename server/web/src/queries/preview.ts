@@ -1,5 +1,5 @@
-// A panel that is not saved, drawn by the node. Within one run the clock, the width and the queries stand still, so the node answers
-// from its memory and no data source is asked.
+// Previews an unsaved panel on the server. Within one run, the time, width and queries are fixed, so the server responds from its cache
+// without querying a data source.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { send } from '../api/client'
 import { array } from '../api/decode'
@@ -9,25 +9,25 @@ import { reader } from '../app/session'
 import type { Instants, RangeText } from '../dashboards/time/range'
 import { objectsAt, textAt, valueAt, type JsonObject } from '../editor/json'
 import { readView, type StreamEnd } from '../live/viewstream'
-import { t, translated } from '../ui/i18n'
+import { t } from '../ui/i18n'
 import { isBlank } from './languages'
 import { sourceOfTarget } from './targets'
 
-export type PreviewQuestion = {
+export type PreviewRequest = {
   panel: JsonObject
-  /** Around the panel: variables, the zone, and `panels` whose results it uses. */
+  /** The panel's context: variables, time zone, and the `panels` whose results it uses. */
   dashboard: JsonObject
   range: RangeText
   variables: Record<string, string[]>
-  /** Another number asks the sources again. */
-  round: number
-  /** That the user chose under a table. */
+  /** Changing this number runs the queries again. */
+  reloadKey: number
+  /** The frame that the user selected below a table. */
   frame?: number | undefined
 }
 
 export type Preview = {
   view?: PanelView
-  /** The first rows of the data before the first transformation and after each. */
+  /** The first rows of the data before the first transformation and after each one. */
   stages: Frame[][]
   facts?: QueryInfo[] | undefined
   values: Record<string, string[]>
@@ -40,8 +40,8 @@ export type Preview = {
 
 type Run = { id: string; width: number; height: number; now?: number | undefined; staged?: string }
 
-/** The members of a panel that decide what its sources are asked. */
-export const askingPart = ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift }: JsonObject): JsonObject => ({
+/** The panel fields that determine its data source queries. */
+export const queryFieldsOf = ({ datasource, targets, interval, maxDataPoints, timeFrom, timeShift }: JsonObject): JsonObject => ({
   datasource,
   targets,
   interval,
@@ -50,7 +50,7 @@ export const askingPart = ({ datasource, targets, interval, maxDataPoints, timeF
   timeShift,
 })
 
-function requestOf({ panel, dashboard, range, variables, frame }: PreviewQuestion, run: Run, stages: boolean): object {
+function requestOf({ panel, dashboard, range, variables, frame }: PreviewRequest, run: Run, stages: boolean): object {
   const id = Number(panel['id']) || 1
   const marked = (one: JsonObject): JsonObject => ({
     ...one,
@@ -77,60 +77,60 @@ function requestOf({ panel, dashboard, range, variables, frame }: PreviewQuestio
 }
 
 async function readPreview(body: object, onLine: (line: Line) => void, signal: AbortSignal): Promise<StreamEnd> {
-  const ask = (): Promise<StreamEnd> => readView(send('api/panels/preview', { method: 'POST', body, signal }), onLine, signal)
-  const end = await ask()
-  return end.kind === 'moved' ? ask() : end
+  const requestView = (): Promise<StreamEnd> => readView(send('api/panels/preview', { method: 'POST', body, signal }), onLine, signal)
+  const end = await requestView()
+  return end.kind === 'moved' ? requestView() : end
 }
 
-/** The browser's clock may be wrong. */
-async function timeOfNode(signal: AbortSignal): Promise<number | undefined> {
+/** Uses the server's time, because the browser's clock may be wrong. */
+async function serverTime(signal: AbortSignal): Promise<number | undefined> {
   const body = { dashboard: { panels: [] }, from: 'now-1h', to: 'now' }
   const lines: Line[] = []
   await readPreview(body, (line) => lines.push(line), signal)
   return lines.find((line) => line.kind === 'dashboard')?.range.to
 }
 
-async function askPreview(question: PreviewQuestion, run: Run, signal: AbortSignal): Promise<Partial<Preview>> {
-  run.now ??= await timeOfNode(signal)
-  const data = JSON.stringify([question.panel['transformations'], question.panel['type'], question.panel['repeat']])
+async function fetchPreview(input: PreviewRequest, run: Run, signal: AbortSignal): Promise<Partial<Preview>> {
+  run.now ??= await serverTime(signal)
+  const data = JSON.stringify([input.panel['transformations'], input.panel['type'], input.panel['repeat']])
   const stages = run.staged !== data
   const values: Preview['values'] = {}
-  const answer: Partial<Preview> = { values, ...(stages && { stages: [] }) }
+  const response: Partial<Preview> = { values, ...(stages && { stages: [] }) }
   let message = t('panel.unanswered')
   const onLine = (line: Line | { kind: 'stages'; stages: unknown }): void => {
-    if (line.kind === 'dashboard') Object.assign(answer, { range: line.range, zone: line.timezone, missingSources: line.missingSources })
+    if (line.kind === 'dashboard') Object.assign(response, { range: line.range, zone: line.timezone, missingSources: line.missingSources })
     else if (line.kind === 'variable') values[line.name] = line.current.value
     else if (line.kind === 'error') message = line.message
-    else if (line.kind === 'panel' && line.view) Object.assign(answer, { view: line.view }, stages && { facts: line.view.queries })
+    else if (line.kind === 'panel' && line.view) Object.assign(response, { view: line.view }, stages && { facts: line.view.queries })
     else if (line.kind === 'stages') {
       const read = array(array(frameDecoder))(line.stages, 'stages')
-      if (read.ok) answer.stages = read.value
+      if (read.ok) response.stages = read.value
     }
   }
-  const end = await readPreview(requestOf(question, run, stages), onLine, signal)
+  const end = await readPreview(requestOf(input, run, stages), onLine, signal)
   if (end.kind === 'end') run.staged = data
-  answer.view ??= {
-    type: textAt(question.panel, 'type'),
+  response.view ??= {
+    type: textAt(input.panel, 'type'),
     title: '',
     state: 'error',
-    error: { messageId: '', message: await translated(end.kind === 'refused' ? end.message : message) },
+    error: { messageId: '', message: end.kind === 'refused' ? end.message : message },
   }
-  return answer
+  return response
 }
 
-const NOTHING: Preview = { stages: [], values: {}, busy: false }
+const EMPTY_PREVIEW: Preview = { stages: [], values: {}, busy: false }
 
-/** Follows the question, for a drawing as large as `box`. A change of options waits for the answer that is on its way; a new run ends it. */
-export function usePreview(question: PreviewQuestion | undefined, box: { current: HTMLElement | null }): Preview {
-  const [preview, setPreview] = useState(NOTHING)
+/** Keeps a preview of the size of `box` up to date. An option change waits for the pending response, and a new run cancels it. */
+export function usePreview(input: PreviewRequest | undefined, box: { current: HTMLElement | null }): Preview {
+  const [preview, setPreview] = useState(EMPTY_PREVIEW)
   const [frame, chooseFrame] = useState<number>()
-  useLayoutEffect(() => chooseFrame(undefined), [question && JSON.stringify(valueAt(question.panel, 'options.frameIndex'))])
-  const newest = useRef(question)
-  newest.current = question && { ...question, frame }
+  useLayoutEffect(() => chooseFrame(undefined), [input && JSON.stringify(valueAt(input.panel, 'options.frameIndex'))])
+  const newest = useRef(input)
+  newest.current = input && { ...input, frame }
   const follow = useRef(() => {})
-  const key = question && JSON.stringify([askingPart(question.panel), question.range, question.variables, question.round])
+  const key = input && JSON.stringify([queryFieldsOf(input.panel), input.range, input.variables, input.reloadKey])
   useLayoutEffect(() => {
-    setPreview((before) => (key ? { ...before, busy: true } : NOTHING))
+    setPreview((before) => (key ? { ...before, busy: true } : EMPTY_PREVIEW))
     if (!key) return undefined
     const control = new AbortController()
     const run: Run = {
@@ -138,22 +138,22 @@ export function usePreview(question: PreviewQuestion | undefined, box: { current
       width: box.current?.clientWidth || 1000,
       height: box.current?.clientHeight || 400,
     }
-    let [isAsking, isOutdated] = [false, false]
+    let [isRequesting, isOutdated] = [false, false]
     const catchUp = async (): Promise<void> => {
-      for (isAsking = true; isOutdated && newest.current;) {
+      for (isRequesting = true; isOutdated && newest.current;) {
         isOutdated = false
-        const answer = await askPreview(newest.current, run, control.signal)
+        const response = await fetchPreview(newest.current, run, control.signal)
         if (control.signal.aborted) return
-        setPreview((before) => ({ ...before, ...answer, busy: false }))
+        setPreview((before) => ({ ...before, ...response, busy: false }))
       }
-      isAsking = false
+      isRequesting = false
     }
     follow.current = () => {
       isOutdated = true
-      if (!isAsking) void catchUp()
+      if (!isRequesting) void catchUp()
     }
     return () => control.abort()
   }, [key])
-  useLayoutEffect(() => follow.current(), [JSON.stringify(question), frame])
+  useLayoutEffect(() => follow.current(), [JSON.stringify(input), frame])
   return useMemo(() => ({ ...preview, chooseFrame }), [preview])
 }

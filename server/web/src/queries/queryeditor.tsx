@@ -5,7 +5,7 @@ import { PickField } from '../pages/alerting/forms/fields'
 import { Button } from '../ui/button'
 import { Dialog } from '../ui/dialog'
 import { t } from '../ui/i18n'
-import { CodeVocabulary, runsQuery, type Vocabulary } from './codefield'
+import { CodeVocabulary, runsQuery, type Vocabulary } from './code/codeprops'
 import type { Setting } from './form/setting'
 import { ObjectField, SettingFields, type Editing } from './form/settingfields'
 import { Suggestions, type Suggest } from './form/suggestions'
@@ -13,14 +13,14 @@ import { LabelBrowser } from './labelbrowser'
 import { languageOf } from './languages'
 import type { Builder, QueryLanguage } from './languages/language'
 import { QueryScope, variableNames } from './scope'
-import { EXPRESSION, OTHER_PANEL, sourceBehind, standInFor, type Source, type SourceRef } from './sources'
+import { EXPRESSION, OTHER_PANEL, resolveSource, substituteFor, type Source, type SourceRef } from './sources'
 import searchIcon from 'icon:search'
 
 type LanguageProps = Editing & { language: QueryLanguage; source: Source }
 
 const BUILT_IN_VARIABLES = '$__interval $__interval_ms $__from $__to'
 
-/** Lists stand side by side below the other fields, which leaves room for the answer. */
+/** Lists are shown side by side below the other fields, which leaves room for the results. */
 function QueryForm({ settings, ...editing }: Editing & { settings: Setting[] }): JSX.Element {
   const lists = settings.filter((setting) => setting.kind === 'list')
   return (
@@ -48,21 +48,21 @@ function ReplaceTextDialog({ onReplace, onClose }: { onReplace: () => void; onCl
 function BuilderOrText({ builder, path, ...props }: LanguageProps & { builder: Builder; path: string }): JSX.Element {
   const { language, source, value: query, onValue } = props
   const written = textAt(query, path)
-  // Half-typed parts cannot be read back from their text, so they are held while that text stands.
-  const [held, setHeld] = useState<JsonObject>()
-  const parts = !builder.read ? query : held && builder.textOf(held, source) === written ? held : builder.read(written)
+  // Incomplete builder input cannot be parsed back from its text, so it is kept while that text is unchanged.
+  const [draftParts, setDraftParts] = useState<JsonObject>()
+  const parts = !builder.read ? query : draftParts && builder.textOf(draftParts, source) === written ? draftParts : builder.read(written)
   const isOn = parts !== undefined && builder.isOn(query)
-  // A builder that reads the text leaves it as it is until a part is changed.
+  // A builder that parses the text leaves it unchanged until the user edits a field.
   const built = builder.read ? written : builder.textOf(query, source)
   const change = (next: JsonObject, typedAt?: string): void => {
-    setHeld(next)
+    setDraftParts(next)
     onValue(withValue(builder.read ? query : next, path, builder.textOf(next, source)), typedAt)
   }
-  // The builder must not take over in the middle of typing, once the text becomes readable.
+  // Do not switch to the builder while the user is typing, even if the text becomes parseable.
   const changeText: Editing['onValue'] = (next, typedAt) => onValue(builder.isOn(next) ? builder.switched(next, false) : next, typedAt)
-  const [isAsking, setAsking] = useState(false)
-  const turn = (): void => {
-    setAsking(false)
+  const [isConfirming, setConfirming] = useState(false)
+  const switchMode = (): void => {
+    setConfirming(false)
     onValue(withValue(builder.switched(query, !isOn), path, built))
   }
   const losesText = written.trim() !== '' && written !== built
@@ -75,9 +75,9 @@ function BuilderOrText({ builder, path, ...props }: LanguageProps & { builder: B
             label={t('query.builder')}
             aria-pressed={isOn}
             disabledReason={parts ? undefined : t('query.beyondBuilder')}
-            onClick={() => isOn || (losesText ? setAsking(true) : turn())}
+            onClick={() => isOn || (losesText ? setConfirming(true) : switchMode())}
           />
-          <Button small label={t('option.code')} aria-pressed={!isOn} onClick={() => isOn && turn()} />
+          <Button small label={t('option.code')} aria-pressed={!isOn} onClick={() => isOn && switchMode()} />
         </span>
         <BrowserButton {...props} />
       </div>
@@ -90,7 +90,7 @@ function BuilderOrText({ builder, path, ...props }: LanguageProps & { builder: B
       ) : (
         <TextForm {...props} onValue={changeText} />
       )}
-      {isAsking && <ReplaceTextDialog onReplace={turn} onClose={() => setAsking(false)} />}
+      {isConfirming && <ReplaceTextDialog onReplace={switchMode} onClose={() => setConfirming(false)} />}
     </>
   )
 }
@@ -124,10 +124,10 @@ type QueryEditorProps = {
   inputs?: string[]
 }
 
-/** One query in the form of its source's language. Variables and the range come from the `QueryScope` around it. */
+/** Edits one query in its data source's language. Variables and the time range come from the enclosing `QueryScope`. */
 export function QueryEditor({ datasource, query, onChange, onRun, inputs = [] }: QueryEditorProps): JSX.Element {
   const scope = useContext(QueryScope)
-  const source = sourceBehind(datasource, scope)
+  const source = resolveSource(datasource, scope)
   const language = languageOf(source)
   if (!language) return <ObjectField value={query} onValue={onChange} />
   const { builder, words, macros } = language
@@ -147,7 +147,7 @@ export function QueryEditor({ datasource, query, onChange, onRun, inputs = [] }:
     event.preventDefault()
     onRun()
   }
-  // Graphite's targets may carry a second text with other targets filled in, which an edit makes stale.
+  // A Graphite target may carry a second text with references to other targets expanded. An edit makes that text stale.
   const props: LanguageProps = {
     language,
     source,
@@ -158,7 +158,7 @@ export function QueryEditor({ datasource, query, onChange, onRun, inputs = [] }:
     <CodeVocabulary.Provider value={vocabulary}>
       <Suggestions.Provider value={suggest}>
         <div class="step-body" role="presentation" onKeyDown={onKeyDown}>
-          {standInFor(datasource, scope) && <p class="caption warning">{t('query.standsIn', datasource.uid, source.name)}</p>}
+          {substituteFor(datasource, scope) && <p class="caption warning">{t('query.standsIn', datasource.uid, source.name)}</p>}
           {source.uid === OTHER_PANEL.uid && (
             <PickField
               label={t('query.useResultsOf')}

@@ -10,13 +10,13 @@ import { t } from '../ui/i18n'
 import { reportInvalidField } from './form/invalid'
 import { MoveButtons, RemoveButton, useRows } from './form/rows'
 import { ObjectField, type Editing } from './form/settingfields'
-import { languageOf, newQuery, writtenText } from './languages'
+import { languageOf, newQuery, queryTextOf } from './languages'
 import { expressionOn } from './languages/expression'
 import type { QueryLanguage } from './languages/language'
 import { QueryEditor } from './queryeditor'
 import { QueryScope } from './scope'
 import { SourcePicker } from './sourcepicker'
-import { EXPRESSION, OTHER_PANEL, sourceBehind, type SourceRef } from './sources'
+import { EXPRESSION, OTHER_PANEL, resolveSource, type SourceRef } from './sources'
 import { sourceOfTarget, withTargets } from './targets'
 import chevronDownIcon from 'icon:chevron-down'
 import codeIcon from 'icon:code'
@@ -49,22 +49,22 @@ function NameField({ value: query, onValue, others }: Editing & { others: string
   )
 }
 
-/** What was written for another kind of source comes back with that kind. */
+/** Remembers the query for each data source type, and restores it when the user switches back. */
 function useSourceChange({ value: query, onValue }: Editing, source: SourceRef): (datasource: SourceRef) => void {
   const scope = useContext(QueryScope)
   const refId = textAt(query, 'refId')
   const setAside = useRef(new Map<QueryLanguage | undefined, JsonObject>()).current
   return (datasource) => {
-    const before = sourceBehind(source, scope)
-    // Of a source that is gone the language may be unknown; the chosen one is meant to replace it.
+    const before = resolveSource(source, scope)
+    // The language of a deleted data source may be unknown. Assume that the selected one replaces it.
     if (!before.type && !languageOf(before)) return onValue({ ...query, datasource })
     setAside.set(languageOf(before), query)
-    onValue({ ...(setAside.get(languageOf(sourceBehind(datasource, scope))) ?? newQuery(datasource, refId, scope)), refId, datasource })
+    onValue({ ...(setAside.get(languageOf(resolveSource(datasource, scope))) ?? newQuery(datasource, refId, scope)), refId, datasource })
   }
 }
 
 function QuerySummary({ value: query, source, facts, isFolded }: Pick<CardProps, 'value' | 'source' | 'facts' | 'isFolded'>): JSX.Element {
-  const text = isFolded && (writtenText({ ...query, datasource: source }) || textAt(query, 'expression') || textAt(query, 'alias'))
+  const text = isFolded && (queryTextOf({ ...query, datasource: source }) || textAt(query, 'expression') || textAt(query, 'alias'))
   return (
     <span class="query-facts clip soft caption" title={text || undefined}>
       {query['hide'] && `${t('query.hidden')} `}
@@ -142,8 +142,8 @@ function QueryCard({ value: query, onValue, source, others, facts, isFolded, onF
   )
 }
 
-/** With more queries than this, a list starts collapsed, and adding a query collapses the others: the result stays in view. */
-const MOST_OPEN = 2
+/** With more queries than this, the list starts collapsed and adding a query collapses the others, so the result stays visible. */
+const MAX_OPEN = 2
 
 const lastSource = (panel: JsonObject): SourceRef =>
   objectsAt(panel, 'targets')
@@ -152,7 +152,7 @@ const lastSource = (panel: JsonObject): SourceRef =>
 
 type ListProps = Editing & { facts?: QueryInfo[] | undefined; onRun: () => void; children?: ComponentChildren }
 
-/** The `targets` of a panel, each with its own data source. `children` stand beside the buttons that add one. */
+/** Edits a panel's `targets`, each with its own data source. `children` are shown next to the add buttons. */
 export function QueryList({ value: panel, onValue, facts = [], onRun, children }: ListProps): JSX.Element {
   const scope = useContext(QueryScope)
   const targets = objectsAt(panel, 'targets')
@@ -160,10 +160,10 @@ export function QueryList({ value: panel, onValue, facts = [], onRun, children }
   const rows = useRows(targets, change)
   const names = targets.map((target) => textAt(target, 'refId'))
   const refId = nextRefId(names.map((name) => ({ refId: name })))
-  const [folded, setFolded] = useState(names.length > MOST_OPEN ? names : [])
+  const [folded, setFolded] = useState(names.length > MAX_OPEN ? names : [])
   const add = (query: JsonObject, at?: number): void => {
     if (reportInvalidField(rows.box.current)) return
-    setFolded(names.length >= MOST_OPEN ? names : folded.filter((name) => name !== refId))
+    setFolded(names.length >= MAX_OPEN ? names : folded.filter((name) => name !== refId))
     rows.add(query, at)
   }
   const isAllFolded = names.every((name) => folded.includes(name))

@@ -3,16 +3,16 @@ import type { MissingSource } from '../api/panelview'
 import type { Instants } from '../dashboards/time/range'
 import { textAt, type JsonObject } from '../editor/json'
 
-/** What a query may refer to where it is being edited. */
+/** The context that a query can reference while it is being edited. */
 export type Scope = {
-  /** Definitions of the variables. */
+  /** The variable definitions. */
   variables: JsonObject[]
-  /** Their present values. */
+  /** The current variable values. */
   values: Record<string, string[]>
   /** The other panels of the dashboard. */
   panels: JsonObject[]
   missingSources?: MissingSource[] | undefined
-  /** Names are looked up within it. */
+  /** The time range for metadata lookups. */
   range?: Instants | undefined
 }
 

@@ -8,7 +8,7 @@ type SourcePickerProps = {
   value: Json | undefined
   onChange: (source: SourceRef) => void
   label?: string
-  /** Those that choose a data source are offered, too. */
+  /** Data source variables among these are offered too. */
   variables?: JsonObject[]
   more?: (SourceRef & { name?: string })[]
 }

@@ -1,4 +1,4 @@
-// Which language the data sources of a type speak. It stands alone, so that alert rules can ask without loading the editors.
+// Maps data source types to query languages. A separate module, so that alert rules can use it without loading the editors.
 const TYPES = [
   ['promql', /prometheus|victoriametrics-metrics|^metrics-dashboard-self$/],
   ['logql', /^loki$/],
@@ -14,7 +14,7 @@ export type LanguageName = (typeof TYPES)[number][0]
 
 export const languageName = (type: string): LanguageName | undefined => TYPES.find(([, types]) => types.test(type))?.[0]
 
-/** A query of Elasticsearch for the number of all documents, by the source's own time field. */
+/** An Elasticsearch query that counts all documents by the data source's time field. */
 export const COUNT_OVER_TIME = {
   query: '',
   metrics: [{ id: '1', type: 'count' }],

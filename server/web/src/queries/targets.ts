@@ -1,19 +1,19 @@
-// The queries of a panel, and the data source that the panel names for them.
+// A panel's queries and its panel-level data source.
 import type { JsonObject } from '../editor/json'
-import { EXPRESSION, MIXED, refOf, usualSource, type SourceRef } from './sources'
+import { EXPRESSION, MIXED, refOf, defaultSource, type SourceRef } from './sources'
 
 export function sourceOfTarget(panel: JsonObject, target: JsonObject): SourceRef {
   const source = refOf(target['datasource'] ?? panel['datasource'])
-  return source.uid === MIXED.uid ? usualSource() : source
+  return source.uid === MIXED.uid ? defaultSource() : source
 }
 
-/** The source that all queries share, or the mixed one. */
+/** The data source that all queries share, or else the mixed data source. */
 export function commonSource(sources: SourceRef[]): SourceRef | undefined {
-  const asked = sources.filter((source) => source.uid !== EXPRESSION.uid)
-  return asked.some((source) => source.uid !== asked[0]?.uid) ? MIXED : asked[0]
+  const requested = sources.filter((source) => source.uid !== EXPRESSION.uid)
+  return requested.some((source) => source.uid !== requested[0]?.uid) ? MIXED : requested[0]
 }
 
-/** Where the panel's source changes with the queries, each of them names its own. */
+/** If the panel's data source changes with the queries, each query gets an explicit data source. */
 export function withTargets(panel: JsonObject, targets: JsonObject[]): JsonObject {
   const sources = targets.map((target) => sourceOfTarget(panel, target))
   const datasource = commonSource(sources)

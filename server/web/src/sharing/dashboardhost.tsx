@@ -1,4 +1,4 @@
-// The dashboard page within another page, and what stands in its place.
+// Embeds the dashboard page in another page, with a placeholder while it is unavailable.
 import type { ComponentChildren, JSX } from 'preact'
 import { Page } from '../app/page'
 import { later } from '../ui/later'
@@ -7,8 +7,8 @@ import './sharing.css'
 
 export const useDashboardPage = later(() => import('../dashboards/page'))
 
-/** Without children it is on its way. */
-export function Instead({ name, title, children }: { name: string; title: string; children: ComponentChildren }): JSX.Element {
+/** Without children, it shows a loading state. */
+export function Placeholder({ name, title, children }: { name: string; title: string; children: ComponentChildren }): JSX.Element {
   return (
     <Page name={name} state={children ? 'ready' : 'loading'} title={title} class="instead">
       <h1 class="visually-hidden">{title}</h1>

@@ -4,19 +4,19 @@ import { settings } from '../app/session'
 import { lockedLink, renderPath } from '../dashboards/sharelink'
 import { Check } from '../ui/field'
 import { t } from '../ui/i18n'
-import { CopyButton, Foot, PanelChoice, ShownText, wholeAddress, type ShareProps } from './parts'
+import { CopyButton, Footer, PanelChoice, ShownText, absoluteUrl, type ShareProps } from './parts'
 
-/** A panel or the dashboard within something else: as a frame, a picture or a report. */
+/** Embeds a panel or the dashboard as an iframe, an image or a report. */
 export function ShareEmbed({ model, onClose }: ShareProps): JSX.Element {
   const [panel, setPanel] = useState(model.url.peek().viewPanel ?? '')
   const [locked, setLocked] = useState(false)
   const draws = settings.value?.rendererAvailable
   const query = new URL(lockedLink(model, { locked })).searchParams
   query.set(panel ? 'panelId' : 'kiosk', panel || '1')
-  const address = wholeAddress(`${panel ? 'd-solo' : 'd'}/${encodeURIComponent(model.uid)}/_?${query}`)
-  const frame = `<iframe src="${address.replaceAll('&', '&amp;')}" width="800" height="400"></iframe>`
+  const url = absoluteUrl(`${panel ? 'd-solo' : 'd'}/${encodeURIComponent(model.uid)}/_?${query}`)
+  const frame = `<iframe src="${url.replaceAll('&', '&amp;')}" width="800" height="400"></iframe>`
   const drawn = (label: string, encoding: 'png' | 'pdf'): JSX.Element => (
-    <a class="btn" target="_blank" rel="noreferrer" href={wholeAddress(renderPath(model, { locked, encoding, panel }))}>
+    <a class="btn" target="_blank" rel="noreferrer" href={absoluteUrl(renderPath(model, { locked, encoding, panel }))}>
       {label}
     </a>
   )
@@ -26,11 +26,11 @@ export function ShareEmbed({ model, onClose }: ShareProps): JSX.Element {
       <Check label={t('share.locked')} checked={locked} onChecked={setLocked} />
       <ShownText label={t('sharing.html')} text={frame} />
       <p class="muted">{t('sharing.embedNeeds')}</p>
-      <Foot>
+      <Footer>
         {draws && drawn(t('sharing.picture'), 'png')}
         {draws && !panel && drawn(t('sharing.report'), 'pdf')}
         <CopyButton text={frame} label={t('sharing.copyHtml')} onCopied={onClose} />
-      </Foot>
+      </Footer>
     </>
   )
 }

@@ -10,12 +10,12 @@ import { Check, SelectField } from '../ui/field'
 import { t } from '../ui/i18n'
 import { FormError } from '../ui/saving'
 import { useData } from '../ui/usedata'
-import { CopyButton, Foot, ShownText, wholeAddress, type ShareProps } from './parts'
+import { CopyButton, Footer, ShownText, absoluteUrl, type ShareProps } from './parts'
 
 const shorten = (link: string) =>
-  request('api/short-urls', object({ url: string }), { method: 'POST', body: { path: link.slice(wholeAddress('').length) } })
+  request('api/short-urls', object({ url: string }), { method: 'POST', body: { path: link.slice(absoluteUrl('').length) } })
 
-/** A link to what is on the screen. */
+/** A link to the current view. */
 export function ShareLink({ model, onClose }: ShareProps): JSX.Element {
   const [locked, setLocked] = useState(true)
   const [isShort, setShort] = useState(false)
@@ -35,10 +35,10 @@ export function ShareLink({ model, onClose }: ShareProps): JSX.Element {
       {user.value && <Check label={t('sharing.short')} checked={isShort} onChecked={setShort} />}
       <SelectField label={t('share.theme')} value={theme} onValue={setTheme} options={themes} />
       <FormError error={short.error} />
-      <Foot>
+      <Footer>
         <Button label={t('share.cancel')} onClick={onClose} />
         <CopyButton text={link} onCopied={onClose} />
-      </Foot>
+      </Footer>
     </>
   )
 }

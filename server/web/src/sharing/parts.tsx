@@ -1,7 +1,7 @@
-// What the ways of sharing have in common.
+// Components shared by the tabs of the share dialog.
 import type { ComponentChildren, JSX } from 'preact'
 import { url } from '../app/router'
-import type { DashboardModel } from '../dashboards/model'
+import type { DashboardModel } from '../dashboards/dashboardmodel'
 import { Button } from '../ui/button'
 import { copyText } from '../ui/clipboard'
 import { SelectField, TextField } from '../ui/field'
@@ -11,7 +11,7 @@ import copyIcon from 'icon:copy'
 
 export type ShareProps = { model: DashboardModel; onClose: () => void }
 
-export const wholeAddress = (path: string): string => location.origin + url(path)
+export const absoluteUrl = (path: string): string => location.origin + url(path)
 
 export function ShownText({ label, text }: { label: string; text: string }): JSX.Element {
   return (
@@ -25,7 +25,7 @@ export function ShownText({ label, text }: { label: string; text: string }): JSX
   )
 }
 
-export function Foot({ children }: { children: ComponentChildren }): JSX.Element {
+export function Footer({ children }: { children: ComponentChildren }): JSX.Element {
   return <footer class="row wrap">{children}</footer>
 }
 
@@ -46,7 +46,7 @@ export function CopyButton({
   return <Button kind="primary" icon={copyIcon} label={label} onClick={() => void copy()} />
 }
 
-/** The key of one panel, or nothing for all. */
+/** Selects one panel by its key. An empty key means the whole dashboard. */
 export function PanelChoice({
   model,
   value,

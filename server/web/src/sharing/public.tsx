@@ -3,15 +3,15 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { request, send as sendRaw, withQuery } from '../api/client'
 import { array, boolean, object, string, type Decoded } from '../api/decode'
 import { ok, type Result } from '../api/result'
-import type { DashboardModel } from '../dashboards/model'
+import type { DashboardModel } from '../dashboards/dashboardmodel'
 import { ask } from '../ui/ask'
 import { Button } from '../ui/button'
 import { Check } from '../ui/field'
 import { t } from '../ui/i18n'
-import { FormError, told, useSending } from '../ui/saving'
+import { FormError, reportResult, useSending } from '../ui/saving'
 import { Failed, Loading } from '../ui/states'
 import { useData } from '../ui/usedata'
-import { CopyButton, Foot, ShownText, wholeAddress, type ShareProps } from './parts'
+import { CopyButton, Footer, ShownText, absoluteUrl, type ShareProps } from './parts'
 
 const publicDecoder = object({
   uid: string,
@@ -25,7 +25,7 @@ type Public = Decoded<typeof publicDecoder>
 
 const pathOf = (model: DashboardModel): string => `api/dashboards/uid/${encodeURIComponent(model.uid)}/public-dashboards`
 
-/** By way of the list: the 404 of a dashboard that is not public would be an error in the browser's console. */
+/** Uses the list endpoint, because the 404 for a dashboard that is not public would log an error in the browser console. */
 async function find(model: DashboardModel, signal: AbortSignal): Promise<Result<Public | null>> {
   const list = await request(withQuery('api/dashboards/public-dashboards', { perpage: 5000 }), listDecoder, { signal })
   if (!list.ok) return list
@@ -40,11 +40,11 @@ function Published({ model, stored, onClose }: ShareProps & { stored: Public }):
   const box = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => box.current?.querySelector('input')?.focus(), [])
   const path = `${pathOf(model)}/${stored.uid}`
-  const link = wholeAddress(`public-dashboards/${stored.accessToken}`)
+  const link = absoluteUrl(`public-dashboards/${stored.accessToken}`)
   const change = (body: Partial<Public>): void => send(request(path, publicDecoder, { method: 'PATCH', body }), setShown)
   const revoke = async (): Promise<void> => {
     if (await ask({ title: t('sharing.revokeTitle'), effect: t('sharing.revokeEffect'), act: t('sharing.revoke'), danger: true }))
-      await told(sendRaw(path, { method: 'DELETE' }), t('sharing.revoked'), onClose)
+      await reportResult(sendRaw(path, { method: 'DELETE' }), t('sharing.revoked'), onClose)
   }
   return (
     <div class="stack" ref={box}>
@@ -61,10 +61,10 @@ function Published({ model, stored, onClose }: ShareProps & { stored: Public }):
       />
       <Check label={t('sharing.paused')} checked={!shown.isEnabled} onChecked={(isPaused) => change({ isEnabled: !isPaused })} />
       <FormError error={error} />
-      <Foot>
+      <Footer>
         <Button label={t('sharing.revoke')} onClick={() => void revoke()} />
         <CopyButton text={link} onCopied={onClose} />
-      </Foot>
+      </Footer>
     </div>
   )
 }
@@ -81,10 +81,10 @@ export function SharePublic({ model, onClose }: ShareProps): JSX.Element {
       {found.value ? (
         <Published model={model} stored={found.value} onClose={onClose} />
       ) : (
-        <Foot>
+        <Footer>
           <Button label={t('share.cancel')} onClick={onClose} />
           <Button kind="primary" busy={busy} label={t('sharing.publish')} onClick={publish} />
-        </Foot>
+        </Footer>
       )}
     </>
   )

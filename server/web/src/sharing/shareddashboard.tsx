@@ -1,4 +1,4 @@
-// A snapshot or a public dashboard: the dashboard page for people without an account.
+// Shows a snapshot or a public dashboard to users without an account.
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { request, send } from '../api/client'
@@ -15,37 +15,37 @@ import { exactText } from '../ui/exacttext'
 import { t } from '../ui/i18n'
 import { Blank, Failed } from '../ui/states'
 import { useData } from '../ui/usedata'
-import { Instead, useDashboardPage } from './shown'
+import { Placeholder, useDashboardPage } from './dashboardhost'
 import pauseIcon from 'icon:pause'
 import unplugIcon from 'icon:unplug'
 
-type Terms = { isFixed: boolean; range?: string; snapshot?: SnapshotFacts | undefined; taken?: string }
+type ViewOptions = { isFixed: boolean; range?: string; snapshot?: SnapshotFacts | undefined; taken?: string }
 
-async function publicTerms(path: string, signal: AbortSignal): Promise<Result<Terms>> {
-  const answer = await request(path, object({ dashboard: object({ timepicker: object({ hidden: boolean }) }) }), { signal })
-  return answer.ok ? ok({ isFixed: answer.value.dashboard.timepicker.hidden }) : answer
+async function publicViewOptions(path: string, signal: AbortSignal): Promise<Result<ViewOptions>> {
+  const response = await request(path, object({ dashboard: object({ timepicker: object({ hidden: boolean }) }) }), { signal })
+  return response.ok ? ok({ isFixed: response.value.dashboard.timepicker.hidden }) : response
 }
 
-/** From a view without panels: the snapshot itself may have megabytes. */
-async function snapshotTerms(path: string, signal: AbortSignal): Promise<Result<Terms>> {
-  const answer = await send(`${path}/view`, { method: 'POST', body: { panels: [] }, patient: true, signal })
-  if (!answer.ok) return answer
-  const terms: Terms = { isFixed: true }
+/** Requests a view without panels, because the snapshot itself can be several megabytes. */
+async function snapshotViewOptions(path: string, signal: AbortSignal): Promise<Result<ViewOptions>> {
+  const response = await send(`${path}/view`, { method: 'POST', body: { panels: [] }, patient: true, signal })
+  if (!response.ok) return response
+  const options: ViewOptions = { isFixed: true }
   await readView(
-    Promise.resolve(answer),
+    Promise.resolve(response),
     (line) => {
       if (line.kind !== 'dashboard') return
       const zone = line.timezone && isZone(line.timezone) ? zoneName(line.timezone) : timeZone.peek()
-      terms.snapshot = line.snapshot
-      if (line.snapshot) terms.taken = t('sharing.takenAt', exactText(line.snapshot.takenAt, zone))
-      terms.range = t('sharing.range', exactText(line.range.from, zone), exactText(line.range.to, zone), offsetText(line.range.to, zone))
+      options.snapshot = line.snapshot
+      if (line.snapshot) options.taken = t('sharing.takenAt', exactText(line.snapshot.takenAt, zone))
+      options.range = t('sharing.range', exactText(line.range.from, zone), exactText(line.range.to, zone), offsetText(line.range.to, zone))
     },
     signal,
   )
-  return ok(terms)
+  return ok(options)
 }
 
-/** The node ignores another range, so the address must not claim one. */
+/** The server ignores any other time range, so the URL must not contain one. */
 function useFixedRange(isFixed: boolean): void {
   const { query, path } = place.value
   useEffect(() => {
@@ -55,7 +55,7 @@ function useFixedRange(isFixed: boolean): void {
   }, [isFixed, query])
 }
 
-function Refusal({ error }: { error: ApiError }): JSX.Element {
+function AccessError({ error }: { error: ApiError }): JSX.Element {
   if (error.status === 403)
     return (
       <Blank state="unknown" icon={pauseIcon} title={t('sharing.pausedTitle')}>
@@ -71,11 +71,11 @@ function Refusal({ error }: { error: ApiError }): JSX.Element {
   return <Failed error={error} />
 }
 
-function Visit({ path, isSnapshot }: { path: string; isSnapshot: boolean }): JSX.Element {
+function SharedDashboard({ path, isSnapshot }: { path: string; isSnapshot: boolean }): JSX.Element {
   const Dashboard = useDashboardPage(true)
-  const { value, error } = useData(path, (signal) => (isSnapshot ? snapshotTerms : publicTerms)(path, signal))
+  const { value, error } = useData(path, (signal) => (isSnapshot ? snapshotViewOptions : publicViewOptions)(path, signal))
   useEffect(() => {
-    // At once: the next page asks for its view before this one is taken down.
+    // Read the path immediately: the next page requests its view before this one is unmounted.
     const here = place.peek().path
     return place.subscribe((now) => {
       visited.path = now.path === here ? `${path}/view` : ''
@@ -100,19 +100,19 @@ function Visit({ path, isSnapshot }: { path: string; isSnapshot: boolean }): JSX
           <span class="muted">{value?.taken}</span>
         </header>
       )}
-      {/* As the home dashboard of the settings it has no stored self to follow, star or export. */}
+      {/* Like the configured home dashboard, it is not stored, so it cannot be watched, starred or exported. */}
       {value && Dashboard ? (
         <Dashboard params={{ uid: HOME_UID }} />
       ) : (
-        <Instead name="visit" title={what}>
-          {error && <Refusal error={error} />}
-        </Instead>
+        <Placeholder name="visit" title={what}>
+          {error && <AccessError error={error} />}
+        </Placeholder>
       )}
     </>
   )
 }
 
-export default function VisitPage({ params: { key, token = '' } }: PageProps): JSX.Element {
+export default function SharedDashboardPage({ params: { key, token = '' } }: PageProps): JSX.Element {
   const path = key ? `api/snapshots/${encodeURIComponent(key)}` : `api/public/dashboards/${encodeURIComponent(token)}`
-  return <Visit key={path} path={path} isSnapshot={Boolean(key)} />
+  return <SharedDashboard key={path} path={path} isSnapshot={Boolean(key)} />
 }

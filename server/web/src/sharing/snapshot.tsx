@@ -3,16 +3,16 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { request, send as sendRaw } from '../api/client'
 import { object, string } from '../api/decode'
 import { reader } from '../app/session'
-import type { DashboardModel } from '../dashboards/model'
+import type { DashboardModel } from '../dashboards/dashboardmodel'
 import { Button } from '../ui/button'
 import { SelectField, TextField } from '../ui/field'
 import { t } from '../ui/i18n'
-import { FormError, told, useSending } from '../ui/saving'
-import { CopyButton, Foot, PanelChoice, ShownText, wholeAddress, type ShareProps } from './parts'
+import { FormError, reportResult, useSending } from '../ui/saving'
+import { CopyButton, Footer, PanelChoice, ShownText, absoluteUrl, type ShareProps } from './parts'
 
 const DAY = 86_400
 
-function take(model: DashboardModel, name: string, expires: number, panel: string) {
+function createSnapshot(model: DashboardModel, name: string, expires: number, panel: string) {
   const { variables, timezone } = model.url.peek()
   const placed = model.session.cells
     .peek()
@@ -23,20 +23,20 @@ function take(model: DashboardModel, name: string, expires: number, panel: strin
   return request(`api/dashboards/uid/${encodeURIComponent(model.uid)}/snapshots`, object({ key: string }), { method: 'POST', body })
 }
 
-function Taken({ code, onClose }: { code: string; onClose: () => void }): JSX.Element {
-  const link = wholeAddress(`dashboard/snapshot/${code}`)
+function CreatedSnapshot({ code, onClose }: { code: string; onClose: () => void }): JSX.Element {
+  const link = absoluteUrl(`dashboard/snapshot/${code}`)
   const box = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => box.current?.querySelector('input')?.focus(), [])
   return (
     <div class="stack" ref={box}>
       <ShownText label={t('share.link')} text={link} />
-      <Foot>
+      <Footer>
         <Button
           label={t('sharing.deleteSnapshot')}
-          onClick={() => void told(sendRaw(`api/snapshots/${code}`, { method: 'DELETE' }), t('sharing.snapshotDeleted'), onClose)}
+          onClick={() => void reportResult(sendRaw(`api/snapshots/${code}`, { method: 'DELETE' }), t('sharing.snapshotDeleted'), onClose)}
         />
         <CopyButton text={link} onCopied={onClose} />
-      </Foot>
+      </Footer>
     </div>
   )
 }
@@ -47,27 +47,27 @@ export function ShareSnapshot({ model, onClose }: ShareProps): JSX.Element {
   const [panel, setPanel] = useState(model.url.peek().viewPanel ?? '')
   const [code, setCode] = useState('')
   const { busy, error, send } = useSending()
-  if (code) return <Taken code={code} onClose={onClose} />
-  const lives = [
+  if (code) return <CreatedSnapshot code={code} onClose={onClose} />
+  const lifetimes = [
     { value: '3600', text: t('sharing.afterHour') },
     ...[1, 7, 30].map((days) => ({ value: String(days * DAY), text: t('sharing.afterDays', days) })),
     { value: '0', text: t('sharing.never') },
   ]
   const submit = (event: Event): void => {
     event.preventDefault()
-    if (!busy) send(take(model, name, Number(expires), panel), (made) => setCode(made.key))
+    if (!busy) send(createSnapshot(model, name, Number(expires), panel), (created) => setCode(created.key))
   }
   return (
     <form class="stack" onSubmit={submit}>
       <p class="muted">{t('sharing.snapshotIs')}</p>
       <TextField label={t('sharing.name')} value={name} onValue={setName} maxLength={255} />
       <PanelChoice model={model} value={panel} onValue={setPanel} />
-      <SelectField label={t('sharing.expires')} value={expires} onValue={setExpires} options={lives} />
+      <SelectField label={t('sharing.expires')} value={expires} onValue={setExpires} options={lifetimes} />
       <FormError error={error} />
-      <Foot>
+      <Footer>
         <Button label={t('share.cancel')} onClick={onClose} />
         <Button kind="primary" type="submit" busy={busy} label={t('sharing.take')} />
-      </Foot>
+      </Footer>
     </form>
   )
 }

@@ -1,19 +1,8 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { later } from './later'
+import type { Question } from './question'
 
-export type Question = {
-  title: string
-  /** What the act does and what it does not. */
-  effect: string
-  /** What it concerns, a line each. */
-  facts?: string[]
-  /** Word on the button that does it. */
-  act: string
-  danger?: boolean
-  /** A word that must be typed before the act can be done. */
-  typed?: string
-}
 const asked = signal<{ question: Question; answer: (yes: boolean) => void } | undefined>(undefined)
 
 /** Asks before an act; false on cancel. */

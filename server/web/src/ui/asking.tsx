@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useId, useState } from 'preact/hooks'
-import type { Question } from './ask'
+import type { Question } from './question'
 import { Button } from './button'
 import { Dialog } from './dialog'
 import { Glyph } from './glyph'

@@ -1,29 +1,7 @@
-import type { ComponentChildren, JSX } from 'preact'
+import type { JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { later } from './later'
-import type { TriggerProps } from './menu'
-
-export type Option = { value: string; text: string; hint?: string }
-
-export type ChoiceProps = {
-  options: Option[]
-  selected: string[]
-  /** `again`: not the first change since the list was opened */
-  onSelect: (values: string[], again: boolean) => void
-  multi?: boolean
-  /** Name of the control. */
-  label: string
-  /** How many more the server knows; typing asks it. */
-  more?: number
-  /** Every search goes to the server, also while all options are here. */
-  asks?: boolean
-  /** The options are the server's answer to this text, whatever their own texts are. */
-  answers?: string | undefined
-  onSearch?: (text: string) => void
-  /** Value that stands for all and excludes the others, such as `$__all`. */
-  allValue?: string
-  trigger: (button: TriggerProps) => ComponentChildren
-}
+import type { ChoiceProps } from './choiceprops'
 
 const useChoiceList = later(() => import('./choicelist'))
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { Button } from './button'
-import type { ChoiceProps, Option } from './choice'
+import type { ChoiceProps, Option } from './choiceprops'
 import { t } from './i18n'
 import { Icon } from './icon'
 import { Popover } from './popover'

@@ -1,4 +1,4 @@
-// Browsers have their clipboard interface on https and localhost only.
+// The Clipboard API is available only on https and localhost.
 import { t } from './i18n'
 
 function copyByCommand(text: string): boolean {
@@ -12,7 +12,7 @@ function copyByCommand(text: string): boolean {
   return isCopied
 }
 
-/** False where the browser refuses: then the text was shown, selected. */
+/** Returns false if the browser denies access. The text is then shown, selected, for manual copying. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text)
@@ -24,7 +24,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** Asks for the text where the clipboard cannot be read. */
+/** Prompts for the text if the clipboard cannot be read. */
 export async function pastedText(): Promise<string> {
   try {
     return await navigator.clipboard.readText()

@@ -6,7 +6,7 @@ export type ErrorText = { title: string; sentence: string }
 
 /** A title and a sentence for an error. The server's sentence is shown where it says more than its kind does. */
 export function errorText(error: ApiError): ErrorText {
-  const said = readable(error.message)
+  const said = readable(error.message, error.translation)
   if (error.messageId === 'origin.notAllowed') return { title: t('error.refused'), sentence: t('error.otherAddress', location.origin) }
   switch (error.kind) {
     case 'unreachable': return { title: t('error.unreachable'), sentence: t('error.unreachableDo') }

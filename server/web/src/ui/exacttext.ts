@@ -1,6 +1,6 @@
-// Apart from format.ts: the frame of every page needs this one alone.
+// Separate from format.ts, because the application frame needs only this function.
 import { locale } from './i18n'
 
-/** The whole moment, for titles of short forms. */
+/** The full timestamp, for the tooltips of abbreviated times. */
 export const exactText = (then: number, zone: string): string =>
   new Intl.DateTimeFormat(locale.value, { timeZone: zone, dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' }).format(then)

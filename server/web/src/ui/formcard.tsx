@@ -4,13 +4,13 @@ import type { Result } from '../api/result'
 import { Button } from './button'
 import { Card } from './card'
 import { t } from './i18n'
-import { focusComplaint, FormError, useSending } from './saving'
+import { focusInvalidField, FormError, useSending } from './saving'
 import { toast } from './toast'
 import './records.css'
 
 export type Bind<T> = <K extends keyof T>(name: K) => { value: T[K]; onValue: (value: T[K]) => void }
 
-/** What a form edits, and for each of its members what a field needs. */
+/** Holds a form's value, and returns a function that binds a control to one of its fields. */
 export function useRecord<T extends object>(start: T): [T, Bind<T>] {
   const [draft, setDraft] = useState(start)
   return [draft, (name) => ({ value: draft[name], onValue: (value) => setDraft((before) => ({ ...before, [name]: value })) })]
@@ -18,20 +18,27 @@ export function useRecord<T extends object>(start: T): [T, Bind<T>] {
 
 type Props = {
   title: string
-  act?: string
+  submitLabel?: string
   done?: string
   save: () => Promise<Result<unknown>> | Result<unknown>
   onSaved?: () => void
   children: ComponentChildren
 }
 
-/** A form on a page. What was typed stays when the node refuses it. */
-export function FormCard({ title, act = t('preferences.save'), done = t('admin.saved'), save, onSaved, children }: Props): JSX.Element {
+/** An inline form. The input is kept if the server rejects it. */
+export function FormCard({
+  title,
+  submitLabel = t('preferences.save'),
+  done = t('admin.saved'),
+  save,
+  onSaved,
+  children,
+}: Props): JSX.Element {
   const form = useRef<HTMLFormElement>(null)
   const sending = useSending()
   const submit = (event: Event): void => {
     event.preventDefault()
-    if (focusComplaint(form.current)) return
+    if (focusInvalidField(form.current)) return
     sending.send(save(), () => {
       toast(done)
       onSaved?.()
@@ -43,7 +50,7 @@ export function FormCard({ title, act = t('preferences.save'), done = t('admin.s
         {children}
         <FormError error={sending.error} />
         <div class="row">
-          <Button type="submit" kind="primary" label={act} busy={sending.busy} />
+          <Button type="submit" kind="primary" label={submitLabel} busy={sending.busy} />
         </div>
       </form>
     </Card>

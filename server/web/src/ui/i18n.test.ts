@@ -1,9 +1,11 @@
-import { describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { decodedAnswer } from '../api/client'
+import { array, object, string } from '../api/decode'
 import { addMessages, readable, t, translated, useCatalogue, type MessageId } from './i18n'
-import { sentencesOf } from './sentences'
+import { translatorOf } from './servertexts'
 
 const say = t as (id: string, ...args: (string | number)[]) => string
-const ENGLISH = { tag: 'en', forms: ['one', 'other'], texts: {}, sentences: async () => ({ default: sentencesOf({}) }) }
+const ENGLISH = { tag: 'en', forms: ['one', 'other'], texts: {}, sentences: async () => ({ default: translatorOf({}) }) }
 
 describe('t', () => {
   it('fills the places of a text', () => {
@@ -29,26 +31,36 @@ describe('t', () => {
   })
 })
 
-describe('readable', () => {
-  const sentences = sentencesOf({ '%1 ended.': '%1 ist aus.', 'No longer: %L1': 'Vorbei: %L1', '%1 had (%2) drained.': '%2 durch %1.', 'The session ended.': 'Sitzung aus.', '%1 ended without a word.': 'Weg: %1.' })
+describe('a server text', () => {
+  const STOPPED = { id: 'nodes.stopped', args: ['a'] }
+  const GERMAN = { ...ENGLISH, tag: 'de', sentences: async () => ({ default: translatorOf({ 'nodes.stopped': '%1 wurde beendet.' }) }) }
+  afterEach(() => useCatalogue(ENGLISH))
 
-  it.each([
-    ['node-a ended.', 'node-a ist aus.'],
-    ['The session ended.', 'Sitzung aus.'],
-    ['No longer: node-a ended.', 'Vorbei: node-a ist aus.'],
-    ['No longer: node-a ended without a word.', 'Vorbei: Weg: node-a.'],
-    ['%2 had ($&) drained.', '$& durch %2.'],
-    ['Never heard of.', 'Never heard of.'],
-  ])('says %s as %s', async (said, shown) => {
-    useCatalogue({ ...ENGLISH, tag: 'de', sentences: async () => ({ default: sentences }) })
-    expect(await translated(said)).toBe(shown)
-    expect(readable(said)).toBe(shown)
-    useCatalogue(ENGLISH)
+  it('is translated by its id once the texts are loaded', async () => {
+    useCatalogue(GERMAN)
+    expect(readable('a stopped.', STOPPED)).toBe('a stopped.')
+    expect(await translated('a stopped.', STOPPED)).toBe('a wurde beendet.')
+    expect(readable('a stopped.', STOPPED)).toBe('a wurde beendet.')
   })
 
-  it('stays English if the sentences do not come', async () => {
-    useCatalogue({ ...ENGLISH, tag: 'de', sentences: () => Promise.reject(new Error('gone')) })
-    expect(await translated('The session ended.')).toBe('The session ended.')
-    useCatalogue(ENGLISH)
+  it('stays English without an id, and loads nothing', async () => {
+    const sentences = vi.fn(GERMAN.sentences)
+    useCatalogue({ ...GERMAN, sentences })
+    expect(await translated('a stopped.', undefined)).toBe('a stopped.')
+    expect(sentences).not.toHaveBeenCalled()
+  })
+
+  it('stays English if the texts cannot be loaded', async () => {
+    useCatalogue({ ...GERMAN, sentences: () => Promise.reject(new Error('gone')) })
+    expect(await translated('a stopped.', STOPPED)).toBe('a stopped.')
+  })
+
+  it('is translated when a response is decoded, alone and in a list', async () => {
+    useCatalogue(GERMAN)
+    const body = { text: 'a stopped.', textTranslation: STOPPED, notes: ['stored', 'a stopped.'], notesTranslation: [null, STOPPED] }
+    expect(await decodedAnswer(Response.json(body), object({ text: string, notes: array(string) }), undefined)).toEqual({
+      ok: true,
+      value: { text: 'a wurde beendet.', notes: ['stored', 'a wurde beendet.'] },
+    })
   })
 })

@@ -5,7 +5,7 @@ export type MessageId = keyof Messages
 /** Ids that take no arguments: for tables of labels. */
 export type PlainId = { [Id in MessageId]: Messages[Id] extends [] ? Id : never }[MessageId]
 type Text = string | string[]
-type Sentences = (english: string) => string | undefined
+type Sentences = (translation: unknown) => string | undefined
 /** A language as the build makes it: `texts` by id, plural forms in the order of `forms`; `sentences` fetches the translation of what a node says. */
 export type Catalogue = { tag: string; forms: string[]; texts: Record<string, Text>; sentences: () => Promise<{ default: Sentences }> }
 
@@ -56,11 +56,11 @@ export async function loadSentences(): Promise<void> {
   sentences ??= (await spoken?.sentences().catch(() => undefined))?.default
 }
 
-/** What a node said, in the reader's language. For pages that app/routes.ts loads with the sentences, and for refusals, which wait for them. */
-export const readable = (said: string): string => sentences?.(said) ?? said
+/** A server text in the user's language, by the id and arguments in `translation`. English if an id is unknown or the texts are not loaded. */
+export const readable = (original: string, translation: unknown): string => sentences?.(translation) ?? original
 
-/** As `readable`, on any page. */
-export async function translated(said: string): Promise<string> {
-  if (said) await loadSentences()
-  return readable(said)
+/** As `readable`, but loads the server texts first if they are needed. */
+export async function translated(original: string, translation: unknown): Promise<string> {
+  if (translation) await loadSentences()
+  return readable(original, translation)
 }

@@ -6,21 +6,21 @@ import { t } from './i18n'
 import { Failed, Loading } from './states'
 import type { Data } from './usedata'
 
-/** How many parts of the page wait for their first answer. */
-export const awaitedParts = signal(0)
+/** The number of page parts that are waiting for their first response. */
+export const pendingLoads = signal(0)
 
-function Awaited(): JSX.Element {
+function PendingLoad(): JSX.Element {
   useLayoutEffect(() => {
-    awaitedParts.value += 1
+    pendingLoads.value += 1
     return () => {
-      awaitedParts.value -= 1
+      pendingLoads.value -= 1
     }
   }, [])
   return <Loading />
 }
 
-/** What was loaded; until then that it is on its way, or why it does not come. */
+/** Renders the loaded data, a loading state or the error. */
 export function Loaded<T>({ data, children }: { data: Data<T>; children: (value: T) => ComponentChildren }): JSX.Element {
   if (data.error) return <Failed error={data.error} acts={<Button label={t('states.retry')} onClick={data.again} />} />
-  return data.value === undefined ? <Awaited /> : <>{children(data.value)}</>
+  return data.value === undefined ? <PendingLoad /> : <>{children(data.value)}</>
 }

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { withQuery } from '../api/client'
-import { PAGE_SIZE, type Listed, type Lister, type Wanted } from '../api/lists'
+import { PAGE_SIZE, type ListPage, type PageLoader, type PageRequest } from '../api/lists'
 import { navigate, place } from '../app/router'
 import { countText } from './format'
 import { t } from './i18n'
@@ -10,49 +10,49 @@ import { Loaded } from './loaded'
 import { Pager } from './pager'
 import { Blank } from './states'
 import { Table } from './table'
-import { useSettled } from './typing'
+import { useDebounced } from './typing'
 import { useData, type Data } from './usedata'
 import searchIcon from 'icon:search'
 import './card.css'
 import './records.css'
 
-export type Pages<Row> = Data<Listed<Row>> & {
+export type Pages<Row> = Data<ListPage<Row>> & {
   typed: string
-  wanted: Wanted
+  pageRequest: PageRequest
   onTyped: (text: string) => void
   onPage: (page: number) => void
 }
 
-/** One page of a list at a time, from the node. Search and page stand in the address, so Back finds them again. */
-export function usePages<Row>(lister: Lister<Row>): Pages<Row> {
+/** Loads one page of a list at a time. The search text and page number are in the URL, so Back restores them. */
+export function usePages<Row>(lister: PageLoader<Row>): Pages<Row> {
   const [typed, onTyped] = useState(place.peek().query.get('query') ?? '')
-  const query = useSettled(typed.trim(), 150)
-  const [turned, setTurned] = useState({ query, page: Math.max(1, Math.trunc(Number(place.peek().query.get('page'))) || 1) })
-  const wanted = { query, page: turned.query === query ? turned.page : 1 }
-  const onPage = (page: number): void => setTurned({ query, page })
-  const address = withQuery('', { query, page: wanted.page > 1 ? wanted.page : undefined })
-  const data = useData(address, (signal) => lister(wanted, signal))
+  const query = useDebounced(typed.trim(), 150)
+  const [paging, setPaging] = useState({ query, page: Math.max(1, Math.trunc(Number(place.peek().query.get('page'))) || 1) })
+  const pageRequest = { query, page: paging.query === query ? paging.page : 1 }
+  const onPage = (page: number): void => setPaging({ query, page })
+  const url = withQuery('', { query, page: pageRequest.page > 1 ? pageRequest.page : undefined })
+  const data = useData(url, (signal) => lister(pageRequest, signal))
   const path = useRef(location.pathname).current
   useEffect(() => {
-    if (location.pathname === path) navigate(path + address, { replace: true })
-  }, [address])
+    if (location.pathname === path) navigate(path + url, { replace: true })
+  }, [url])
   useEffect(() => {
     const last = Math.ceil((data.value?.total ?? Infinity) / PAGE_SIZE) || 1
-    if (wanted.page > last) onPage(last)
+    if (pageRequest.page > last) onPage(last)
   }, [data.value])
-  return { ...data, typed, wanted, onTyped, onPage }
+  return { ...data, typed, pageRequest, onTyped, onPage }
 }
 
 type Props<Row> = Omit<Parameters<typeof Table<Row>>[0], 'rows'> & {
   pages: Pages<Row>
-  /** What such things are for, while there are none. */
+  /** A description that is shown while the list is empty. */
   about?: string
-  acts?: ComponentChildren
+  actions?: ComponentChildren
 }
 
-export function PagedList<Row>({ pages, about, acts, ...table }: Props<Row>): JSX.Element {
+export function PagedList<Row>({ pages, about, actions, ...table }: Props<Row>): JSX.Element {
   const name = t('paged.search', table.label)
-  const nothing = pages.wanted.query ? (
+  const nothing = pages.pageRequest.query ? (
     <Blank state="unknown" icon={searchIcon} title={t('browse.noneFound')}>
       {t('choice.nothing')}
     </Blank>
@@ -75,12 +75,12 @@ export function PagedList<Row>({ pages, about, acts, ...table }: Props<Row>): JS
           />
         </label>
         <span class="grow" />
-        {acts}
+        {actions}
       </div>
       <div class="card records" aria-busy={pages.loading}>
         <Loaded data={pages}>{({ rows }) => (rows.length === 0 ? nothing : <Table {...table} rows={rows} />)}</Loaded>
       </div>
-      <CountedPager page={pages.wanted.page} total={pages.value?.total ?? 0} onPage={pages.onPage} />
+      <CountedPager page={pages.pageRequest.page} total={pages.value?.total ?? 0} onPage={pages.onPage} />
     </div>
   )
 }

@@ -4,9 +4,9 @@ import { t } from './i18n'
 
 type Props = { page: number; hasMore: boolean; shown: string; onPage: (page: number) => void }
 
-/** Below a list: which rows are shown, and the way to the others. */
+/** Shows the range of displayed rows and the paging buttons. */
 export function Pager({ page, hasMore, shown, onPage }: Props): JSX.Element {
-  const turn = (step: number): void => {
+  const changePage = (step: number): void => {
     onPage(page + step)
     scrollTo(0, 0)
   }
@@ -17,8 +17,8 @@ export function Pager({ page, hasMore, shown, onPage }: Props): JSX.Element {
       </span>
       {(page > 1 || hasMore) && (
         <>
-          <Button label={t('paged.previous')} disabledReason={page === 1 ? t('paged.first') : undefined} onClick={() => turn(-1)} />
-          <Button label={t('paged.next')} disabledReason={hasMore ? undefined : t('paged.last')} onClick={() => turn(1)} />
+          <Button label={t('paged.previous')} disabledReason={page === 1 ? t('paged.first') : undefined} onClick={() => changePage(-1)} />
+          <Button label={t('paged.next')} disabledReason={hasMore ? undefined : t('paged.last')} onClick={() => changePage(1)} />
         </>
       )}
     </div>

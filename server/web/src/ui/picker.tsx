@@ -1,17 +1,18 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { mapped } from '../api/lists'
+import { mapResult } from '../api/lists'
 import type { Result } from '../api/result'
-import { Choice, type ChoiceProps, type Option } from './choice'
+import type { ChoiceProps, Option } from './choiceprops'
+import { Choice } from './choice'
 import { errorSentence } from './errors'
 import { Field } from './field'
 import { t } from './i18n'
 import { Icon } from './icon'
-import { useSettled } from './typing'
+import { useDebounced } from './typing'
 import { useData } from './usedata'
 import chevron from 'icon:chevron-down'
 
-type Picks = { label: string; value: Option | undefined; onValue: (option: Option) => void }
+type PickerProps = { label: string; value: Option | undefined; onValue: (option: Option) => void }
 export type Finder = (query: string, signal: AbortSignal) => Promise<Result<Option[]>>
 
 /** A labelled select with search, for long lists. */
@@ -20,7 +21,7 @@ export function Picker({
   onValue,
   help,
   ...list
-}: Picks & Pick<ChoiceProps, 'options' | 'asks' | 'answers' | 'onSearch'> & { help?: string | undefined }): JSX.Element {
+}: PickerProps & Pick<ChoiceProps, 'options' | 'asks' | 'answers' | 'onSearch'> & { help?: string | undefined }): JSX.Element {
   const shown = value?.text ?? t('alerting.choose')
   const onSelect = ([chosen]: string[]): void => {
     const option = list.options.find((one) => one.value === chosen)
@@ -52,16 +53,16 @@ export function Picker({
   )
 }
 
-/** The same for lists that only the node knows whole. */
-export function SearchPicker({ find, ...picks }: Picks & { find: Finder }): JSX.Element {
+/** Like Picker, but searches on the server. */
+export function SearchPicker({ find, ...props }: PickerProps & { find: Finder }): JSX.Element {
   const [typed, setTyped] = useState('')
-  const query = useSettled(typed, 150)
+  const query = useDebounced(typed, 150)
   const { value: found, error } = useData(query, async (signal) =>
-    mapped(await find(query.trim(), signal), (options) => ({ query, options })),
+    mapResult(await find(query.trim(), signal), (options) => ({ query, options })),
   )
   return (
     <Picker
-      {...picks}
+      {...props}
       asks
       options={found?.options ?? []}
       answers={found?.query}

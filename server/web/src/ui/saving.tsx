@@ -1,4 +1,4 @@
-// How forms and buttons send, and say what came of it.
+// Submits forms and actions, and reports the result.
 import type { ComponentChildren, JSX } from 'preact'
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { fail, type ApiError, type Result } from '../api/result'
@@ -10,7 +10,7 @@ import { Glyph } from './glyph'
 import { t } from './i18n'
 import { toast } from './toast'
 
-export const refusal = (message: string): Result<never> => fail({ kind: 'refused', status: 0, message })
+export const validationFailure = (message: string): Result<never> => fail({ kind: 'refused', status: 0, message })
 
 export function FormError({ error }: { error: ApiError | undefined }): JSX.Element | null {
   return error ? (
@@ -21,8 +21,8 @@ export function FormError({ error }: { error: ApiError | undefined }): JSX.Eleme
   ) : null
 }
 
-/** Puts the focus on the first field that complains; false if none does. */
-export function focusComplaint(form: HTMLElement | null): boolean {
+/** Focuses the first invalid field. Returns false if there is none. */
+export function focusInvalidField(form: HTMLElement | null): boolean {
   const field = form?.querySelector<HTMLElement>('[aria-invalid="true"]')
   field?.closest('details')?.setAttribute('open', '')
   field?.focus()
@@ -32,36 +32,36 @@ export function focusComplaint(form: HTMLElement | null): boolean {
 export function useSending(): {
   busy: boolean
   error: ApiError | undefined
-  send: <T>(asked: Promise<Result<T>> | Result<T>, onDone: (value: T) => void) => void
+  send: <T>(request: Promise<Result<T>> | Result<T>, onDone: (value: T) => void) => void
 } {
   const [state, setState] = useState<{ busy: boolean; error: ApiError | undefined }>({ busy: false, error: undefined })
   return {
     ...state,
-    send: async (asked, onDone) => {
+    send: async (request, onDone) => {
       setState({ busy: true, error: undefined })
-      const answer = await asked
-      setState({ busy: false, error: answer.ok ? undefined : answer.error })
-      if (answer.ok) onDone(answer.value)
+      const response = await request
+      setState({ busy: false, error: response.ok ? undefined : response.error })
+      if (response.ok) onDone(response.value)
     },
   }
 }
 
-/** Says in a toast how an act without a form went. */
-export async function told<T>(asked: Promise<Result<T>>, done: string, onDone: () => void = () => {}): Promise<void> {
-  const answer = await asked
-  if (!answer.ok) return toast(errorSentence(answer.error), { state: 'warning' })
+/** Reports the result of an action in a toast. */
+export async function reportResult<T>(request: Promise<Result<T>>, done: string, onDone: () => void = () => {}): Promise<void> {
+  const response = await request
+  if (!response.ok) return toast(errorSentence(response.error), { state: 'warning' })
   toast(done)
   return onDone()
 }
 
-export const askToDelete = (name: string, effect: string): Promise<boolean> =>
+export const confirmDelete = (name: string, effect: string): Promise<boolean> =>
   ask({ title: t('alerting.deleteTitle', name), effect, act: t('alerting.delete'), danger: true })
-export const askToDiscard = (): Promise<boolean> =>
+export const confirmDiscard = (): Promise<boolean> =>
   ask({ title: t('alerting.discardTitle'), effect: t('alerting.discardEffect'), act: t('alerting.discard'), danger: true })
 
 type Props<T> = {
   title: string
-  act?: string
+  submitLabel?: string
   narrow?: boolean
   beside?: ComponentChildren
   save: () => Promise<Result<T>> | Result<T>
@@ -70,10 +70,10 @@ type Props<T> = {
   children: ComponentChildren
 }
 
-/** What was typed stays when the node refuses it, and is not lost to a stray Esc or click. */
+/** The input is kept if the server rejects it, and a stray Esc or click does not discard it. */
 export function FormDialog<T>({
   title,
-  act = t('alerting.save'),
+  submitLabel = t('alerting.save'),
   narrow,
   beside,
   save,
@@ -87,14 +87,14 @@ export function FormDialog<T>({
   const { busy, error, send } = useSending()
   const submit = (event: Event): void => {
     event.preventDefault()
-    if (!focusComplaint(form.current))
+    if (!focusInvalidField(form.current))
       send(save(), (value) => {
         onClose()
         onSaved?.(value)
       })
   }
   const leave = async (): Promise<void> => {
-    if (!isTouched.current || (await askToDiscard())) onClose()
+    if (!isTouched.current || (await confirmDiscard())) onClose()
   }
 
   useEscape(form, leave)
@@ -109,7 +109,7 @@ export function FormDialog<T>({
           <FormError error={error} />
           <Button label={t('dialog.cancel')} onClick={onClose} />
           {beside}
-          <Button kind="primary" type="submit" form={id} busy={busy} label={act} />
+          <Button kind="primary" type="submit" form={id} busy={busy} label={submitLabel} />
         </>
       }
     >
@@ -128,7 +128,7 @@ export function FormDialog<T>({
   )
 }
 
-/** Browsers close a dialogue at a repeated Esc, whatever its page says, unless the key itself is taken. */
+/** Browsers close a dialog on a repeated Esc even if its cancel event is prevented, so the key event itself is handled. */
 function useEscape(form: { current: HTMLElement | null }, leave: () => Promise<void>): void {
   useLayoutEffect(() => {
     const dialog = form.current?.closest('dialog')

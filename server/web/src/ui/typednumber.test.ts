@@ -18,7 +18,7 @@ it.each([
   ['en', '5x', undefined],
   ['en', '1e999', undefined],
   ['en', '', undefined],
-])('in %s reads "%s" as %s', (language, text, value) => {
+])('in %s, parses "%s" as %s', (language, text, value) => {
   locale.value = language
   expect(parseNumber(text)).toBe(value)
 })

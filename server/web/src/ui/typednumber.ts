@@ -1,6 +1,6 @@
 import { locale } from './i18n'
 
-/** Reads a decimal point or comma. `1,000` in English and `1.000` in German are refused, because they may mean a thousand. */
+/** Accepts a decimal point or comma. `1,000` in English and `1.000` in German are rejected, because they could mean one thousand. */
 export function parseNumber(typed: string): number | undefined {
   const text = typed.replace('−', '-')
   if (!/^[+-]?(\d+[.,]?\d*|[.,]\d+)(e[+-]?\d+)?$/i.test(text)) return undefined

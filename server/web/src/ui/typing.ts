@@ -1,26 +1,26 @@
-// What follows typing: questions that wait for a pause, and drafts that outlive a look at another page.
+// Hooks for typed input: debounced requests, and drafts that survive navigation.
 import { useEffect, useState } from 'preact/hooks'
 import type { Result } from '../api/result'
 import { useData, type Data } from './usedata'
 
-const PAUSE_MS = 400
+const DEBOUNCE_MS = 400
 
-/** A text once it has stood still for a moment. */
-export function useSettled(text: string, pause = PAUSE_MS): string {
-  const [settled, setSettled] = useState(text)
+/** Returns the text once it has been unchanged for `pause` ms. */
+export function useDebounced(text: string, pause = DEBOUNCE_MS): string {
+  const [debounced, setDebounced] = useState(text)
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), pause)
+    const timer = setTimeout(() => setDebounced(text), pause)
     return () => clearTimeout(timer)
   }, [text])
-  return settled
+  return debounced
 }
 
-/** The answer to a question that is being typed; `loading` while it is that of an earlier one. */
-export function useAnswer<Question, T>(question: Question, load: (question: Question, signal: AbortSignal) => Promise<Result<T>>): Data<T> {
-  const typed = JSON.stringify(question)
-  const settled = useSettled(typed)
-  const answer = useData(settled, (signal) => load(question, signal))
-  return { ...answer, loading: answer.loading || typed !== settled }
+/** Loads the response for debounced input. `loading` is true while the response belongs to earlier input. */
+export function useDebouncedRequest<Input, T>(input: Input, load: (params: Input, signal: AbortSignal) => Promise<Result<T>>): Data<T> {
+  const typed = JSON.stringify(input)
+  const debounced = useDebounced(typed)
+  const response = useData(debounced, (signal) => load(input, signal))
+  return { ...response, loading: response.loading || typed !== debounced }
 }
 
 const drafts = new Map<string, unknown>()
@@ -28,13 +28,13 @@ addEventListener('beforeunload', (event) => {
   if (drafts.size > 0) event.preventDefault()
 })
 
-/** Edits that are not saved; setting undefined drops them. */
+/** Holds unsaved edits. Setting undefined discards them. */
 export function useDraft<T>(key: string): [T | undefined, (draft: T | undefined) => void] {
-  const [, setRound] = useState(0)
+  const [, setReloadKey] = useState(0)
   const set = (draft: T | undefined): void => {
     if (draft === undefined) drafts.delete(key)
     else drafts.set(key, draft)
-    setRound((before) => before + 1)
+    setReloadKey((before) => before + 1)
   }
   return [drafts.get(key) as T | undefined, set]
 }

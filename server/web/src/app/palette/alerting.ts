@@ -1,17 +1,17 @@
-// Alert rules and contact points for the palette.
+// Command palette search for alert rules and contact points.
 import { useEffect, useState } from 'preact/hooks'
 import { request, withQuery } from '../../api/client'
 import { array, object, string, withDefault } from '../../api/decode'
 import { may, user } from '../session'
 
 export type FoundRule = { uid: string; title: string; folderTitle: string }
-/** `isReady`: no request for the typed text is open. `failed`: the results may be incomplete. */
+/** `isReady`: no request for the typed text is pending. `failed`: the results may be incomplete. */
 export type AlertingHits = { rules: FoundRule[]; contactPoints: string[]; isReady: boolean; failed: boolean }
 
-const TYPING_MS = 150
-const MOST_RULES = 20
+const DEBOUNCE_MS = 150
+const MAX_RULES = 20
 const rulesDecoder = object({ rules: withDefault(array(object({ uid: string, title: string, folderTitle: withDefault(string, '') })), []) })
-const pointsDecoder = array(object({ name: string }))
+const contactPointsDecoder = array(object({ name: string }))
 
 /** Rules are searched on the server, because there may be many thousands. */
 export function useAlertingHits(query: string): AlertingHits {
@@ -22,11 +22,11 @@ export function useAlertingHits(query: string): AlertingHits {
     if (!isWanted) return undefined
     const control = new AbortController()
     const search = async (): Promise<void> => {
-      const path = withQuery('api/alerting/rules', { query, limit: MOST_RULES })
+      const path = withQuery('api/alerting/rules', { query, limit: MAX_RULES })
       const response = await request(path, rulesDecoder, { signal: control.signal, patient: false })
       if (!control.signal.aborted) setFound({ query, rules: response.ok ? response.value.rules : [], failed: !response.ok })
     }
-    const timer = setTimeout(() => void search(), TYPING_MS)
+    const timer = setTimeout(() => void search(), DEBOUNCE_MS)
     return () => {
       clearTimeout(timer)
       control.abort()
@@ -34,7 +34,7 @@ export function useAlertingHits(query: string): AlertingHits {
   }, [query, isWanted])
   useEffect(() => {
     if (!isWanted || !may('alert.notifications:read')) return
-    void request('api/alertmanager/grafana/config/api/v1/receivers', pointsDecoder, { patient: false }).then((response) =>
+    void request('api/alertmanager/grafana/config/api/v1/receivers', contactPointsDecoder, { patient: false }).then((response) =>
       setPoints(response.ok ? response.value.map((point) => point.name) : null),
     )
   }, [isWanted])

@@ -1,8 +1,8 @@
 // What the palette can lead to: pages, actions, folders, dashboards, alert rules, contact points, data sources; recent ones first.
 import type { Hit } from '../../api/search'
-import { ADMIN_PLACES, DASHBOARD_PLACES } from '../../pages/admin/places'
-import { ruleAddress } from '../../pages/alerting/addresses'
-import { inThisFolder } from '../../pages/browse/thisfolder'
+import { ADMIN_TABS, DASHBOARD_TABS } from '../../pages/admin/tabs'
+import { ruleUrl } from '../../pages/alerting/urls'
+import { withCurrentFolder } from '../../pages/browse/currentfolder'
 import { t } from '../../ui/i18n'
 import type { Shapes } from '../../ui/icon'
 import { openHelp } from '../overlays'
@@ -13,7 +13,7 @@ import { sections } from '../topbar'
 import type { Visit } from '../recent'
 import type { AlertingHits } from './alerting'
 import { matchText, type Match } from './fuzzy'
-import { innerPlaces, type Place } from './places'
+import { subpageLinks, type PageLink } from './pagelinks'
 import bell from 'icon:bell'
 import database from 'icon:database'
 import sendIcon from 'icon:send'
@@ -26,7 +26,7 @@ import star from 'icon:star'
 export type Entry = { id: string; group: string; title: string; place?: string; keys?: string; icon: Shapes; match?: Match; run: () => void }
 
 const SHOWN = 8
-const TABS = [...DASHBOARD_PLACES.slice(1), ...ADMIN_PLACES]
+const TABS = [...DASHBOARD_TABS.slice(1), ...ADMIN_TABS]
 
 const hitEntry = (group: string, hit: Hit): Entry => ({
   id: `${group}:${hit.uid}`, group, title: hit.title, place: hit.folderTitle ?? '', icon: hit.type === 'dash-folder' ? folderIcon : hit.isStarred ? star : dashboardIcon,
@@ -37,7 +37,7 @@ function acts(): Entry[] {
   const group = t('palette.acts')
   const act = (id: string, title: string, run: () => void, keys?: string): Entry => ({ id: `act:${id}`, group, title, icon: play, run, ...(keys ? { keys } : {}) })
   return [
-    ...(mayOpen('import') ? [act('new', t('newDashboard.title'), () => navigate(inThisFolder('dashboards/new'))), act('import', t('browse.import'), () => navigate(inThisFolder('dashboards/import')))] : []),
+    ...(mayOpen('import') ? [act('new', t('newDashboard.title'), () => navigate(withCurrentFolder('dashboards/new'))), act('import', t('browse.import'), () => navigate(withCurrentFolder('dashboards/import')))] : []),
     ...(may('datasources:create') ? [act('source', t('datasources.add'), () => navigate('datasources/new'))] : []),
     ...(may('alert.rules:create') ? [act('rule', t('palette.newRule'), () => navigate('alerting/new'))] : []),
     ...(may('alert.instances:create') ? [act('silence', t('palette.newSilence'), () => navigate('alerting/silence/new'))] : []),
@@ -50,8 +50,8 @@ function acts(): Entry[] {
   ]
 }
 
-const placeEntry = ({ path, title, area = '' }: Place): Entry => ({ id: `place:${path}:${title}`, group: t('palette.places'), title, place: area, icon: arrow, run: () => navigate(path) })
-const places = (): Entry[] => [...sections().map(({ label, path }) => ({ title: label, path })), ...innerPlaces()].map(placeEntry)
+const placeEntry = ({ path, title, area = '' }: PageLink): Entry => ({ id: `place:${path}:${title}`, group: t('palette.places'), title, place: area, icon: arrow, run: () => navigate(path) })
+const places = (): Entry[] => [...sections().map(({ label, path }) => ({ title: label, path })), ...subpageLinks()].map(placeEntry)
 
 /** Pages by their title, or by their area: "settings" lists all of its pages. */
 function foundPlaces(query: string): Entry[] {
@@ -65,7 +65,7 @@ function namedThings({ rules, contactPoints }: Pick<AlertingHits, 'rules' | 'con
   const entry = (group: string, icon: Shapes, key: string, title: string, path: string, place = ''): Entry => ({ id: `${group}:${key}`, group, title, place, icon, run: () => navigate(path) })
   const sources = may('datasources:write') ? addedSources.value : []
   return [
-    rules.map(({ uid, title, folderTitle }) => entry(t('uses.rules'), bell, uid, title, ruleAddress(uid), folderTitle)),
+    rules.map(({ uid, title, folderTitle }) => entry(t('uses.rules'), bell, uid, title, ruleUrl(uid), folderTitle)),
     contactPoints.map((name) => entry(t('alerting.contactPoints'), sendIcon, name, name, 'alerting/contact-points')),
     sources.map(({ uid = '', name }) => entry(t('nav.datasources'), database, uid, name, `datasources/edit/${encodeURIComponent(uid)}`)),
   ].map((entries) => best(entries, query, 5))

@@ -1,13 +1,13 @@
-// The pages that the palette leads to.
-import { ADMIN_PLACES, DASHBOARD_PLACES, PROFILE_PLACES, type AreaPlace } from '../../pages/admin/places'
+// The pages that the command palette links to.
+import { ADMIN_TABS, DASHBOARD_TABS, PROFILE_TABS, type AreaTab } from '../../pages/admin/tabs'
 import { msg, t } from '../../ui/i18n'
 import { may, mayOpen, user } from '../session'
 
 /** `area` is shown beside the title. */
-export type Place = { path: string; title: string; area?: string }
+export type PageLink = { path: string; title: string; area?: string }
 
 const IMPORTS = ['alert.provisioning:write']
-const ALERTING_PLACES: AreaPlace[] = [
+const ALERTING_PAGES: AreaTab[] = [
   { path: 'alerting/list', name: msg('uses.rules') },
   { path: 'alerting/groups', name: msg('alerting.activeAlerts') },
   { path: 'alerting/notifications', name: msg('alerting.notifications') },
@@ -24,12 +24,12 @@ const ALERTING_PLACES: AreaPlace[] = [
   { path: 'alerting/compatibility', name: msg('alerting.compatibility'), needs: ['orgs:delete'] },
 ]
 
-const within = (area: string, places: AreaPlace[]): Place[] =>
+const within = (area: string, places: AreaTab[]): PageLink[] =>
   places.filter(({ needs }) => needs?.some((action) => may(action)) ?? true).map(({ path, name }) => ({ path, title: t(name), area }))
 
-/** The pages below those of the top bar that this user may open. */
-export const innerPlaces = (): Place[] => [
-  ...within(t('nav.dashboards'), DASHBOARD_PLACES.slice(1)),
-  ...(user.value && mayOpen('alerting') ? within(t('nav.alerting'), ALERTING_PLACES) : []),
-  ...within(t('palette.settings'), [...PROFILE_PLACES, ...ADMIN_PLACES]),
+/** The subpages of the top bar's sections that this user may open. */
+export const subpageLinks = (): PageLink[] => [
+  ...within(t('nav.dashboards'), DASHBOARD_TABS.slice(1)),
+  ...(user.value && mayOpen('alerting') ? within(t('nav.alerting'), ALERTING_PAGES) : []),
+  ...within(t('palette.settings'), [...PROFILE_TABS, ...ADMIN_TABS]),
 ]

@@ -7,7 +7,7 @@ import { addMonths, dateOf, dayAfterKey, weeksAround } from '../time/month'
 import previousIcon from 'icon:chevron-left'
 import nextIcon from 'icon:chevron-right'
 
-/** Days are those of the picker's time zone. An end that is not a valid time is undefined. */
+/** Days are in the picker's time zone. `from` and `to` are undefined if they are not valid times. */
 type Props = {
   from: string | undefined
   to: string | undefined
@@ -21,7 +21,7 @@ const formatWith = (options: Intl.DateTimeFormatOptions): ((day: string) => stri
   return (day) => format.format(dateOf(day))
 }
 
-function MonthHead({ day, titleId, onDay }: { day: string; titleId: string; onDay: (day: string) => void }): JSX.Element {
+function MonthHeader({ day, titleId, onDay }: { day: string; titleId: string; onDay: (day: string) => void }): JSX.Element {
   return (
     <div class="row">
       <Button kind="ghost" small icon={previousIcon} name={t('time.monthBefore')} onClick={() => onDay(addMonths(day, -1))} />
@@ -33,7 +33,7 @@ function MonthHead({ day, titleId, onDay }: { day: string; titleId: string; onDa
   )
 }
 
-/** `active` is the one day that Tab reaches. */
+/** `active` is the only day in the tab order. */
 type DayProps = Pick<Props, 'from' | 'to' | 'today'> & { day: string; active: string; name: string; onSelect: (day: string) => void }
 
 function Day({ day, active, from, to, today, name, onSelect }: DayProps): JSX.Element {
@@ -61,7 +61,7 @@ export function Calendar({ from, to, today, weekStart, onDays }: Props): JSX.Ele
   const movesFocus = useRef(false)
   const titleId = useId()
   useLayoutEffect(() => {
-    // A typed time shows its month.
+    // Show the month of a time that was typed.
     if (!grid.current?.contains(document.activeElement)) setActive(to ?? from ?? active)
   }, [from, to])
   useLayoutEffect(() => {
@@ -90,8 +90,8 @@ export function Calendar({ from, to, today, weekStart, onDays }: Props): JSX.Ele
   const weeks = weeksAround(active, weekStart)
   return (
     <div class="calendar">
-      <MonthHead day={active} titleId={titleId} onDay={setActive} />
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- a date picker is a grid, and ARIA allows that role on a table */}
+      <MonthHeader day={active} titleId={titleId} onDay={setActive} />
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- ARIA allows the grid role on a table */}
       <table ref={grid} role="grid" aria-labelledby={titleId} aria-multiselectable="true" onKeyDown={onKeyDown}>
         <thead>
           <tr>

@@ -15,7 +15,7 @@ import { Star } from '../../pages/star'
 import { useDashboard } from '../context'
 import { openDialog } from '../dialogs'
 import { HOME_UID } from '../model'
-import { isEditable, toEditor } from '../toeditor'
+import { isEditable, openEditor } from '../openeditor'
 import { RefreshControl } from './refresh'
 import { TimePicker } from './timepicker'
 import chevronIcon from 'icon:chevron-down'
@@ -29,7 +29,7 @@ import zoomOutIcon from 'icon:zoom-out'
 function moreItems(model: ReturnType<typeof useDashboard>): MenuItem[] {
   const dashboard = model.session.dashboard.value
   return [
-    ...(isEditable(model) ? [{ label: t('edit.settings'), run: () => toEditor(model, { editview: 'settings' }) }] : []),
+    ...(isEditable(model) ? [{ label: t('edit.settings'), run: () => openEditor(model, { editview: 'settings' }) }] : []),
     ...(dashboard?.canEdit && dashboard.missingSources ? [{ label: t('sources.choose'), run: () => openDialog(model, 'sources') }] : []),
     { label: t('dash.kiosk'), keys: 'd k', run: () => model.change({ kiosk: '' }) },
     { label: t('dash.kioskFull'), run: () => model.change({ kiosk: 'full' }) },
@@ -99,7 +99,7 @@ export function Head(): JSX.Element | null {
       {!dashboard?.hideTimePicker && <span class="row hide-phone"><TimeControls /></span>}
       {mode === 'off' && <Button class="hide-phone" icon={shareIcon} label={t('share.open')} keys="d s" onClick={() => openDialog(model, 'share')} />}
       {mode === 'off' && model.uid !== HOME_UID && <ExportMenu />}
-      {mode === 'off' && isEditable(model) && <Button icon={pencilIcon} label={t('edit.edit')} keys="d e" onClick={() => toEditor(model)} />}
+      {mode === 'off' && isEditable(model) && <Button icon={pencilIcon} label={t('edit.edit')} keys="d e" onClick={() => openEditor(model)} />}
       {mode === 'off' && <Menu label={t('dash.more')} items={moreItems(model)} trigger={(button) => <Button {...button} kind="ghost" icon={moreIcon} name={t('dash.more')} />} />}
     </div>
   )

@@ -1,5 +1,5 @@
 import { withQuery } from '../../api/client'
-import type { DashboardModel } from '../model'
+import type { DashboardModel } from '../dashboardmodel'
 
 /** Where the options of a variable are asked for: those that the other choices and the range leave. */
 export function optionsPath({ uid, url, range }: DashboardModel, variable: string, asked: { search: string; label?: string | undefined }): string {

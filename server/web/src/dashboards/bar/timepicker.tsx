@@ -5,26 +5,12 @@ import { t } from '../../ui/i18n'
 import { later } from '../../ui/later'
 import { Popover } from '../../ui/popover'
 import { useDashboard } from '../context'
-import type { Instants, RangeText } from '../time/range'
 import { rangeTitle } from './rangewords'
+import type { TimeControl } from './timecontrol'
 import calendarIcon from 'icon:clock'
 import chevronIcon from 'icon:chevron-down'
 
 const useRangeChoice = later(() => import('./rangechoice'))
-
-/** The range that a picker shows and changes. */
-export type TimeControl = {
-  range: RangeText
-  instants: Instants
-  zone: string
-  /** 0 is Sunday */
-  weekStart: number
-  /** In place of the usual ones */
-  quickRanges?: (RangeText & { display?: string })[] | undefined
-  onRange(range: RangeText): void
-  /** Where the zone can be changed; `chosen` is empty for the default */
-  zoneChoice?: { chosen: string; onZone(zone: string): void }
-}
 
 /** A range in words, and behind it everything to change it. Needs no dashboard. `preload` fetches that code before it is opened. */
 export function RangePicker({ control, plain = false, preload = true }: { control: TimeControl; plain?: boolean; preload?: boolean }): JSX.Element {

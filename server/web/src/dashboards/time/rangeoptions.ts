@@ -1,4 +1,4 @@
-// Ranges to choose from: the usual, the recent and the copied.
+// Quick ranges, recently used ranges and ranges pasted from the clipboard.
 import type { RangeText } from './range'
 
 export const quickRanges: RangeText[] = [
@@ -22,18 +22,18 @@ export const quickRanges: RangeText[] = [
   { from: 'now/y', to: 'now' },
 ]
 
-/** The newest first, without doubles, at most `keep`. */
+/** Returns at most `keep` ranges, newest first and without duplicates. */
 export function rememberRange(recent: RangeText[], range: RangeText, keep = 6): RangeText[] {
   return [range, ...recent.filter((one) => one.from !== range.from || one.to !== range.to)].slice(0, keep)
 }
 
-/** Reads a copied range: `{"from":…,"to":…}` or two times with a separator. */
+/** Parses a copied range: `{"from":…,"to":…}` or two times with a separator. */
 export function parseClipboard(text: string): RangeText | null {
   try {
     const value: unknown = JSON.parse(text)
     if (value && typeof value === 'object' && 'from' in value && 'to' in value) return { from: String(value.from), to: String(value.to) }
   } catch {
-    /* not JSON: two times in a line */
+    /* Not JSON, so try two times on one line. */
   }
   const parts = text.trim().split(/\s+(?:to|–|—|-)\s+|\s*\.\.\s*|\s+(?=now)/)
   return parts.length === 2 && parts[0] && parts[1] ? { from: parts[0], to: parts[1] } : null

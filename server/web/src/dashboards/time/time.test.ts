@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { parseClipboard, quickRanges, rememberRange } from './offers'
+import { parseClipboard, quickRanges, rememberRange } from './rangeoptions'
 import { between, instantsText, lastSpan, rangeProblem, resolveRange, shareable, shift, zoomOut } from './range'
 import { tickText, timeTicks } from './ticks'
 import { addTime, resolveTime, startOf } from './timetext'

@@ -1,13 +1,13 @@
-// Panels and sections come, go and change places. Each function gives a new board.
-import { moved, objectAt, objectsAt, valueAt, withValue, type JsonObject } from '../json'
-import { headSteps, nextId, placeOf, withPanel, type Board } from './board'
-import { freePlace, withinGrid, type Box } from './boxes'
+// Adds, removes and moves panels and sections. Each function returns a new draft.
+import { moveItem, objectAt, objectsAt, valueAt, withValue, type JsonObject } from '../json'
+import { metadataSteps, nextId, positionOf, withPanel, type DashboardDraft } from './dashboarddraft'
+import { findFreePosition, clampToGrid, type Box } from './boxes'
 import { elementName, gridPosOf } from './classicrows'
 import {
-  appended,
+  appendToGrid,
   boxesOf,
   childrenOf,
-  flattened,
+  flattenLayouts,
   gridsIn,
   isGrid,
   itemsIn,
@@ -25,111 +25,117 @@ import {
   type Steps,
 } from './layout'
 
-export const withLayout = (board: Board, steps: Steps, change: (layout: JsonObject) => JsonObject): Board =>
-  withValue(board, steps, change(objectAt(board, steps)))
-export const nextName = (board: Board): string => elementName({ id: nextId(board) })
-export const boxOf = (board: Board, name: string): Box =>
-  boxesOf(placeOf(board, name)?.grid ?? {}).find((box) => box.name === name) ?? savedBox({})
+export const withLayout = (draft: DashboardDraft, steps: Steps, change: (layout: JsonObject) => JsonObject): DashboardDraft =>
+  withValue(draft, steps, change(objectAt(draft, steps)))
+export const nextName = (draft: DashboardDraft): string => elementName({ id: nextId(draft) })
+export const boxOf = (draft: DashboardDraft, name: string): Box =>
+  boxesOf(positionOf(draft, name)?.grid ?? {}).find((box) => box.name === name) ?? savedBox({})
 
-/** Into the first grid of a layout; rows or tabs without a section become a grid. */
-export function appendItem(board: Board, steps: Steps, item: JsonObject, size: Box): Board {
-  const [grid = { steps, layout: newLayout('GridLayout') }] = gridsIn(objectAt(board, steps), steps)
-  return withValue(board, grid.steps, appended(grid.layout, item, size))
+/** Appends to the first grid of a layout. A rows or tabs layout without sections becomes a grid. */
+export function appendItem(draft: DashboardDraft, steps: Steps, item: JsonObject, size: Box): DashboardDraft {
+  const [grid = { steps, layout: newLayout('GridLayout') }] = gridsIn(objectAt(draft, steps), steps)
+  return withValue(draft, grid.steps, appendToGrid(grid.layout, item, size))
 }
 
-/** The panel gets the name that `nextName` gave before. */
-export function addPanel(board: Board, steps: Steps, panel: JsonObject): Board {
-  const name = nextName(board)
-  return withPanel(appendItem(board, steps, newItem(name), withinGrid(gridPosOf(panel))), name, { ...panel, id: nextId(board) })
+/** The panel gets the name that `nextName` returns before this call. */
+export function addPanel(draft: DashboardDraft, steps: Steps, panel: JsonObject): DashboardDraft {
+  const name = nextName(draft)
+  return withPanel(appendItem(draft, steps, newItem(name), clampToGrid(gridPosOf(panel))), name, { ...panel, id: nextId(draft) })
 }
 
-function unplaced(board: Board, name: string): Board {
-  const place = placeOf(board, name)
-  return place ? withValue(board, place.gridSteps, withoutItem(place.grid, name)) : board
+function removeFromLayout(draft: DashboardDraft, name: string): DashboardDraft {
+  const place = positionOf(draft, name)
+  return place ? withValue(draft, place.gridSteps, withoutItem(place.grid, name)) : draft
 }
 
-/** Drops those of the named panels that stand nowhere. */
-function swept(board: Board, names: string[]): Board {
+/** Removes those of the named panels that no layout references. */
+function removeUnusedPanels(draft: DashboardDraft, names: string[]): DashboardDraft {
   const gone = new Set(names)
-  for (const item of itemsIn(board.layout)) gone.delete(nameOf(item))
-  return { ...board, elements: Object.fromEntries(Object.entries(board.elements).filter(([name]) => !gone.has(name))) }
+  for (const item of itemsIn(draft.layout)) gone.delete(nameOf(item))
+  return { ...draft, elements: Object.fromEntries(Object.entries(draft.elements).filter(([name]) => !gone.has(name))) }
 }
 
-export const removePanel = (board: Board, name: string): Board => swept(unplaced(board, name), [name])
+export const removePanel = (draft: DashboardDraft, name: string): DashboardDraft =>
+  removeUnusedPanels(removeFromLayout(draft, name), [name])
 
-/** To a place in a grid; without one, to the end of a layout. */
-export function movePanel(board: Board, name: string, steps: Steps, box?: Box): Board {
-  const place = placeOf(board, name)
-  if (!place) return board
-  if (!box) return appendItem(unplaced(board, name), steps, place.item, boxOf(board, name))
-  return withLayout(objectAt(board, steps) === place.grid ? board : unplaced(board, name), steps, (grid) => withItem(grid, place.item, box))
+/** Moves a panel to `box` in a grid or, without `box`, to the end of a layout. */
+export function movePanel(draft: DashboardDraft, name: string, steps: Steps, box?: Box): DashboardDraft {
+  const place = positionOf(draft, name)
+  if (!place) return draft
+  if (!box) return appendItem(removeFromLayout(draft, name), steps, place.item, boxOf(draft, name))
+  return withLayout(objectAt(draft, steps) === place.grid ? draft : removeFromLayout(draft, name), steps, (grid) =>
+    withItem(grid, place.item, box),
+  )
 }
 
-export function withElementCopy(board: Board, name: string, id: number): Board {
+export function withElementCopy(draft: DashboardDraft, name: string, id: number): DashboardDraft {
   const copy = elementName({ id })
-  return withValue(withValue(board, ['elements', copy], objectAt(board.elements, [name])), [...headSteps(board, copy), 'id'], id)
+  return withValue(withValue(draft, ['elements', copy], objectAt(draft.elements, [name])), [...metadataSteps(draft, copy), 'id'], id)
 }
 
-export function duplicatePanel(board: Board, name: string): Board {
-  const [place, own] = [placeOf(board, name), boxOf(board, name)]
-  if (!place) return board
-  const free = freePlace(boxesOf(place.grid), own, own)
+export function duplicatePanel(draft: DashboardDraft, name: string): DashboardDraft {
+  const [place, own] = [positionOf(draft, name), boxOf(draft, name)]
+  if (!place) return draft
+  const free = findFreePosition(boxesOf(place.grid), own, own)
   const grid = withItem(
     place.grid,
-    withValue(place.item, 'spec.element.name', nextName(board)),
+    withValue(place.item, 'spec.element.name', nextName(draft)),
     free.y === own.y ? free : { ...own, y: own.y + own.h },
   )
-  return withValue(withElementCopy(board, name, nextId(board)), place.gridSteps, grid)
+  return withValue(withElementCopy(draft, name, nextId(draft)), place.gridSteps, grid)
 }
 
-/** What a layout of another kind held becomes its first section: a row without a header, or a tab. */
-export function addSection(board: Board, steps: Steps, kind: SectionKind, titleOf: (count: number) => string): Board {
-  return withLayout(board, steps, (layout) => {
+/** If the layout is of another kind, its content becomes the first section: a row without a header, or a tab. */
+export function addSection(draft: DashboardDraft, steps: Steps, kind: SectionKind, titleOf: (count: number) => string): DashboardDraft {
+  return withLayout(draft, steps, (layout) => {
     const first = newSection(kind, { ...(kind === 'RowsLayout' ? { title: '', hideHeader: true } : { title: titleOf(1) }), layout })
     const outer = kindOf(layout) === kind ? layout : newLayout(kind, childrenOf(layout).length > 0 ? [first] : [])
     const title = titleOf(childrenOf(outer).filter((section) => !valueAt(section, 'spec.hideHeader')).length + 1)
-    const inner = withChildren(board.isV2 ? objectAt(board.rest, 'preferences.layout') : {}, [])
+    const inner = withChildren(draft.isV2 ? objectAt(draft.rest, 'preferences.layout') : {}, [])
     return withChildren(outer, [
       ...childrenOf(outer),
-      newSection(kind, { ...(board.isV2 ? {} : { id: nextId(board) }), title, layout: inner }),
+      newSection(kind, { ...(draft.isV2 ? {} : { id: nextId(draft) }), title, layout: inner }),
     ])
   })
 }
 
-export const moveSection = (board: Board, steps: Steps, from: number, to: number): Board =>
-  withLayout(board, steps, (layout) => withChildren(layout, moved(childrenOf(layout), from, to)))
+export const moveSection = (draft: DashboardDraft, steps: Steps, from: number, to: number): DashboardDraft =>
+  withLayout(draft, steps, (layout) => withChildren(layout, moveItem(childrenOf(layout), from, to)))
 
-const withSections = (board: Board, steps: Steps, sections: JsonObject[]): Board =>
-  withLayout(board, steps, (layout) => (sections.length > 0 ? withChildren(layout, sections) : newLayout('GridLayout')))
+const withSections = (draft: DashboardDraft, steps: Steps, sections: JsonObject[]): DashboardDraft =>
+  withLayout(draft, steps, (layout) => (sections.length > 0 ? withChildren(layout, sections) : newLayout('GridLayout')))
 
-export function removeSection(board: Board, steps: Steps, at: number): Board {
-  const sections = childrenOf(objectAt(board, steps))
-  return swept(withSections(board, steps, sections.toSpliced(at, 1)), itemsIn(objectAt(sections[at], 'spec.layout')).map(nameOf))
+export function removeSection(draft: DashboardDraft, steps: Steps, at: number): DashboardDraft {
+  const sections = childrenOf(objectAt(draft, steps))
+  return removeUnusedPanels(
+    withSections(draft, steps, sections.toSpliced(at, 1)),
+    itemsIn(objectAt(sections[at], 'spec.layout')).map(nameOf),
+  )
 }
 
-/** Removes a section; its panels and variables go to its neighbour, or to what holds it. */
-export function dissolveSection(board: Board, steps: Steps, at: number): Board {
-  const sections = childrenOf(objectAt(board, steps))
+/** Removes a section and moves its panels and variables to the adjacent section or the parent. */
+export function dissolveSection(draft: DashboardDraft, steps: Steps, at: number): DashboardDraft {
+  const sections = childrenOf(objectAt(draft, steps))
   const [own, left] = [objectAt(sections[at], 'spec'), sections.toSpliced(at, 1)]
-  const inherit = (heir: JsonObject): JsonObject => {
-    const known = objectsAt(heir, 'variables')
+  const inherit = (recipient: JsonObject): JsonObject => {
+    const known = objectsAt(recipient, 'variables')
     const more = objectsAt(own, 'variables').filter(
       (one) => !known.some((other) => valueAt(other, 'spec.name') === valueAt(one, 'spec.name')),
     )
-    return more.length > 0 ? { ...heir, variables: [...known, ...more] } : heir
+    return more.length > 0 ? { ...recipient, variables: [...known, ...more] } : recipient
   }
   if (left.length === 0)
-    return withLayout(withValue(board, steps, objectAt(own, 'layout')), steps.length > 1 ? steps.slice(0, -1) : ['rest'], inherit)
-  const heirAt = Math.max(0, at - 1)
-  const heir = inherit(objectAt(left[heirAt], 'spec'))
-  const grid = gridsIn(objectAt(heir, 'layout')).at(-1) ?? { steps: ['layout'], layout: {} }
-  const joined = withChildren(grid.layout, childrenOf(flattened([grid.layout, objectAt(own, 'layout')], kindOf(grid.layout))))
-  return withSections(board, steps, withValue(left, [heirAt, 'spec'], withValue(heir, grid.steps, joined)))
+    return withLayout(withValue(draft, steps, objectAt(own, 'layout')), steps.length > 1 ? steps.slice(0, -1) : ['rest'], inherit)
+  const recipientIndex = Math.max(0, at - 1)
+  const section = inherit(objectAt(left[recipientIndex], 'spec'))
+  const grid = gridsIn(objectAt(section, 'layout')).at(-1) ?? { steps: ['layout'], layout: {} }
+  const joined = withChildren(grid.layout, childrenOf(flattenLayouts([grid.layout, objectAt(own, 'layout')], kindOf(grid.layout))))
+  return withSections(draft, steps, withValue(left, [recipientIndex, 'spec'], withValue(section, grid.steps, joined)))
 }
 
-/** A layout with copies in place of some of its panels, and the board that has them. */
-function withCopies(board: Board, original: JsonObject, isCopied: (name: string) => boolean): [Board, JsonObject] {
-  let [next, id] = [board, nextId(board)]
+/** Replaces the selected panels of a layout with copies. Returns the new layout and the draft that contains the copies. */
+function withCopies(draft: DashboardDraft, original: JsonObject, isCopied: (name: string) => boolean): [DashboardDraft, JsonObject] {
+  let [next, id] = [draft, nextId(draft)]
   const copyOf = (item: JsonObject): JsonObject => {
     if (!isCopied(nameOf(item))) return item
     next = withElementCopy(next, nameOf(item), id)
@@ -139,21 +145,21 @@ function withCopies(board: Board, original: JsonObject, isCopied: (name: string)
   return [next, layout]
 }
 
-/** Schema v2 lets a panel stand in several places; each further place gets a copy. The very same board if there is none. */
-export function placedOnce(board: Board): Board {
+/** Schema v2 allows a panel to appear in several positions; each additional one gets a copy. Returns the same object if there is none. */
+export function copySharedPanels(draft: DashboardDraft): DashboardDraft {
   const seen = new Set<string>()
-  const [next, layout] = withCopies(board, board.layout, (name) => name in board.elements && (seen.has(name) || !seen.add(name)))
-  return next === board ? board : { ...next, layout }
+  const [next, layout] = withCopies(draft, draft.layout, (name) => name in draft.elements && (seen.has(name) || !seen.add(name)))
+  return next === draft ? draft : { ...next, layout }
 }
 
-export function duplicateSection(board: Board, steps: Steps, at: number, title: string): Board {
-  const sections = childrenOf(objectAt(board, steps))
+export function duplicateSection(draft: DashboardDraft, steps: Steps, at: number, title: string): DashboardDraft {
+  const sections = childrenOf(objectAt(draft, steps))
   const spec = objectAt(sections[at], 'spec')
-  const [next, layout] = withCopies(board, objectAt(spec, 'layout'), () => true)
+  const [next, layout] = withCopies(draft, objectAt(spec, 'layout'), () => true)
   const id = nextId(next)
   return withSections(
     next,
     steps,
-    sections.toSpliced(at + 1, 0, { ...sections[at], spec: { ...spec, ...(board.isV2 ? {} : { id }), title, layout } }),
+    sections.toSpliced(at + 1, 0, { ...sections[at], spec: { ...spec, ...(draft.isV2 ? {} : { id }), title, layout } }),
   )
 }

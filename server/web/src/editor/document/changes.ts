@@ -1,18 +1,18 @@
-// What differs between two dashboards of the same form, by panel, section, variable, annotation and link.
+// Compares two dashboards of the same schema by panel, section, variable, annotation and link.
 import { msg, t, type PlainId } from '../../ui/i18n'
-import { isObject, isSame, objectAt, textAt, valueAt, withValue, type Json, type JsonObject } from '../json'
-import { annotationListing, boardOf, entriesOf, linkListing, variableListing, type Board } from './board'
+import { isObject, isDeepEqual, objectAt, textAt, valueAt, withValue, type Json, type JsonObject } from '../json'
+import { annotationListing, toDraft, entriesOf, linkListing, variableListing, type DashboardDraft } from './dashboarddraft'
 import { boxesOf, childrenOf, childSteps, gridsIn, isGrid, layoutsIn, nameOf } from './layout'
-import { identityOf, isReordered, keyed } from './merge'
-import { panelTitle, pathText, placeTitle } from './names'
-import { withoutPlaces } from './rebase'
+import { identityOf, isReordered, byIdentity } from './merge'
+import { panelTitle, pathText, sectionPathTitle } from './names'
+import { withoutGridPos } from './rebase'
 
 export type Difference = { path: string; before: Json | undefined; after: Json | undefined }
 export type Change = { noun: PlainId; title: string; verb: 'added' | 'removed' | 'changed' | 'moved'; differences: Difference[] }
 type Part = { noun: PlainId; title: string; content: JsonObject; place?: string }
 
 export function differences(before: Json | undefined, after: Json | undefined, path: string[] = []): Difference[] {
-  if (isSame(before, after)) return []
+  if (isDeepEqual(before, after)) return []
   const whole = [{ path: pathText(path), before, after }]
   if (isObject(before ?? {}) && isObject(after ?? {})) {
     const inner = Object.keys({ ...objectAt(before), ...objectAt(after) }).flatMap((name) =>
@@ -21,7 +21,9 @@ export function differences(before: Json | undefined, after: Json | undefined, p
     return inner.length > 0 ? inner : whole
   }
   const lists = [before ?? [], after ?? []].map((list) =>
-    Array.isArray(list) && list.every(isObject) ? (keyed(list) ?? new Map(list.map((entry, at) => [String(at + 1), entry]))) : undefined,
+    Array.isArray(list) && list.every(isObject)
+      ? (byIdentity(list) ?? new Map(list.map((entry, at) => [String(at + 1), entry])))
+      : undefined,
   )
   const [old, now] = lists
   if (!old || !now) return whole
@@ -29,27 +31,27 @@ export function differences(before: Json | undefined, after: Json | undefined, p
   return [...order, ...differences(Object.fromEntries(old), Object.fromEntries(now), path)]
 }
 
-function panelParts(board: Board): [string, Part][] {
+function panelParts(draft: DashboardDraft): [string, Part][] {
   const places = new Map<string, { place: string; rules: JsonObject }>()
-  for (const { layout, steps } of gridsIn(board.layout)) {
+  for (const { layout, steps } of gridsIn(draft.layout)) {
     const items = new Map(childrenOf(layout).map((item) => [nameOf(item), item]))
     for (const { name, x, y, w, h } of boxesOf(layout)) {
       const { x: _x, y: _y, width: _width, height: _height, element: _element, ...rules } = objectAt(items.get(name), 'spec')
-      places.set(name, { place: t('edit.placeOf', placeTitle(board, steps), x + 1, y + 1, w, h), rules })
+      places.set(name, { place: t('edit.placeOf', sectionPathTitle(draft, steps), x + 1, y + 1, w, h), rules })
     }
   }
-  return Object.entries(board.elements).map(([name, element]) => [
+  return Object.entries(draft.elements).map(([name, element]) => [
     `panel ${name}`,
     {
       noun: msg('edit.panel'),
-      title: panelTitle(board, name),
+      title: panelTitle(draft, name),
       content: { ...objectAt(element), ...places.get(name)?.rules },
       place: places.get(name)?.place ?? '',
     },
   ])
 }
 
-/** A layout with the names of its sections in place of what it holds. */
+/** Returns the layout with its content replaced by the names of its sections. */
 const outline = (layout: JsonObject): JsonObject =>
   withValue(
     layout,
@@ -61,32 +63,32 @@ const outline = (layout: JsonObject): JsonObject =>
           .filter(Boolean),
   )
 
-function sectionParts(board: Board): [string, Part][] {
-  return layoutsIn(board.layout)
+function sectionParts(draft: DashboardDraft): [string, Part][] {
+  return layoutsIn(draft.layout)
     .slice(1)
     .flatMap(({ layout, steps }): [string, Part][] => {
-      const [spec, title] = [objectAt(board, steps.slice(0, -1)), placeTitle(board, steps)]
-      if (!board.isV2 && spec['hideHeader']) return []
+      const [spec, title] = [objectAt(draft, steps.slice(0, -1)), sectionPathTitle(draft, steps)]
+      if (!draft.isV2 && spec['hideHeader']) return []
       const noun = steps.at(-4) === 'tabs' ? msg('edit.tab') : msg('edit.row')
       return [[`${noun} ${textAt(spec, 'id') || title}`, { noun, title, content: { ...spec, layout: outline(layout) } }]]
     })
 }
 
 function partsOf(json: JsonObject): Map<string, Part> {
-  const board = withoutPlaces(boardOf(json))
-  const parts = [...panelParts(board), ...sectionParts(board)]
-  let left = board
+  const draft = withoutGridPos(toDraft(json))
+  const parts = [...panelParts(draft), ...sectionParts(draft)]
+  let left = draft
   for (const [noun, listing] of [
-    [msg('edit.variable'), variableListing(board)],
-    [msg('edit.annotation'), annotationListing(board)],
+    [msg('edit.variable'), variableListing(draft)],
+    [msg('edit.annotation'), annotationListing(draft)],
     [msg('edit.link'), linkListing],
   ] as const) {
-    const entries = entriesOf(board, listing)
+    const entries = entriesOf(draft, listing)
     for (const content of entries) parts.push([`${noun} ${identityOf(content)}`, { noun, title: identityOf(content), content }])
     left = withValue(left, listing.steps, entries.map(identityOf))
   }
   const named = new Map<string, Part>([
-    ['', { noun: msg('edit.settings'), title: '', content: { ...left.rest, layout: outline(board.layout) } }],
+    ['', { noun: msg('edit.settings'), title: '', content: { ...left.rest, layout: outline(draft.layout) } }],
   ])
   const counts = new Map<string, number>()
   for (const [key, part] of parts) {

@@ -1,5 +1,5 @@
-// The list `panels` of a classic dashboard as a layout of rows, and back. Panels that stand under no row get a section without a header.
-import { isSame, objectAt, objectsAt, textAt, valueAt, withValue, type JsonObject } from '../json'
+// Converts between the `panels` array of a classic dashboard and a rows layout. Panels outside any row get a section without a header.
+import { isDeepEqual, objectAt, objectsAt, textAt, valueAt, withValue, type JsonObject } from '../json'
 import { bottomOf, COLUMNS, readingOrder, type Box } from './boxes'
 import { childrenOf, gridItem, nameOf, newItem, newLayout, newSection, numberAt, savedBox } from './layout'
 
@@ -15,11 +15,11 @@ export const gridPosOf = (panel: JsonObject): Box => ({
   w: numberAt(panel, 'gridPos.w', 12),
   h: numberAt(panel, 'gridPos.h', 8),
 })
-const byPlace = (a: JsonObject, b: JsonObject): number => readingOrder(gridPosOf(a), gridPosOf(b))
+const byPosition = (a: JsonObject, b: JsonObject): number => readingOrder(gridPosOf(a), gridPosOf(b))
 
 function groupsOf(json: JsonObject): Group[] {
   const groups: Group[] = [{ panels: [] }]
-  for (const panel of objectsAt(json, 'panels').toSorted(byPlace)) {
+  for (const panel of objectsAt(json, 'panels').toSorted(byPosition)) {
     if (isRow(panel)) groups.push({ row: panel, panels: objectsAt(panel, 'panels').filter((inner) => !isRow(inner)) })
     else if (groups.at(-1)?.row?.['collapsed'] === true) groups.push({ panels: [panel] })
     else groups.at(-1)?.panels.push(panel)
@@ -42,8 +42,8 @@ function sectionOf({ row, panels }: Group): JsonObject {
 
 export const rowsOf = (json: JsonObject): JsonObject => newLayout('RowsLayout', groupsOf(json).map(sectionOf))
 
-const placed = (panel: JsonObject, box: Box): JsonObject =>
-  panel['gridPos'] && isSame(gridPosOf(panel), box) ? panel : { ...panel, gridPos: { ...objectAt(panel, 'gridPos'), ...box } }
+const positionPanels = (panel: JsonObject, box: Box): JsonObject =>
+  panel['gridPos'] && isDeepEqual(gridPosOf(panel), box) ? panel : { ...panel, gridPos: { ...objectAt(panel, 'gridPos'), ...box } }
 
 function rowOf(spec: JsonObject, saved: JsonObject | undefined, y: number, hidden: JsonObject[]): JsonObject {
   let row = saved ?? { id: spec['id'], type: 'row', title: '', collapsed: false, gridPos: { x: 0, y, w: COLUMNS, h: 1 }, panels: [] }
@@ -51,24 +51,24 @@ function rowOf(spec: JsonObject, saved: JsonObject | undefined, y: number, hidde
   if (textAt(row, 'repeat') !== textAt(spec, 'repeat.value')) row = withValue(row, 'repeat', textAt(spec, 'repeat.value') || undefined)
   if (Boolean(row['collapsed']) !== Boolean(spec['collapse'])) row = { ...row, collapsed: spec['collapse'] === true }
   if (hidden.length + objectsAt(row, 'panels').length > 0) row = { ...row, panels: hidden }
-  return placed(row, { ...gridPosOf(row), y })
+  return positionPanels(row, { ...gridPosOf(row), y })
 }
 
-/** The panels where they are, with their newer contents. */
-const renewed = (panels: JsonObject[], elements: JsonObject): JsonObject[] =>
+/** Updates the content of the panels and keeps their positions. */
+const updatePanelContents = (panels: JsonObject[], elements: JsonObject): JsonObject[] =>
   panels.map((panel) => {
     if (!isRow(panel)) return withValue(objectAt(elements, [elementName(panel)]), 'gridPos', panel['gridPos'])
-    return objectsAt(panel, 'panels').length > 0 ? { ...panel, panels: renewed(objectsAt(panel, 'panels'), elements) } : panel
+    return objectsAt(panel, 'panels').length > 0 ? { ...panel, panels: updatePanelContents(objectsAt(panel, 'panels'), elements) } : panel
   })
 
-/** Sections above the first that changed keep the places that `before` gave them. */
+/** Sections above the first changed section keep their positions from `before`. */
 export function panelsOf(layout: JsonObject, elements: JsonObject, before: JsonObject): JsonObject[] {
   const [groups, sections] = [groupsOf(before), childrenOf(layout)]
-  const firstChanged = groups.findIndex((group, at) => !isSame(sectionOf(group), sections[at]))
+  const firstChanged = groups.findIndex((group, at) => !isDeepEqual(sectionOf(group), sections[at]))
   const same = firstChanged < 0 ? groups.length : firstChanged
-  const staying = new Set(groups.slice(0, same).flatMap((group) => [group.row, ...group.panels]))
-  const list = renewed(
-    objectsAt(before, 'panels').filter((panel) => staying.has(panel)),
+  const unmoved = new Set(groups.slice(0, same).flatMap((group) => [group.row, ...group.panels]))
+  const list = updatePanelContents(
+    objectsAt(before, 'panels').filter((panel) => unmoved.has(panel)),
     elements,
   )
   const rows = new Map(groups.map(({ row }) => [row?.['id'], row]))
@@ -78,7 +78,7 @@ export function panelsOf(layout: JsonObject, elements: JsonObject, before: JsonO
     const hasHeader = valueAt(spec, 'hideHeader') !== true
     const top = y + Number(hasHeader)
     const panels = childrenOf(objectAt(spec, 'layout')).map((item) =>
-      placed(objectAt(elements, [nameOf(item)]), { ...savedBox(item), y: savedBox(item).y + top }),
+      positionPanels(objectAt(elements, [nameOf(item)]), { ...savedBox(item), y: savedBox(item).y + top }),
     )
     const [hidden, shown] = spec['collapse'] === true ? [panels, []] : [[], panels]
     if (hasHeader) list.push(rowOf(spec, rows.get(spec['id']), y, hidden))
@@ -88,7 +88,7 @@ export function panelsOf(layout: JsonObject, elements: JsonObject, before: JsonO
   return list
 }
 
-/** Whether each panel has an id of its own and a place; others are upgraded before they are edited. */
+/** Whether every panel has a unique id and a position. Other dashboards are upgraded before editing. */
 export function isArrangeable(json: JsonObject): boolean {
   const panels = allPanels(json)
   const isPlain = (panel: JsonObject): boolean =>

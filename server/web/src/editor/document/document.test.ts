@@ -8,19 +8,19 @@ import {
   duplicateSection,
   movePanel,
   moveSection,
-  placedOnce,
+  copySharedPanels,
   removePanel,
   removeSection,
 } from './arranging'
-import { boardOf, jsonOf, panelOf, withPanel, type Board } from './board'
+import { toDraft, toDashboardJson, panelOf, withPanel, type DashboardDraft } from './dashboarddraft'
 import { changesBetween } from './changes'
 import { gridItem, newItem, newLayout } from './layout'
 import { panelLens, variableLens } from './lenses'
-import { rebased } from './rebase'
-import { usersOfResults, withUsesRenamed } from './references'
+import { rebaseDashboard } from './rebase'
+import { dependentPanels, withReferencesRenamed } from './references'
 import { schemaProblems } from './schema'
 
-type Edit = (board: Board) => Board
+type Edit = (draft: DashboardDraft) => DashboardDraft
 
 const panel = (id: number, title: string, x: number, y: number): JsonObject => ({
   id,
@@ -42,23 +42,26 @@ const CLASSIC = {
   panels: [panel(2, 'b', 12, 0), panel(1, 'a', 0, 0), row(3, 'R', 4), panel(4, 'c', 0, 5), row(5, 'S', 9, [panel(6, 'd', 0, 70)])],
 }
 const grid = (at: number) => ['layout', 'spec', 'rows', at, 'spec', 'layout']
-const edited = (edit: Edit, json: JsonObject = CLASSIC): JsonObject => jsonOf(edit(boardOf(json)), json)
+const edited = (edit: Edit, json: JsonObject = CLASSIC): JsonObject => toDashboardJson(edit(toDraft(json)), json)
 const set =
   (name: string, path: string, value: string): Edit =>
-  (board) =>
-    withPanel(board, name, withValue(panelOf(board, name), path, value))
+  (draft) =>
+    withPanel(draft, name, withValue(panelOf(draft, name), path, value))
 const add =
   (title: string, at = 1): Edit =>
-  (board) =>
-    addPanel(board, grid(at), panel(0, title, 0, 0))
-/** `title@x,y`, with what a closed row holds in brackets */
-const plan = (json: JsonObject): string =>
+  (draft) =>
+    addPanel(draft, grid(at), panel(0, title, 0, 0))
+/** Formats panels as `title@x,y`, with the panels of a collapsed row in brackets. */
+const describeLayout = (json: JsonObject): string =>
   objectsAt(json, 'panels')
-    .map((one) => `${one['title']}@${valueAt(one, 'gridPos.x')},${valueAt(one, 'gridPos.y')}${one['collapsed'] ? `[${plan(one)}]` : ''}`)
+    .map(
+      (one) =>
+        `${one['title']}@${valueAt(one, 'gridPos.x')},${valueAt(one, 'gridPos.y')}${one['collapsed'] ? `[${describeLayout(one)}]` : ''}`,
+    )
     .join(' ')
 
 describe('a classic dashboard', () => {
-  it('changes in nothing but what was edited', () => {
+  it('changes only where it was edited', () => {
     expect(edited(set('panel-6', 'title', 'e'))).toEqual(withValue(CLASSIC, 'panels.4.panels.0.title', 'e'))
   })
 
@@ -66,26 +69,26 @@ describe('a classic dashboard', () => {
     ['takes a new panel beside the last', add('n'), 'b@12,0 a@0,0 R@0,4 c@0,5 n@12,5 S@0,9[d@0,10]'],
     [
       'pushes down what a panel is put on',
-      (board) => movePanel(board, 'panel-1', grid(0), { x: 12, y: 0, w: 12, h: 4 }),
+      (draft) => movePanel(draft, 'panel-1', grid(0), { x: 12, y: 0, w: 12, h: 4 }),
       'a@12,0 b@12,4 R@0,8 c@0,9 S@0,13[d@0,14]',
     ],
-    ['takes a panel into a closed row', (board) => movePanel(board, 'panel-4', grid(2)), 'b@12,0 a@0,0 R@0,4 S@0,5[d@0,6 c@12,6]'],
+    ['takes a panel into a closed row', (draft) => movePanel(draft, 'panel-4', grid(2)), 'b@12,0 a@0,0 R@0,4 S@0,5[d@0,6 c@12,6]'],
     [
       'puts a duplicate below where there is no room beside',
-      (board) => duplicatePanel(board, 'panel-1'),
+      (draft) => duplicatePanel(draft, 'panel-1'),
       'a@0,0 b@12,0 a@0,4 R@0,8 c@0,9 S@0,13[d@0,14]',
     ],
-    ['moves a row with its panels', (board) => moveSection(board, ['layout'], 2, 1), 'b@12,0 a@0,0 S@0,4[d@0,5] R@0,5 c@0,6'],
-    ['keeps the panels of a dissolved row', (board) => dissolveSection(board, ['layout'], 2), 'b@12,0 a@0,0 R@0,4 c@0,5 d@0,9'],
-    ['duplicates a row', (board) => duplicateSection(board, ['layout'], 1, 'Q'), 'b@12,0 a@0,0 R@0,4 c@0,5 Q@0,9 c@0,10 S@0,14[d@0,15]'],
+    ['moves a row with its panels', (draft) => moveSection(draft, ['layout'], 2, 1), 'b@12,0 a@0,0 S@0,4[d@0,5] R@0,5 c@0,6'],
+    ['keeps the panels of a dissolved row', (draft) => dissolveSection(draft, ['layout'], 2), 'b@12,0 a@0,0 R@0,4 c@0,5 d@0,9'],
+    ['duplicates a row', (draft) => duplicateSection(draft, ['layout'], 1, 'Q'), 'b@12,0 a@0,0 R@0,4 c@0,5 Q@0,9 c@0,10 S@0,14[d@0,15]'],
   ])('%s', (_, edit, expected) => {
-    expect(plan(edited(edit))).toBe(expected)
+    expect(describeLayout(edited(edit))).toBe(expected)
     expect(schemaProblems(edited(edit))).toEqual([])
   })
 
-  it('renames the uses of a variable, and not those of a longer name', () => {
-    const json = edited((board) =>
-      withUsesRenamed(set('panel-6', 'title', '$job ${job:csv} [[job]] $jobs')(board), undefined, 'job', 'app'),
+  it('renames the references to a variable, but not those to a longer name', () => {
+    const json = edited((draft) =>
+      withReferencesRenamed(set('panel-6', 'title', '$job ${job:csv} [[job]] $jobs')(draft), undefined, 'job', 'app'),
     )
     expect(valueAt(json, 'panels.4.panels.0.title')).toBe('$app ${app:csv} [[app]] $jobs')
   })
@@ -97,7 +100,7 @@ describe('a classic dashboard', () => {
   })
 })
 
-describe('a dashboard of schema v2', () => {
+describe('a schema v2 dashboard', () => {
   const QUERY = 'spec.data.spec.queries.0.spec.query'
   const element = withValue(withValue(panelLens.write(panel(1, 'a', 0, 0)), `${QUERY}.labels`, { later: 'yes' }), 'spec.links', null)
   const V2 = {
@@ -106,23 +109,23 @@ describe('a dashboard of schema v2', () => {
     layout: newLayout('GridLayout', [gridItem(newItem('cpu'), { x: 0, y: 0, w: 12, h: 4 })]),
   }
 
-  it('keeps what the classic notation has no place for', () => {
+  it('keeps fields that the classic schema cannot represent', () => {
     expect(edited(set('cpu', 'targets.0.expr', 'down'), V2)).toEqual(withValue(V2, `elements.cpu.${QUERY}.spec.expr`, 'down'))
   })
 
-  it('has the repeat of a panel in its layout', () => {
+  it("stores a panel's repeat options in the layout", () => {
     expect(edited(set('cpu', 'repeat', 'job'), V2)).toEqual(
       withValue(V2, 'layout.spec.items.0.spec.repeat', { mode: 'variable', value: 'job' }),
     )
   })
 
-  it('gets a copy of a panel for its second place', () => {
-    const once = edited(placedOnce, { ...V2, layout: newLayout('AutoGridLayout', [newItem('cpu'), newItem('cpu')]) })
+  it('copies a panel that appears in a second position', () => {
+    const once = edited(copySharedPanels, { ...V2, layout: newLayout('AutoGridLayout', [newItem('cpu'), newItem('cpu')]) })
     expect(once['layout']).toEqual(newLayout('AutoGridLayout', [newItem('cpu'), newItem('panel-2')]))
     expect(once['elements']).toEqual({ cpu: element, 'panel-2': withValue(element, 'spec.id', 2) })
   })
 
-  it('writes variables in its own words', () => {
+  it('writes variables in the v2 format', () => {
     const classic = {
       type: 'query',
       name: 'job',
@@ -139,27 +142,27 @@ describe('a dashboard of schema v2', () => {
     expect(variableLens.read({ ...written })).toEqual(classic)
   })
 
-  it('is wrong where its layout names a panel that it lacks', () => {
-    expect(schemaProblems({ ...V2, elements: {} })).toEqual(['elements.cpu is missing: expected the panel that the layout names.'])
+  it('is invalid if its layout references a missing panel', () => {
+    expect(schemaProblems({ ...V2, elements: {} })).toEqual(['elements.cpu is missing: expected the panel that the layout refers to.'])
   })
 
-  it('merges a new tab with a new panel of somebody else, whichever layout holds', () => {
-    const mine = edited((board) => addSection(board, ['layout'], 'TabsLayout', String), V2)
-    const theirs = edited((board) => addPanel(board, ['layout'], panel(0, 'n', 0, 0)), V2)
+  it("merges a new tab with another user's new panel, whichever layout is chosen", () => {
+    const mine = edited((draft) => addSection(draft, ['layout'], 'TabsLayout', String), V2)
+    const theirs = edited((draft) => addPanel(draft, ['layout'], panel(0, 'n', 0, 0)), V2)
     expect(
       objectsAt(
-        rebased(V2, mine, theirs, (conflict) => conflict.mine),
+        rebaseDashboard(V2, mine, theirs, (conflict) => conflict.mine),
         'layout.spec.tabs.0.spec.layout.spec.items',
       ),
     ).toHaveLength(2)
   })
 })
 
-describe('the changes of two people', () => {
+describe('concurrent changes by two users', () => {
   const newRow =
     (title: string): Edit =>
-    (board) =>
-      addSection(board, ['layout'], 'RowsLayout', () => title)
+    (draft) =>
+      addSection(draft, ['layout'], 'RowsLayout', () => title)
 
   it.each<[string, Edit, Edit, string, string[]]>([
     ['two new panels of one id both stay', add('m'), add('t'), 'b@12,0 a@0,0 R@0,4 c@0,5 t@12,5 m@12,9 S@0,13[d@0,14]', []],
@@ -168,7 +171,7 @@ describe('the changes of two people', () => {
     [
       'a panel is renamed and moved',
       set('panel-4', 'title', 'm'),
-      (board) => movePanel(board, 'panel-4', grid(2)),
+      (draft) => movePanel(draft, 'panel-4', grid(2)),
       'b@12,0 a@0,0 R@0,4 S@0,5[d@0,6 m@12,6]',
       [],
     ],
@@ -182,39 +185,44 @@ describe('the changes of two people', () => {
     [
       'a removed panel that is kept returns to its row',
       set('panel-4', 'title', 'm'),
-      (board) => removePanel(board, 'panel-4'),
+      (draft) => removePanel(draft, 'panel-4'),
       'b@12,0 a@0,0 R@0,4 m@0,5 S@0,9[d@0,10]',
       ['elements.panel-4'],
     ],
     [
       'a new panel outlives its row',
-      (board) => removeSection(board, ['layout'], 2),
+      (draft) => removeSection(draft, ['layout'], 2),
       add('t', 2),
       'a@0,0 b@12,0 t@0,4 R@0,8 c@0,9',
       ['layout.spec.rows.5'],
     ],
   ])('%s', (_, mine, theirs, expected, conflicts) => {
-    const asked: string[] = []
-    const both = rebased(CLASSIC, edited(mine), edited(theirs), (conflict) => (asked.push(conflict.path.join('.')), conflict.mine))
-    expect([plan(both), asked, schemaProblems(both)]).toEqual([expected, conflicts, []])
+    const conflictPaths: string[] = []
+    const both = rebaseDashboard(
+      CLASSIC,
+      edited(mine),
+      edited(theirs),
+      (conflict) => (conflictPaths.push(conflict.path.join('.')), conflict.mine),
+    )
+    expect([describeLayout(both), conflictPaths, schemaProblems(both)]).toEqual([expected, conflicts, []])
   })
 })
 
 describe('a merge', () => {
-  it('lets the uses of my new panel follow it to another id', () => {
+  it('updates references to a new panel when its id changes', () => {
     const using = (panelId: number): JsonObject => ({ annotations: { list: [{ name: 'n', filter: { ids: [1, panelId] } }] } })
     const mine = withValue({ ...edited(add('m')), ...using(7) }, 'panels.0.targets.0.panelId', 7)
-    const both = rebased(CLASSIC, mine, edited(add('t')), () => null)
+    const both = rebaseDashboard(CLASSIC, mine, edited(add('t')), () => null)
     expect(both).toMatchObject(using(8))
-    expect([panelOf(boardOf(both), 'panel-8')['title'], usersOfResults(boardOf(both), ['panel-8'])]).toEqual(['m', ['panel-2']])
+    expect([panelOf(toDraft(both), 'panel-8')['title'], dependentPanels(toDraft(both), ['panel-8'])]).toEqual(['m', ['panel-2']])
   })
 
-  it('keeps the variables and tags of both', () => {
+  it('keeps the variables and tags of both sides', () => {
     const [base, mine, theirs] = [['a'], ['a', 'm'], ['t', 'a']].map((tags) => ({
       tags,
       templating: { list: tags.map((name) => ({ name })) },
     }))
-    expect(rebased(objectAt(base), objectAt(mine), objectAt(theirs), () => null)).toEqual({
+    expect(rebaseDashboard(objectAt(base), objectAt(mine), objectAt(theirs), () => null)).toEqual({
       tags: ['t', 'a', 'm'],
       templating: { list: [{ name: 't' }, { name: 'a' }, { name: 'm' }] },
     })

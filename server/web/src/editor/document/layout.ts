@@ -1,12 +1,12 @@
-// Layouts in the notation of schema v2: a grid or an automatic grid holds items; rows and tabs hold sections, each with a layout.
+// Layouts in the v2 format. Grids and auto grids contain items. Rows and tabs contain sections, each with its own layout.
 import { objectAt, objectsAt, textAt, valueAt, withValue, type Json, type JsonObject } from '../json'
-import { bottomOf, clamp, COLUMNS, compacted, freePlace, TALLEST, withBox, type Box, type NamedBox } from './boxes'
+import { bottomOf, clamp, COLUMNS, compactBoxes, findFreePosition, MAX_HEIGHT, withBox, type Box, type NamedBox } from './boxes'
 
 export type Steps = (string | number)[]
 export type LayoutKind = 'GridLayout' | 'AutoGridLayout' | 'RowsLayout' | 'TabsLayout'
 export type SectionKind = 'RowsLayout' | 'TabsLayout'
 
-/** px from one row of the grid to the next */
+/** The distance between two grid rows, in px. */
 export const ROW_STEP = 38
 const LISTS = { GridLayout: 'items', AutoGridLayout: 'items', RowsLayout: 'rows', TabsLayout: 'tabs' }
 const AUTO_HEIGHTS: Record<string, number> = { short: 5, standard: 9, tall: 14 }
@@ -53,19 +53,19 @@ export function gridItem(item: JsonObject, { x, y, w, h }: Box): JsonObject {
 
 const autoItem = (item: JsonObject): JsonObject =>
   ['x', 'y', 'width', 'height', 'repeat.direction', 'repeat.maxPerRow'].reduce<JsonObject>(
-    (left, member) => withValue(left, `spec.${member}`, undefined),
+    (left, field) => withValue(left, `spec.${field}`, undefined),
     { ...item, kind: 'AutoGridLayoutItem' },
   )
 
 function autoCells(grid: JsonObject): { columns: number; h: number } {
   const mode = textAt(grid, 'spec.rowHeightMode')
   const h = mode === 'custom' ? Math.ceil(numberAt(grid, 'spec.rowHeight', 320) / ROW_STEP) : (AUTO_HEIGHTS[mode] ?? 9)
-  return { columns: clamp(numberAt(grid, 'spec.maxColumnCount', 3), 1, COLUMNS), h: clamp(h, 1, TALLEST) }
+  return { columns: clamp(numberAt(grid, 'spec.maxColumnCount', 3), 1, COLUMNS), h: clamp(h, 1, MAX_HEIGHT) }
 }
 
-/** Where the items of a grid are shown, in reading order. */
+/** The displayed positions of a grid's items, in reading order. */
 export function boxesOf(grid: JsonObject): NamedBox[] {
-  if (kindOf(grid) === 'GridLayout') return compacted(childrenOf(grid).map((item) => ({ name: nameOf(item), ...savedBox(item) })))
+  if (kindOf(grid) === 'GridLayout') return compactBoxes(childrenOf(grid).map((item) => ({ name: nameOf(item), ...savedBox(item) })))
   const { columns, h } = autoCells(grid)
   const edge = (column: number): number => Math.floor((COLUMNS * column) / columns)
   return childrenOf(grid).map((item, at) => {
@@ -74,42 +74,43 @@ export function boxesOf(grid: JsonObject): NamedBox[] {
   })
 }
 
-function atBoxes(items: JsonObject[], boxes: NamedBox[]): JsonObject[] {
+function withItemPositions(items: JsonObject[], boxes: NamedBox[]): JsonObject[] {
   const named = new Map(items.map((item) => [nameOf(item), item]))
   return boxes.map((box) => gridItem(named.get(box.name) ?? {}, box))
 }
 
-/** The grid with an item, its own or another, as near to a place as can be. */
+/** Places a new or existing item in the grid, as close to `box` as possible. */
 export function withItem(grid: JsonObject, item: JsonObject, box: Box): JsonObject {
   const name = nameOf(item)
   const others = childrenOf(grid).filter((other) => nameOf(other) !== name)
-  if (kindOf(grid) === 'GridLayout') return withChildren(grid, atBoxes([...others, item], withBox(boxesOf(grid), { ...box, name })))
+  if (kindOf(grid) === 'GridLayout')
+    return withChildren(grid, withItemPositions([...others, item], withBox(boxesOf(grid), { ...box, name })))
   const { columns, h } = autoCells(grid)
   const at = Math.max(0, Math.round(box.y / h)) * columns + clamp((box.x * columns) / COLUMNS, 0, columns - 1)
   return withChildren(grid, others.toSpliced(at, 0, autoItem(item)))
 }
 
-/** Adds an item without moving another. */
-export function appended(grid: JsonObject, item: JsonObject, size: Pick<Box, 'w' | 'h'>): JsonObject {
+/** Adds an item without moving other items. */
+export function appendToGrid(grid: JsonObject, item: JsonObject, size: Pick<Box, 'w' | 'h'>): JsonObject {
   const items = childrenOf(grid)
   return withChildren(grid, [
     ...items,
-    kindOf(grid) === 'GridLayout' ? gridItem(item, freePlace(items.map(savedBox), size)) : autoItem(item),
+    kindOf(grid) === 'GridLayout' ? gridItem(item, findFreePosition(items.map(savedBox), size)) : autoItem(item),
   ])
 }
 
-/** With the places written down at which the items are shown. */
-export const settled = (grid: JsonObject): JsonObject =>
-  kindOf(grid) === 'GridLayout' ? withChildren(grid, atBoxes(childrenOf(grid), boxesOf(grid))) : grid
+/** Stores the displayed position in each item. */
+export const withDisplayedPositions = (grid: JsonObject): JsonObject =>
+  kindOf(grid) === 'GridLayout' ? withChildren(grid, withItemPositions(childrenOf(grid), boxesOf(grid))) : grid
 export const withoutItem = (grid: JsonObject, name: string): JsonObject =>
-  settled(
+  withDisplayedPositions(
     withChildren(
       grid,
       childrenOf(grid).filter((item) => nameOf(item) !== name),
     ),
   )
 
-/** Every layout within one, itself first, with the steps that lead there. */
+/** Returns the layout and all nested layouts, each with its path. */
 export function layoutsIn(layout: JsonObject, steps: Steps = ['layout']): { layout: JsonObject; steps: Steps }[] {
   const sections = isGrid(layout) ? [] : childrenOf(layout)
   return [
@@ -123,7 +124,7 @@ export const gridsIn = (layout: JsonObject, steps?: Steps): ReturnType<typeof la
   layoutsIn(layout, steps).filter((one) => isGrid(one.layout))
 export const itemsIn = (layout: JsonObject): JsonObject[] => gridsIn(layout).flatMap((grid) => childrenOf(grid.layout))
 
-/** Changes every layout within one, the innermost first. */
+/** Applies `change` to the layout and all nested layouts, innermost first. */
 export function mapLayouts(layout: JsonObject, change: (layout: JsonObject) => JsonObject): JsonObject {
   if (isGrid(layout)) return change(layout)
   return change(
@@ -134,25 +135,25 @@ export function mapLayouts(layout: JsonObject, change: (layout: JsonObject) => J
   )
 }
 
-/** One grid of all items, section below section. */
-export function flattened(layouts: JsonObject[], kind: LayoutKind): JsonObject {
+/** Combines all items into one grid, with the sections stacked vertically. */
+export function flattenLayouts(layouts: JsonObject[], kind: LayoutKind): JsonObject {
   const grids = layouts.flatMap((layout) => gridsIn(layout)).map((grid) => grid.layout)
-  if (kind === 'AutoGridLayout') return newLayout(kind, grids.flatMap((grid) => childrenOf(settled(grid))).map(autoItem))
+  if (kind === 'AutoGridLayout') return newLayout(kind, grids.flatMap((grid) => childrenOf(withDisplayedPositions(grid))).map(autoItem))
   let top = 0
   return newLayout(
     kind,
     grids.flatMap((grid) => {
       const boxes = boxesOf(grid).map((box) => ({ ...box, y: box.y + top }))
       top = Math.max(top, bottomOf(boxes))
-      return atBoxes(childrenOf(grid), boxes)
+      return withItemPositions(childrenOf(grid), boxes)
     }),
   )
 }
 
-/** The same panels in another kind of layout; `title` is for a section that has none. */
-export function rearranged(layout: JsonObject, kind: LayoutKind, title: string): JsonObject {
+/** Converts a layout to another kind. `title` is used for a section that has no title. */
+export function convertLayout(layout: JsonObject, kind: LayoutKind, title: string): JsonObject {
   if (kind === kindOf(layout)) return layout
-  if (kind === 'GridLayout' || kind === 'AutoGridLayout') return flattened([layout], kind)
+  if (kind === 'GridLayout' || kind === 'AutoGridLayout') return flattenLayouts([layout], kind)
   const specs: JsonObject[] = isGrid(layout) ? [{ layout }] : childrenOf(layout).map((section) => objectAt(section, 'spec'))
   return newLayout(
     kind,

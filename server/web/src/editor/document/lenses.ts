@@ -1,24 +1,24 @@
-// Forms know the classic notation alone. A lens shows a part of a v2 dashboard in it, and writes back only what was changed.
-import { isObject, isSame, objectAt, objectsAt, textAt, valueAt, type Json, type JsonObject } from '../json'
-import { patched } from './merge'
+// Forms work only with the classic schema. A lens presents part of a v2 dashboard in that schema and writes back only the changes.
+import { isObject, isDeepEqual, objectAt, objectsAt, textAt, valueAt, type Json, type JsonObject } from '../json'
+import { applyPatch } from './merge'
 
 export type Lens = { read(stored: JsonObject): JsonObject; write(classic: JsonObject, stored?: JsonObject): JsonObject }
 type Convert = (json: JsonObject) => JsonObject
 
-const withoutAbsent: Convert = (json) => JSON.parse(JSON.stringify(json)) as JsonObject
-const picked = (json: JsonObject, names: string[]): JsonObject => Object.fromEntries(names.map((name) => [name, json[name]]))
+const withoutUndefined: Convert = (json) => JSON.parse(JSON.stringify(json)) as JsonObject
+const pick = (json: JsonObject, names: string[]): JsonObject => Object.fromEntries(names.map((name) => [name, json[name]]))
 
 function lens(toClassic: Convert, toV2: Convert): Lens {
-  // A form gets back what it wrote, also what v2 cannot say, such as "mixed" while all queries have one source.
+  // A form reads back what it wrote, even if v2 cannot represent it, such as the mixed data source while all queries use the same one.
   const shown = new WeakMap<JsonObject, JsonObject>()
   const read: Convert = (stored) => {
-    const classic = shown.get(stored) ?? withoutAbsent(toClassic(stored))
+    const classic = shown.get(stored) ?? withoutUndefined(toClassic(stored))
     shown.set(stored, classic)
     return classic
   }
   const write: Lens['write'] = (classic, stored) => {
-    const fresh = withoutAbsent(toV2(classic))
-    const written = stored ? { ...patched(stored, withoutAbsent(toV2(read(stored))), fresh) } : fresh
+    const converted = withoutUndefined(toV2(classic))
+    const written = stored ? { ...applyPatch(stored, withoutUndefined(toV2(read(stored))), converted) } : converted
     shown.set(written, classic)
     return written
   }
@@ -38,7 +38,7 @@ const QUERY_OPTIONS = [
   'cacheTimeout',
   'queryCachingTTL',
 ]
-const PANEL_MEMBERS = ['id', 'title', 'description', 'subtitle', 'transparent']
+const PANEL_FIELDS = ['id', 'title', 'description', 'subtitle', 'transparent']
 
 const uidOf = (source: Json | undefined): string => textAt(source, isObject(source) ? 'uid' : '')
 
@@ -46,14 +46,14 @@ function sourceOf(query: Json | undefined): JsonObject | undefined {
   const [type, uid] = [textAt(query, 'group'), textAt(query, 'datasource.name')]
   return type || uid ? { type, uid: uid || undefined } : undefined
 }
-const sourceMembers = (source: Json | undefined): JsonObject => ({
+const sourceFields = (source: Json | undefined): JsonObject => ({
   group: textAt(source, 'type'),
   datasource: uidOf(source) ? { name: uidOf(source) } : undefined,
 })
 const dataQuery = (source: Json | undefined, spec: JsonObject): JsonObject => ({
   kind: 'DataQuery',
   version: 'v0',
-  ...sourceMembers(source),
+  ...sourceFields(source),
   spec,
 })
 
@@ -68,19 +68,19 @@ function classicPanel(element: JsonObject): JsonObject {
   }))
   const sources = targets.map((target) => target.datasource).filter((source) => uidOf(source) !== '__expr__')
   return {
-    ...picked(spec, [...PANEL_MEMBERS, 'links']),
-    ...picked(objectAt(spec, 'data.spec.queryOptions'), QUERY_OPTIONS),
-    ...picked(objectAt(spec, 'vizConfig.spec'), ['options', 'fieldConfig']),
+    ...pick(spec, [...PANEL_FIELDS, 'links']),
+    ...pick(objectAt(spec, 'data.spec.queryOptions'), QUERY_OPTIONS),
+    ...pick(objectAt(spec, 'vizConfig.spec'), ['options', 'fieldConfig']),
     type: textAt(spec, 'vizConfig.group'),
     pluginVersion: textAt(spec, 'vizConfig.version') || undefined,
-    datasource: sources.every((source) => isSame(source, sources[0])) ? sources[0] : { type: 'datasource', uid: MIXED },
+    datasource: sources.every((source) => isDeepEqual(source, sources[0])) ? sources[0] : { type: 'datasource', uid: MIXED },
     targets,
     transformations: objectsAt(spec, 'data.spec.transformations').map((step) => ({ id: step['group'], ...objectAt(step, 'spec') })),
   }
 }
 
 function v2Panel(panel: JsonObject): JsonObject {
-  if (panel['libraryPanel']) return { kind: 'LibraryPanel', spec: picked(panel, ['id', 'title', 'libraryPanel']) }
+  if (panel['libraryPanel']) return { kind: 'LibraryPanel', spec: pick(panel, ['id', 'title', 'libraryPanel']) }
   const shared = uidOf(panel['datasource']) === MIXED ? undefined : panel['datasource']
   const queries = objectsAt(panel, 'targets').map(({ refId = 'A', hide, datasource, ...query }) => ({
     kind: 'PanelQuery',
@@ -91,15 +91,18 @@ function v2Panel(panel: JsonObject): JsonObject {
     group: id,
     spec: { options: {}, ...step },
   }))
-  const looks = { options: objectAt(panel, 'options'), fieldConfig: { defaults: {}, overrides: [], ...objectAt(panel, 'fieldConfig') } }
+  const visualization = {
+    options: objectAt(panel, 'options'),
+    fieldConfig: { defaults: {}, overrides: [], ...objectAt(panel, 'fieldConfig') },
+  }
   return {
     kind: 'Panel',
     spec: {
-      ...picked(panel, PANEL_MEMBERS),
+      ...pick(panel, PANEL_FIELDS),
       title: textAt(panel, 'title'),
       links: objectsAt(panel, 'links'),
-      data: { kind: 'QueryGroup', spec: { queries, transformations, queryOptions: picked(panel, QUERY_OPTIONS) } },
-      vizConfig: { kind: 'VizConfig', group: panel['type'], version: textAt(panel, 'pluginVersion'), spec: looks },
+      data: { kind: 'QueryGroup', spec: { queries, transformations, queryOptions: pick(panel, QUERY_OPTIONS) } },
+      vizConfig: { kind: 'VizConfig', group: panel['type'], version: textAt(panel, 'pluginVersion'), spec: visualization },
     },
   }
 }
@@ -117,8 +120,8 @@ const VARIABLE_KINDS: Record<string, string> = {
   adhoc: 'AdhocVariable',
   groupby: 'GroupByVariable',
 }
-/** Members that are numbers in the classic notation and words in v2. */
-const WORDS = Object.entries({
+/** Fields that are numbers in the classic schema and strings in v2. */
+const ENUM_FIELDS = Object.entries({
   hide: ['dontHide', 'hideLabel', 'hideVariable', 'inControlsMenu'],
   refresh: ['never', 'onDashboardLoad', 'onTimeRangeChanged'],
   sort: [
@@ -131,7 +134,7 @@ const option = (value: string): JsonObject => ({ text: value, value })
 function classicVariable(variable: JsonObject): JsonObject {
   const { pluginId, enabledValue, disabledValue, ...spec } = objectAt(variable, 'spec')
   const type = Object.keys(VARIABLE_KINDS).find((name) => VARIABLE_KINDS[name] === variable['kind']) ?? textAt(variable, 'kind')
-  for (const [name, words] of WORDS) if (name in spec) spec[name] = Math.max(0, words.indexOf(textAt(spec, name)))
+  for (const [name, words] of ENUM_FIELDS) if (name in spec) spec[name] = Math.max(0, words.indexOf(textAt(spec, name)))
   if (type === 'query')
     return {
       ...spec,
@@ -152,11 +155,11 @@ function classicVariable(variable: JsonObject): JsonObject {
 
 function v2Variable({ type, datasource, query, ...spec }: JsonObject): JsonObject {
   const kind = VARIABLE_KINDS[textAt(type)] ?? type
-  for (const [name, words] of WORDS) if (name in spec) spec[name] = words[Number(spec[name])]
+  for (const [name, words] of ENUM_FIELDS) if (name in spec) spec[name] = words[Number(spec[name])]
   if (type === 'query')
     return { kind, spec: { ...spec, query: dataQuery(datasource, isObject(query) ? query : { __legacyStringValue: textAt(query) }) } }
   if (type === 'datasource') return { kind, spec: { ...spec, pluginId: query } }
-  if (type === 'adhoc' || type === 'groupby') return { kind, ...sourceMembers(datasource), spec }
+  if (type === 'adhoc' || type === 'groupby') return { kind, ...sourceFields(datasource), spec }
   if (type !== 'switch') return { kind, spec: { ...spec, query } }
   return {
     kind,
@@ -208,10 +211,10 @@ export const settingsLens = lens(
   (spec) => {
     const time = objectAt(spec, 'timeSettings')
     return {
-      ...picked(spec, GENERAL),
-      ...picked(time, CALENDAR),
+      ...pick(spec, GENERAL),
+      ...pick(time, CALENDAR),
       graphTooltip: Math.max(0, CURSORS.indexOf(textAt(spec, 'cursorSync'))),
-      time: picked(time, ['from', 'to']),
+      time: pick(time, ['from', 'to']),
       refresh: time['autoRefresh'],
       timepicker: {
         refresh_intervals: time['autoRefreshIntervals'],
@@ -224,10 +227,10 @@ export const settingsLens = lens(
   (settings) => {
     const picker = objectAt(settings, 'timepicker')
     return {
-      ...picked(settings, GENERAL),
+      ...pick(settings, GENERAL),
       cursorSync: CURSORS[Number(settings['graphTooltip'] ?? 0)],
       timeSettings: {
-        ...picked(settings, CALENDAR),
+        ...pick(settings, CALENDAR),
         ...objectAt(settings, 'time'),
         weekStart: settings['weekStart'] || undefined,
         autoRefresh: textAt(settings, 'refresh'),

@@ -1,9 +1,9 @@
-// Three-way merge of JSON. Objects merge by member; lists merge by entry where their entries can be told apart.
-import { isObject, isSame, objectAt, textAt, valueAt, type Json, type JsonObject } from '../json'
+// Three-way merge of JSON. Objects are merged by field, and arrays by entry if their entries have an identity.
+import { isObject, isDeepEqual, objectAt, textAt, valueAt, type Json, type JsonObject } from '../json'
 
 type Value = Json | undefined
 export type Conflict = { path: string[]; mine: Value; theirs: Value }
-export type Decide = (conflict: Conflict) => Value
+export type ConflictResolver = (conflict: Conflict) => Value
 
 const IDENTITIES = [
   'spec.element.name',
@@ -20,11 +20,11 @@ const IDENTITIES = [
   'kind',
 ]
 
-/** What tells an entry of a list from the others. */
+/** The value that identifies an entry within its array. */
 export const identityOf = (entry: Value): string => textAt(entry, isObject(entry) ? IDENTITIES.find((path) => textAt(entry, path)) : '')
 
-/** Entries by identity; one that took the place of an entry of `base` under another name counts as that one. */
-export function keyed(list: Json[], base: string[] = []): Map<string, Json> | undefined {
+/** Maps entries by identity. An entry that replaced an entry of `base` under another name is treated as that entry. */
+export function byIdentity(list: Json[], base: string[] = []): Map<string, Json> | undefined {
   const counts = new Map<string, number>()
   const names = list.map(identityOf).map((name) => {
     counts.set(name, (counts.get(name) ?? 0) + 1)
@@ -42,13 +42,13 @@ export function keyed(list: Json[], base: string[] = []): Map<string, Json> | un
 }
 
 export const isReordered = (before: Map<string, Json>, after: Map<string, Json>): boolean =>
-  !isSame(
+  !isDeepEqual(
     [...before.keys()].filter((key) => after.has(key)),
     [...after.keys()].filter((key) => before.has(key)),
   )
 
-/** The order of `leading`; what only `other` has stands before what followed it there. */
-function interleaved(leading: Map<string, Json>, other: Map<string, Json>): string[] {
+/** Uses the order of `leading`. An entry found only in `other` is inserted before its successor in `other`. */
+function mergeOrder(leading: Map<string, Json>, other: Map<string, Json>): string[] {
   const before = new Map<string, string[]>()
   let waiting: string[] = []
   for (const key of other.keys()) {
@@ -60,29 +60,29 @@ function interleaved(leading: Map<string, Json>, other: Map<string, Json>): stri
   return [...[...leading.keys()].flatMap((key) => [...(before.get(key) ?? []), key]), ...waiting]
 }
 
-function mergedList(base: Json[], mine: Json[], theirs: Json[], decide: Decide, path: string[]): Value {
-  const old = keyed(base)
-  const [my, their] = [mine, theirs].map((list) => old && keyed(list, [...old.keys()]))
+function mergeLists(base: Json[], mine: Json[], theirs: Json[], decide: ConflictResolver, path: string[]): Value {
+  const old = byIdentity(base)
+  const [my, their] = [mine, theirs].map((list) => old && byIdentity(list, [...old.keys()]))
   if (!old || !my || !their) return decide({ path, mine, theirs })
-  const order = isReordered(old, my) ? interleaved(my, their) : interleaved(their, my)
+  const order = isReordered(old, my) ? mergeOrder(my, their) : mergeOrder(their, my)
   return order
-    .map((key) => merged(old.get(key), my.get(key), their.get(key), decide, [...path, key]))
+    .map((key) => mergeJson(old.get(key), my.get(key), their.get(key), decide, [...path, key]))
     .filter((entry) => entry !== undefined)
 }
 
-export function merged(base: Value, mine: Value, theirs: Value, decide: Decide, path: string[] = []): Value {
-  if (isSame(base, mine)) return theirs
-  if (isSame(base, theirs) || isSame(mine, theirs)) return mine
-  if (Array.isArray(mine) && Array.isArray(theirs)) return mergedList(Array.isArray(base) ? base : [], mine, theirs, decide, path)
+export function mergeJson(base: Value, mine: Value, theirs: Value, decide: ConflictResolver, path: string[] = []): Value {
+  if (isDeepEqual(base, mine)) return theirs
+  if (isDeepEqual(base, theirs) || isDeepEqual(mine, theirs)) return mine
+  if (Array.isArray(mine) && Array.isArray(theirs)) return mergeLists(Array.isArray(base) ? base : [], mine, theirs, decide, path)
   if (!isObject(mine) || !isObject(theirs) || (mine['kind'] && theirs['kind'] && mine['kind'] !== theirs['kind']))
     return decide({ path, mine, theirs })
-  const members = Object.keys({ ...theirs, ...mine }).map((name) => [
+  const fields = Object.keys({ ...theirs, ...mine }).map((name) => [
     name,
-    merged(valueAt(base, [name]), valueAt(mine, [name]), valueAt(theirs, [name]), decide, [...path, name]),
+    mergeJson(valueAt(base, [name]), valueAt(mine, [name]), valueAt(theirs, [name]), decide, [...path, name]),
   ])
-  return Object.fromEntries(members.filter(([, value]) => value !== undefined))
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined))
 }
 
-/** Does to `target` what made `after` of `before`. */
-export const patched = (target: JsonObject, before: JsonObject, after: JsonObject): JsonObject =>
-  objectAt(merged(before, after, target, ({ mine }) => mine))
+/** Applies the difference between `before` and `after` to `target`. */
+export const applyPatch = (target: JsonObject, before: JsonObject, after: JsonObject): JsonObject =>
+  objectAt(mergeJson(before, after, target, ({ mine }) => mine))

@@ -1,19 +1,21 @@
-// What parts of a dashboard are called on screen.
+// Display names for the parts of a dashboard.
 import { t } from '../../ui/i18n'
 import { textAt } from '../json'
-import { headOf, idOf, sectionsAround, type Board } from './board'
+import { metadataOf, idOf, enclosingSections, type DashboardDraft } from './dashboarddraft'
 import type { Steps } from './layout'
 
-export const panelTitle = (board: Board, name: string): string =>
-  textAt(headOf(board, name), 'title') || textAt(headOf(board, name), 'libraryPanel.name') || t('edit.panelNumber', idOf(board, name))
+export const panelTitle = (draft: DashboardDraft, name: string): string =>
+  textAt(metadataOf(draft, name), 'title') ||
+  textAt(metadataOf(draft, name), 'libraryPanel.name') ||
+  t('edit.panelNumber', idOf(draft, name))
 
-/** "Hosts › Disks" */
-export const placeTitle = (board: Board, steps: Steps): string =>
-  sectionsAround(steps)
-    .map((section) => textAt(board, [...section, 'title']))
+/** For example "Hosts › Disks". */
+export const sectionPathTitle = (draft: DashboardDraft, steps: Steps): string =>
+  enclosingSections(steps)
+    .map((section) => textAt(draft, [...section, 'title']))
     .filter(Boolean)
     .join(' › ') || t('edit.dashboard')
 
-/** A path without the steps that only the notation needs. */
+/** Formats a path without the segments that are only schema structure. */
 export const pathText = (path: string[]): string =>
   path.filter((step) => !['spec', 'rest', 'list', 'RowsLayoutRow'].includes(step)).join(' › ')

@@ -1,7 +1,7 @@
-// Where a dashboard names a variable: `$x`, `${x:format}` and `[[x]]` in any text, repeats, and rules that show a part.
-// And where it names a panel: in queries for its results, and in the filters of annotations.
-import { isObject, isSame, listAt, objectAt, objectsAt, valueAt, withValue, type Json, type JsonObject } from '../json'
-import { annotationListing, contentOf, idOf, panelOf, withPanel, type Board } from './board'
+// Finds and updates references in a dashboard. Variables are referenced as `$x`, `${x:format}` or `[[x]]` in any string, in repeat options
+// and in show/hide rules. Panels are referenced by queries that use their results and by annotation filters.
+import { isObject, isDeepEqual, listAt, objectAt, objectsAt, valueAt, withValue, type Json, type JsonObject } from '../json'
+import { annotationListing, contentOf, idOf, panelOf, withPanel, type DashboardDraft } from './dashboarddraft'
 import { childrenOf, isGrid, nameOf, withChildren, type Steps } from './layout'
 
 const REFERENCE = /(\$\{?|\[\[)(\w+)/g
@@ -11,43 +11,43 @@ function withVariableRenamed<Value extends Json | undefined>(value: Value, from:
     return value.replace(REFERENCE, (whole, lead: string, name: string) => (name === from ? lead + to : whole)) as Value
   if (Array.isArray(value)) return value.map((entry) => withVariableRenamed(entry, from, to)) as Value
   if (!isObject(value)) return value
-  const isBare = (member: string): boolean =>
-    member === 'repeat' || member === 'variable' || (member === 'value' && value['mode'] === 'variable')
+  const isBare = (field: string): boolean =>
+    field === 'repeat' || field === 'variable' || (field === 'value' && value['mode'] === 'variable')
   return Object.fromEntries(
-    Object.entries(value).map(([member, inner]) => [member, inner === from && isBare(member) ? to : withVariableRenamed(inner, from, to)]),
+    Object.entries(value).map(([field, inner]) => [field, inner === from && isBare(field) ? to : withVariableRenamed(inner, from, to)]),
   ) as Value
 }
 
-export const usesVariable = (value: Json | undefined, name: string): boolean => !isSame(value, withVariableRenamed(value, name, ''))
+export const usesVariable = (value: Json | undefined, name: string): boolean => !isDeepEqual(value, withVariableRenamed(value, name, ''))
 
-/** The other panels that show the results of these. */
-export function usersOfResults(board: Board, names: string[]): string[] {
-  const ids = new Set<Json | undefined>(names.map((name) => idOf(board, name)))
-  return Object.keys(board.elements).filter(
-    (name) => objectsAt(contentOf(board, name), 'targets').some((target) => ids.has(target['panelId'])) && !names.includes(name),
+/** The other panels that use the query results of the named panels. */
+export function dependentPanels(draft: DashboardDraft, names: string[]): string[] {
+  const ids = new Set<Json | undefined>(names.map((name) => idOf(draft, name)))
+  return Object.keys(draft.elements).filter(
+    (name) => objectsAt(contentOf(draft, name), 'targets').some((target) => ids.has(target['panelId'])) && !names.includes(name),
   )
 }
 
-/** What names a panel by its id names the id `to` instead. */
-export function withUsesRenumbered(board: Board, name: string, to: number): Board {
-  const [from, { steps }] = [idOf(board, name), annotationListing(board)]
-  let next = board
-  for (const user of usersOfResults(board, [name])) {
-    const panel = panelOf(board, user)
+/** Changes all references to the panel's id to `to`. */
+export function withReferencesRenumbered(draft: DashboardDraft, name: string, to: number): DashboardDraft {
+  const [from, { steps }] = [idOf(draft, name), annotationListing(draft)]
+  let next = draft
+  for (const user of dependentPanels(draft, [name])) {
+    const panel = panelOf(draft, user)
     const targets = objectsAt(panel, 'targets').map((target) => (target['panelId'] === from ? withValue(target, 'panelId', to) : target))
     next = withPanel(next, user, { ...panel, targets })
   }
-  for (const at of listAt(board, steps).keys()) {
-    const ids = [...steps, at, ...(board.isV2 ? ['spec'] : []), 'filter', 'ids']
-    const found = listAt(board, ids).indexOf(from)
+  for (const at of listAt(draft, steps).keys()) {
+    const ids = [...steps, at, ...(draft.isV2 ? ['spec'] : []), 'filter', 'ids']
+    const found = listAt(draft, ids).indexOf(from)
     if (found >= 0) next = withValue(next, [...ids, found], to)
   }
   return next
 }
 
-/** Renames the uses of a variable of the dashboard or of a section, but not inside a section that has its own of that name. */
-export function withUsesRenamed(board: Board, section: Steps | undefined, from: string, to: string): Board {
-  const elements = { ...board.elements }
+/** Renames the references to a dashboard or section variable, except inside sections that shadow it. */
+export function withReferencesRenamed(draft: DashboardDraft, section: Steps | undefined, from: string, to: string): DashboardDraft {
+  const elements = { ...draft.elements }
   const inSection = ({ layout, ...own }: JsonObject): JsonObject => ({
     ...withVariableRenamed(own, from, to),
     layout: inLayout(objectAt(layout)),
@@ -63,6 +63,6 @@ export function withUsesRenamed(board: Board, section: Steps | undefined, from: 
     for (const name of childrenOf(layout).map(nameOf)) elements[name] = withVariableRenamed(elements[name], from, to)
     return withVariableRenamed(layout, from, to)
   }
-  if (section) return { ...withValue(board, section, inSection(objectAt(board, section))), elements }
-  return { ...board, rest: withVariableRenamed(board.rest, from, to), layout: inLayout(board.layout), elements }
+  if (section) return { ...withValue(draft, section, inSection(objectAt(draft, section))), elements }
+  return { ...draft, rest: withVariableRenamed(draft.rest, from, to), layout: inLayout(draft.layout), elements }
 }

@@ -1,27 +1,27 @@
-// What the JSON of a dashboard must look like. Members that are not named here may be anything; null counts as absent.
+// Validates dashboard JSON. Fields not listed here may have any value, and null is treated as absent.
 import { t } from '../../ui/i18n'
 import { isObject, listAt, objectAt, objectsAt, textAt, valueAt, type Json, type JsonObject } from '../json'
-import { isV2 } from './board'
-import { COLUMNS, TALLEST } from './boxes'
+import { isV2 } from './dashboarddraft'
+import { COLUMNS, MAX_HEIGHT } from './boxes'
 import { allPanels } from './classicrows'
 import { itemsIn, nameOf } from './layout'
 
 type Rule = (value: Json | undefined, path: string) => string[]
 
-const DEEPEST = 100
+const MAX_DEPTH = 100
 
-const complaint = (path: string, value: Json | undefined, expected: string): string =>
+const validationError = (path: string, value: Json | undefined, expected: string): string =>
   value === undefined ? t('edit.schemaMissing', path, expected) : t('edit.schemaWrong', path, JSON.stringify(value).slice(0, 60), expected)
 const rule =
   (fits: (value: Json) => boolean, expected: () => string): Rule =>
   (value, path) =>
-    value === undefined || value === null || fits(value) ? [] : [complaint(path, value, expected())]
+    value === undefined || value === null || fits(value) ? [] : [validationError(path, value, expected())]
 
 const text = rule(
   (value) => typeof value === 'string',
   () => t('edit.schemaText'),
 )
-const word: Rule = (value, path) => (typeof value === 'string' && value.trim() ? [] : [complaint(path, value, t('edit.schemaWord'))])
+const word: Rule = (value, path) => (typeof value === 'string' && value.trim() ? [] : [validationError(path, value, t('edit.schemaWord'))])
 const flag = rule(
   (value) => typeof value === 'boolean',
   () => t('edit.schemaFlag'),
@@ -30,10 +30,10 @@ const number = rule(
   (value) => typeof value === 'number',
   () => t('edit.schemaNumber'),
 )
-const between = (least: number, most: number): Rule =>
+const between = (min: number, max: number): Rule =>
   rule(
-    (value) => typeof value === 'number' && value >= least && value <= most,
-    () => t('edit.schemaBetween', least, most),
+    (value) => typeof value === 'number' && value >= min && value <= max,
+    () => t('edit.schemaBetween', min, max),
   )
 const oneOf = (...words: string[]): Rule =>
   rule(
@@ -45,25 +45,25 @@ const list =
   (value, path) => [
     ...rule(Array.isArray, () => t('edit.schemaList'))(value, path),
     ...listAt(value).flatMap((one, at) =>
-      one === null ? [complaint(`${path}[${at}]`, one, t('edit.schemaEntry'))] : entry(one, `${path}[${at}]`),
+      one === null ? [validationError(`${path}[${at}]`, one, t('edit.schemaEntry'))] : entry(one, `${path}[${at}]`),
     ),
   ]
 const object =
-  (members: Record<string, Rule> = {}): Rule =>
+  (fields: Record<string, Rule> = {}): Rule =>
   (value, path) =>
     isObject(value)
-      ? Object.entries(members).flatMap(([name, member]) => member(value[name], path ? `${path}.${name}` : name))
+      ? Object.entries(fields).flatMap(([name, field]) => field(value[name], path ? `${path}.${name}` : name))
       : rule(isObject, () => t('edit.schemaObject'))(value, path)
 const record =
   (entry: Rule): Rule =>
   (value, path) =>
     object(Object.fromEntries(Object.keys(objectAt(value)).map((name) => [name, entry])))(value, path)
-const kinded = (members: Record<string, Rule>, kind = word): Rule => object({ kind, spec: object(members) })
+const withKind = (fields: Record<string, Rule>, kind = word): Rule => object({ kind, spec: object(fields) })
 
 const links = list(object({ title: text, url: text, targetBlank: flag, tags: list(text) }))
 const general = { title: word, description: text, tags: list(text), editable: flag, links }
-const head = { id: number, title: text, description: text, transparent: flag, links, libraryPanel: object({ uid: word }) }
-const looks = {
+const panelMetadata = { id: number, title: text, description: text, transparent: flag, links, libraryPanel: object({ uid: word }) }
+const visualization = {
   options: object(),
   fieldConfig: object({
     defaults: object({
@@ -81,12 +81,12 @@ const looks = {
   }),
 }
 const variable = { name: word, label: text, multi: flag, includeAll: flag, regex: text, options: list(object()) }
-const [x, y, width, height] = [between(0, COLUMNS - 1), between(0, 100_000), between(1, COLUMNS), between(1, TALLEST)]
+const [x, y, width, height] = [between(0, COLUMNS - 1), between(0, 100_000), between(1, COLUMNS), between(1, MAX_HEIGHT)]
 
 const panel: Rule = (value, path) =>
   object({
-    ...head,
-    ...looks,
+    ...panelMetadata,
+    ...visualization,
     type: valueAt(value, 'libraryPanel') ? text : word,
     gridPos: object({ x, y, w: width, h: height }),
     repeat: text,
@@ -108,33 +108,33 @@ const classic = object({
   annotations: object({ list: list(object({ name: text, enable: flag })) }),
 })
 
-const variables = list(kinded(variable))
-const shown = {
+const variables = list(withKind(variable))
+const displayRules = {
   repeat: object({ value: text }),
-  conditionalRendering: kinded({ visibility: oneOf('show', 'hide'), condition: oneOf('and', 'or'), items: list(kinded({})) }),
+  conditionalRendering: withKind({ visibility: oneOf('show', 'hide'), condition: oneOf('and', 'or'), items: list(withKind({})) }),
 }
 const layout: Rule = (value, path) => {
-  const sections = list(kinded({ ...shown, title: text, collapse: flag, variables, layout }))
-  const items = list(kinded({ ...shown, x, y, width, height, element: object({ name: word }) }))
-  return kinded(
+  const sections = list(withKind({ ...displayRules, title: text, collapse: flag, variables, layout }))
+  const items = list(withKind({ ...displayRules, x, y, width, height, element: object({ name: word }) }))
+  return withKind(
     { items, rows: sections, tabs: sections, maxColumnCount: between(1, COLUMNS) },
     oneOf('GridLayout', 'AutoGridLayout', 'RowsLayout', 'TabsLayout'),
   )(value, path)
 }
-const data = kinded({
-  queries: list(kinded({ refId: text, hidden: flag, query: kinded({}) })),
-  transformations: list(kinded({})),
+const data = withKind({
+  queries: list(withKind({ refId: text, hidden: flag, query: withKind({}) })),
+  transformations: list(withKind({})),
   queryOptions: object(),
 })
 
-const second = object({
+const schemaV2 = object({
   ...general,
   cursorSync: oneOf('Off', 'Crosshair', 'Tooltip'),
   timeSettings: object({ from: text, to: text, timezone: text, autoRefresh: text }),
   layout,
   variables,
-  elements: record(kinded({ ...head, data, vizConfig: kinded(looks) }, oneOf('Panel', 'LibraryPanel'))),
-  annotations: list(kinded({ name: text, enable: flag })),
+  elements: record(withKind({ ...panelMetadata, data, vizConfig: withKind(visualization) }, oneOf('Panel', 'LibraryPanel'))),
+  annotations: list(withKind({ name: text, enable: flag })),
 })
 
 function repeated(values: string[], path: string): string[] {
@@ -145,9 +145,9 @@ function repeated(values: string[], path: string): string[] {
 const isTooDeep = (value: Json | undefined, left: number): boolean =>
   typeof value === 'object' && value !== null && (left === 0 || Object.values(value).some((inner) => isTooDeep(inner, left - 1)))
 
-/** Sentences that name the member, its value and what is expected. */
+/** Returns error messages that name the field, its value and the expected value. */
 export function schemaProblems(json: JsonObject): string[] {
-  if (isTooDeep(json, DEEPEST)) return [t('edit.schemaDeep', DEEPEST)]
+  if (isTooDeep(json, MAX_DEPTH)) return [t('edit.schemaDeep', MAX_DEPTH)]
   if (!isV2(json))
     return [
       ...classic(json, ''),
@@ -162,10 +162,10 @@ export function schemaProblems(json: JsonObject): string[] {
     ]
   const names = itemsIn(objectAt(json, 'layout')).map(nameOf)
   return [
-    ...second(json, ''),
+    ...schemaV2(json, ''),
     ...names
       .filter((name) => !valueAt(json, ['elements', name]))
-      .map((name) => complaint(`elements.${name}`, undefined, t('edit.schemaElement'))),
+      .map((name) => validationError(`elements.${name}`, undefined, t('edit.schemaElement'))),
     ...repeated(
       objectsAt(json, 'variables').map((one) => textAt(one, 'spec.name')),
       'variables[].spec.name',

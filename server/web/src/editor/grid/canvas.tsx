@@ -1,4 +1,4 @@
-// The whole draft with its panels alive, and the keys that act on them.
+// The editor's canvas: the draft with live panels, and their keyboard shortcuts.
 import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import { useShortcuts } from '../../app/shortcuts'
@@ -10,36 +10,36 @@ import { announce } from '../../ui/announce'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
 import { Blank } from '../../ui/states'
-import { createPanel, duplicate, paste, remove } from '../acts'
+import { createPanel, duplicate, paste, remove } from '../actions'
 import { copyPanel } from '../copying'
 import { childrenOf, itemsIn } from '../document/layout'
 import { useEditing, type Editing } from '../editing'
-import { isSame } from '../json'
+import { isDeepEqual } from '../json'
 import { previewIds } from '../livepanels'
-import { openPart } from '../places'
-import { held } from './holding'
-import { askQuestion } from './menus'
+import { openEditorView } from '../views'
+import { draggedPanel } from './dragstate'
+import { openQuestionDialog } from './menus'
 import { Layout } from './sections'
 import { CellsContext } from './tiles'
 import plusIcon from 'icon:plus'
 import dashboardIcon from 'icon:layout-dashboard'
 
-/** The panel that the keyboard is on, else the one under the pointer, else the one that was clicked last. */
-const onPanel = (act: (name: string) => void) => (): void => {
+/** Runs an action on the focused panel, or else the hovered panel, or else the last clicked panel. */
+const forActivePanel = (action: (name: string) => void) => (): void => {
   const tile = [':has(:focus-visible)', ':hover', ':focus-within'].map((how) => document.querySelector(`[data-tile]${how}`)).find(Boolean)
-  held.value = null
-  if (tile) act(tile.getAttribute('data-tile') ?? '')
+  draggedPanel.value = null
+  if (tile) action(tile.getAttribute('data-tile') ?? '')
   else announce(t('keys.noPanel'))
 }
 
 function usePanelKeys(editing: Editing): void {
   useShortcuts(t('keys.panel'), [
     { keys: 'n', label: t('edit.addPanel'), run: () => createPanel(editing) },
-    { keys: 'e', label: t('edit.edit'), run: onPanel((name) => openPart({ editPanel: name })) },
-    { keys: 'p d', label: t('edit.duplicate'), run: onPanel((name) => duplicate(editing, name)) },
-    { keys: 'p c', label: t('edit.copy'), run: onPanel((name) => copyPanel(editing.board.peek(), name)) },
+    { keys: 'e', label: t('edit.edit'), run: forActivePanel((name) => openEditorView({ editPanel: name })) },
+    { keys: 'p d', label: t('edit.duplicate'), run: forActivePanel((name) => duplicate(editing, name)) },
+    { keys: 'p c', label: t('edit.copy'), run: forActivePanel((name) => copyPanel(editing.draft.peek(), name)) },
     { keys: 'p v', label: t('edit.pasteKey'), run: () => void paste(editing) },
-    ...['p r', 'Delete'].map((keys) => ({ keys, label: t('edit.remove'), run: onPanel((name) => void remove(editing, name)) })),
+    ...['p r', 'Delete'].map((keys) => ({ keys, label: t('edit.remove'), run: forActivePanel((name) => void remove(editing, name)) })),
   ])
   useEffect(() => {
     const onPaste = (event: ClipboardEvent): void => {
@@ -50,13 +50,13 @@ function usePanelKeys(editing: Editing): void {
   }, [])
 }
 
-/** Stands apart, so that a wish for the focus draws nothing again. */
-function FocusGiver(): null {
+/** A separate component, so that a focus request does not re-render the grid. */
+function FocusManager(): null {
   const { wantsFocus } = useEditing()
   const wanted = wantsFocus.value
   useLayoutEffect(() => {
     if (!wanted) return
-    // After the grids, which are drawn in the same turn.
+    // Wait for the grids, which render in the same task.
     queueMicrotask(() => {
       const target = document.querySelector<HTMLElement>(`[data-focus="${CSS.escape(wanted)}"]`)
       if (target) target.focus()
@@ -67,13 +67,13 @@ function FocusGiver(): null {
   return null
 }
 
-/** The copies of each panel by its id; of a repeated row or tab, those in the first. */
+/** The repeat copies of each panel by panel id. For a repeated row or tab, only its first instance counts. */
 function panelCells(cells: PanelCell[]): Map<number, PanelCell[]> {
   const byId = new Map<number, PanelCell[]>()
   for (const cell of cells) {
     const { id, type, row } = cell.placed.peek()
     const [first, ...more] = byId.get(id) ?? []
-    if (type !== 'row' && (!first || isSame(first.placed.peek().row, row))) byId.set(id, first ? [first, ...more, cell] : [cell])
+    if (type !== 'row' && (!first || isDeepEqual(first.placed.peek().row, row))) byId.set(id, first ? [first, ...more, cell] : [cell])
   }
   return byId
 }
@@ -81,26 +81,26 @@ function panelCells(cells: PanelCell[]): Map<number, PanelCell[]> {
 export function Canvas(): JSX.Element {
   const [editing, { session }] = [useEditing(), useDashboard()]
   const root = useRef<HTMLDivElement>(null)
-  const [board, placed] = [editing.board.value, session.cells.value]
+  const [draft, placed] = [editing.draft.value, session.cells.value]
   const cells = useMemo(() => {
     const byId = panelCells(placed)
-    return new Map([...previewIds(board)].map(([name, id]) => [name, byId.get(id) ?? []]))
-  }, [board, placed])
+    return new Map([...previewIds(draft)].map(([name, id]) => [name, byId.get(id) ?? []]))
+  }, [draft, placed])
   const shown = [cells, editing.chosen.value, editing.openRows.value]
   useLayoutEffect(() => () => session.near(placed.map((cell) => [cell.key, null])), shown)
   useNear(root, session, shown)
   usePanelKeys(editing)
   useEffect(
     () => () => {
-      held.value = null
+      draggedPanel.value = null
     },
     [],
   )
-  const isEmpty = itemsIn(board.layout).length === 0 && childrenOf(board.layout).length <= Number(!board.isV2)
-  const firstActs = (
+  const isEmpty = itemsIn(draft.layout).length === 0 && childrenOf(draft.layout).length <= Number(!draft.isV2)
+  const emptyStateActions = (
     <>
       <Button kind="primary" icon={plusIcon} label={t('edit.addPanel')} keys="n" onClick={() => createPanel(editing)} />
-      <Button label={t('edit.fromQuestion')} onClick={() => askQuestion(editing)} />
+      <Button label={t('edit.fromQuestion')} onClick={() => openQuestionDialog(editing)} />
     </>
   )
   return (
@@ -108,8 +108,8 @@ export function Canvas(): JSX.Element {
       <CellsContext.Provider value={cells}>
         <Layout steps={['layout']} />
       </CellsContext.Provider>
-      {isEmpty && <Blank state="unknown" icon={dashboardIcon} title={t('dash.empty')} acts={firstActs} />}
-      <FocusGiver />
+      {isEmpty && <Blank state="unknown" icon={dashboardIcon} title={t('dash.empty')} acts={emptyStateActions} />}
+      <FocusManager />
       <Tips />
     </div>
   )

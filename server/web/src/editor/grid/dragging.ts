@@ -1,11 +1,11 @@
-// Moving and resizing by the pointer. The panel floats by its style alone; grids are drawn again only when its cell changes.
-import { move } from '../acts'
+// Moves and resizes panels with the pointer. The dragged panel moves by inline style; grids re-render only when its grid position changes.
+import { move } from '../actions'
 import { COLUMNS } from '../document/boxes'
 import { ROW_STEP, type Steps } from '../document/layout'
 import type { Editing } from '../editing'
-import { isSame } from '../json'
-import { track } from '../pointerdrag'
-import { grab, held, putDown, resized, type Held } from './holding'
+import { isDeepEqual } from '../json'
+import { trackPointer } from '../pointerdrag'
+import { startDrag, draggedPanel, dropPanel, resizeBox, type DraggedPanel } from './dragstate'
 
 const GAP = 8
 
@@ -18,8 +18,8 @@ function nearestGrid(y: number): { steps: Steps; rect: DOMRect } | undefined {
     .toSorted((a, b) => distance(a) - distance(b))[0]
 }
 
-/** Marks the closed tab or row under the pointer, and gives the steps to it. */
-function aimAtSection(at: PointerEvent | undefined): string | undefined {
+/** Highlights the closed tab or collapsed row under the pointer and returns its path. */
+function highlightDropTarget(at: PointerEvent | undefined): string | undefined {
   const section = [...document.querySelectorAll<HTMLElement>('[data-drop]')].find((one) => {
     const { left, right, top, bottom } = one.getBoundingClientRect()
     return at && at.clientX >= left && at.clientX < right && at.clientY >= top && at.clientY < bottom
@@ -29,11 +29,11 @@ function aimAtSection(at: PointerEvent | undefined): string | undefined {
   return section?.dataset['drop']
 }
 
-function wish(next: Held): void {
-  if (!isSame(next, held.peek())) held.value = next
+function updateDrag(next: DraggedPanel): void {
+  if (!isDeepEqual(next, draggedPanel.peek())) draggedPanel.value = next
 }
 
-/** `savedRow` converts a row of a grid as it is shown, with its repeats, to the row that is saved. */
+/** `savedRow` converts a displayed grid row, which includes repeats, to the saved row. */
 export function dragToMove(
   editing: Editing,
   name: string,
@@ -41,44 +41,47 @@ export function dragToMove(
   tile: HTMLElement,
   savedRow: (steps: Steps, y: number) => number,
 ): void {
-  const [first, from, home] = [grab(editing, name), tile.getBoundingClientRect(), tile.parentElement]
+  const [first, from, home] = [startDrag(editing, name), tile.getBoundingClientRect(), tile.parentElement]
   if (!first || !home) return
   const height = home.offsetHeight
   const follow = (at: PointerEvent): void => {
     const [left, top] = [from.left + at.clientX - down.clientX, from.top + at.clientY - down.clientY]
-    // A row that is aimed at must not be pushed away by the panel.
-    const grid = aimAtSection(at) ? undefined : nearestGrid(at.clientY)
+    // The dragged panel must not push away the row that is the drop target.
+    const grid = highlightDropTarget(at) ? undefined : nearestGrid(at.clientY)
     // The page must not shrink under the pointer.
     home.style.minHeight = `${height}px`
     tile.toggleAttribute('data-floating', true)
     Object.assign(tile.style, { width: `${from.width}px`, height: `${from.height}px`, translate: `${left}px ${top}px` })
     if (!grid) return
     const [x, y] = [Math.round((left - grid.rect.left) / columnStep(grid.rect)), Math.round((top - grid.rect.top) / ROW_STEP)]
-    wish({ ...first, steps: grid.steps, box: { ...first.box, x, y: savedRow(grid.steps, y) } })
+    updateDrag({ ...first, steps: grid.steps, box: { ...first.box, x, y: savedRow(grid.steps, y) } })
   }
-  track(down, follow, (at) => {
-    const section = aimAtSection(at)
-    aimAtSection(undefined)
+  trackPointer(down, follow, (at) => {
+    const section = highlightDropTarget(at)
+    highlightDropTarget(undefined)
     home.style.minHeight = ''
     tile.removeAttribute('data-floating')
     Object.assign(tile.style, { width: '', height: '', translate: '' })
-    if (!at || section) held.value = null
+    if (!at || section) draggedPanel.value = null
     if (section) move(editing, name, JSON.parse(section) as Steps)
-    else putDown(editing)
+    else dropPanel(editing)
   })
 }
 
 export function dragToResize(editing: Editing, name: string, down: PointerEvent, tile: HTMLElement): void {
-  const [first, home, fromY] = [grab(editing, name), tile.parentElement, down.clientY + scrollY]
+  const [first, home, fromY] = [startDrag(editing, name), tile.parentElement, down.clientY + scrollY]
   if (!first || !home) return
   const grid = home.getBoundingClientRect()
   const follow = (at: PointerEvent): void => {
     home.style.minHeight = `${grid.height}px`
-    wish({ ...first, box: resized(first.box, (at.clientX - down.clientX) / columnStep(grid), (at.clientY + scrollY - fromY) / ROW_STEP) })
+    updateDrag({
+      ...first,
+      box: resizeBox(first.box, (at.clientX - down.clientX) / columnStep(grid), (at.clientY + scrollY - fromY) / ROW_STEP),
+    })
   }
-  track(down, follow, (at) => {
+  trackPointer(down, follow, (at) => {
     home.style.minHeight = ''
-    if (!at) held.value = null
-    putDown(editing)
+    if (!at) draggedPanel.value = null
+    dropPanel(editing)
   })
 }

@@ -8,7 +8,7 @@ const shown = (kind: 'GridLayout' | 'AutoGridLayout', places: ReturnType<Copies>
   shownBoxes(newLayout(kind, ITEMS), (name) => (name === 'hosts' ? places : [undefined]))
 const corners = (boxes: ShownBox[]): string => boxes.map(({ name, x, y }) => `${name} ${x},${y}`).join('; ')
 
-it('gives a horizontal repeat lines of its own', () => {
+it('gives a horizontal repeat its own grid rows', () => {
   const boxes = shown(
     'GridLayout',
     [0, 12, 0].map((x) => ({ x, w: 12 })),
@@ -17,7 +17,7 @@ it('gives a horizontal repeat lines of its own', () => {
   expect([savedRow(boxes, 'hosts', 8), savedRow(boxes, 'below', 16), savedRow(boxes, 'below', 0)]).toEqual([0, 8, 0])
 })
 
-it('stacks a vertical repeat, and lets the copies in an auto grid flow', () => {
+it('stacks a vertical repeat, and flows the copies in an auto grid', () => {
   const three = [undefined, undefined, undefined]
   expect(corners(shown('GridLayout', three))).toBe('left 0,0; hosts 12,0; hosts 12,4; hosts 12,8; below 0,12')
   expect(corners(shown('AutoGridLayout', three))).toBe('left 0,0; hosts 8,0; hosts 16,0; hosts 0,9; below 8,9')

@@ -1,11 +1,11 @@
-// A grid as the dashboard shows it: each repeated panel with its copies, and the other panels moved down to make room.
+// The displayed layout of a grid: each repeated panel with its copies, and the other panels moved down to make room.
 import { COLUMNS, type Box, type NamedBox } from '../document/boxes'
 import { boxesOf, childrenOf, kindOf, nameOf, withChildren } from '../document/layout'
 import type { JsonObject } from '../json'
 
-/** For each copy of a panel, its columns as the node placed it; none for a copy in the panel's own columns. */
+/** The columns that the server assigned to each copy of a panel. Undefined for a copy that uses the panel's own columns. */
 export type Copies = (name: string) => (Pick<Box, 'x' | 'w'> | undefined)[]
-/** `copy` counts from 0, which is the panel itself; `savedY` is where a panel dropped at this box's top is saved. */
+/** `copy` is 0 for the original panel. `savedY` is the saved row of a panel dropped at the top of this box. */
 export type ShownBox = NamedBox & { copy: number; savedY: number }
 
 function inAutoGrid(grid: JsonObject, copies: Copies): ShownBox[] {
@@ -37,10 +37,10 @@ export function shownBoxes(grid: JsonObject, copies: Copies): ShownBox[] {
   })
 }
 
-/** The saved row for a panel that is held at the shown row `y`. Where it is shown, it stays where it is saved. */
-export function savedRow(boxes: ShownBox[], held: string, y: number): number {
+/** Converts the displayed row `y` of a dragged panel to a saved row. A panel at its displayed position keeps its saved row. */
+export function savedRow(boxes: ShownBox[], draggedName: string, y: number): number {
   const above = boxes.filter((box) => box.y <= y)
   const top = above.reduce((lowest, box) => Math.max(lowest, box.y), 0)
-  const nearest = above.find((box) => box.y === top && box.name === held) ?? above.findLast((box) => box.y === top)
+  const nearest = above.find((box) => box.y === top && box.name === draggedName) ?? above.findLast((box) => box.y === top)
   return nearest ? nearest.savedY + y - nearest.y : y
 }

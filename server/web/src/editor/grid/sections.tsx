@@ -1,4 +1,4 @@
-// Rows and tabs of a draft, to any depth.
+// The draft's rows and tabs, nested to any depth.
 import type { JSX } from 'preact'
 import { useId } from 'preact/hooks'
 import { Variables } from '../../dashboards/bar/variables'
@@ -6,7 +6,7 @@ import { useDashboard } from '../../dashboards/context'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
 import { Menu, nextEntry } from '../../ui/menu'
-import { createSection, showSection } from '../acts'
+import { createSection, showSection } from '../actions'
 import { childrenOf, itemsIn, kindOf, layoutsIn, type Steps } from '../document/layout'
 import { useEditing } from '../editing'
 import { objectAt, objectsAt, textAt, type JsonObject } from '../json'
@@ -20,7 +20,7 @@ import '../../ui/tabs.css'
 
 const titleOf = (spec: JsonObject | undefined): string => textAt(spec, 'title') || t('edit.untitled')
 
-function SectionActs({ steps, at, spec }: { steps: Steps; at: number; spec: JsonObject }): JSX.Element {
+function SectionActions({ steps, at, spec }: { steps: Steps; at: number; spec: JsonObject }): JSX.Element {
   const name = t('edit.sectionMenu', titleOf(spec))
   const notes = [...(spec['hideHeader'] ? [t('edit.hideHeader')] : []), ...(spec['collapse'] ? [t('edit.collapse')] : []), ...notesOf(spec)]
   return (
@@ -36,22 +36,22 @@ function SectionActs({ steps, at, spec }: { steps: Steps; at: number; spec: Json
   )
 }
 
-/** The node numbers sections in the order of the document. */
+/** The server numbers sections in document order. */
 function OwnVariables({ section }: { section: Steps }): JSX.Element | null {
-  const [board, { session }] = [useEditing().board.value, useDashboard()]
-  if (objectsAt(board, [...section, 'variables']).length === 0) return null
+  const [draft, { session }] = [useEditing().draft.value, useDashboard()]
+  if (objectsAt(draft, [...section, 'variables']).length === 0) return null
   const ids = new Set(session.dashboard.value?.layout.filter((placed) => placed.type === 'row').map((placed) => placed.id))
   const id = [...ids].toSorted((a, b) => a - b)[
-    layoutsIn(board.layout).findIndex(({ steps }) => steps.join() === [...section, 'layout'].join()) - 1
+    layoutsIn(draft.layout).findIndex(({ steps }) => steps.join() === [...section, 'layout'].join()) - 1
   ]
   return id === undefined ? null : <Variables section={id} />
 }
 
 function Row({ steps, at }: { steps: Steps; at: number }): JSX.Element {
-  const { board, openRows } = useEditing()
+  const { draft, openRows } = useEditing()
   const own = [...steps, 'spec', 'rows', at, 'spec']
-  const [spec, key, inner] = [objectAt(board.value, own), own.join('.'), [...own, 'layout']]
-  if (!board.value.isV2 && spec['hideHeader']) return <Tiles steps={inner} isOptional />
+  const [spec, key, inner] = [objectAt(draft.value, own), own.join('.'), [...own, 'layout']]
+  if (!draft.value.isV2 && spec['hideHeader']) return <Tiles steps={inner} isOptional />
   const isOpen = openRows.value[key] ?? !spec['collapse']
   return (
     <div class="edit-section">
@@ -70,7 +70,7 @@ function Row({ steps, at }: { steps: Steps; at: number }): JSX.Element {
           />
         </h2>
         {!isOpen && <span class="caption muted nowrap">{t('row.panels', itemsIn(objectAt(spec, 'layout')).length)}</span>}
-        <SectionActs steps={steps} at={at} spec={spec} />
+        <SectionActions steps={steps} at={at} spec={spec} />
       </div>
       {isOpen && <OwnVariables section={own} />}
       {isOpen && <Layout steps={inner} />}
@@ -78,15 +78,15 @@ function Row({ steps, at }: { steps: Steps; at: number }): JSX.Element {
   )
 }
 
-const AS_IN_MENUS: Record<string, string> = { ArrowLeft: 'ArrowUp', ArrowRight: 'ArrowDown', Home: 'Home', End: 'End' }
+const MENU_KEY_EQUIVALENTS: Record<string, string> = { ArrowLeft: 'ArrowUp', ArrowRight: 'ArrowDown', Home: 'Home', End: 'End' }
 
 function Tabs({ steps }: { steps: Steps }): JSX.Element {
   const [editing, id] = [useEditing(), useId()]
-  const specs = childrenOf(objectAt(editing.board.value, steps)).map((tab) => objectAt(tab, 'spec'))
+  const specs = childrenOf(objectAt(editing.draft.value, steps)).map((tab) => objectAt(tab, 'spec'))
   const open = editing.chosenIn(steps)
   const stepsOf = (at: number): Steps => [...steps, 'spec', 'tabs', at, 'spec']
   const onKeyDown = (event: KeyboardEvent): void => {
-    const to = nextEntry({ key: AS_IN_MENUS[event.key] ?? '' }, specs.map(titleOf), open)
+    const to = nextEntry({ key: MENU_KEY_EQUIVALENTS[event.key] ?? '' }, specs.map(titleOf), open)
     if (to === undefined) return
     event.preventDefault()
     showSection(editing, steps, to)
@@ -118,7 +118,7 @@ function Tabs({ steps }: { steps: Steps }): JSX.Element {
           name={t('edit.addTab')}
           onClick={() => void createSection(editing, 'TabsLayout', steps)}
         />
-        <SectionActs steps={steps} at={open} spec={specs[open] ?? {}} />
+        <SectionActions steps={steps} at={open} spec={specs[open] ?? {}} />
       </div>
       <div role="tabpanel" class="edit-section" aria-labelledby={`${id}-${open}`}>
         <OwnVariables section={stepsOf(open)} />
@@ -129,7 +129,7 @@ function Tabs({ steps }: { steps: Steps }): JSX.Element {
 }
 
 export function Layout({ steps }: { steps: Steps }): JSX.Element | null {
-  const layout = objectAt(useEditing().board.value, steps)
+  const layout = objectAt(useEditing().draft.value, steps)
   if (kindOf(layout) === 'RowsLayout')
     return (
       <>

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { nearerOrder } from './tileorder'
+import { stepTowardsOrder } from './tileorder'
 
-const nearer = (shown: string, wanted: string, most: number): string => nearerOrder([...shown], [...wanted], most).join('')
+const nearer = (shown: string, wanted: string, max: number): string => stepTowardsOrder([...shown], [...wanted], max).join('')
 
-test('no more tiles move than are allowed, the first ones first', () => {
-  expect([0, 1, 2, 9].map((most) => nearer('abcde', 'edcba', most))).toEqual(['abcde', 'eabcd', 'edabc', 'edcba'])
+test('at most the allowed number of tiles move, starting with the first', () => {
+  expect([0, 1, 2, 9].map((max) => nearer('abcde', 'edcba', max))).toEqual(['abcde', 'eabcd', 'edabc', 'edcba'])
 })
 
-test('tiles come and go without a move', () => {
+test('adding or removing tiles does not count as a move', () => {
   expect(nearer('abc', 'xayc', 0)).toBe('xayc')
   expect(nearer('abc', 'cxa', 0)).toBe('acx')
 })
 
-test('the wanted order itself is the end', () => {
+test('the target order itself is returned once it is reached', () => {
   const wanted = [...'bac']
-  expect(nearerOrder([...'abc'], wanted, 1)).toBe(wanted)
+  expect(stepTowardsOrder([...'abc'], wanted, 1)).toBe(wanted)
 })

@@ -1,4 +1,4 @@
-// One grid of live panels that can be taken hold of.
+// One grid of live, draggable panels.
 import { createContext, type JSX } from 'preact'
 import { useContext, useMemo } from 'preact/hooks'
 import type { PanelCell } from '../../dashboards/cell'
@@ -6,16 +6,16 @@ import { Panel } from '../../dashboards/panel'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
 import { Menu } from '../../ui/menu'
-import { createPanel } from '../acts'
-import { headOf, panelOf, type Board } from '../document/board'
+import { createPanel } from '../actions'
+import { metadataOf, panelOf, type DashboardDraft } from '../document/dashboarddraft'
 import { COLUMNS, type Box } from '../document/boxes'
 import { boxesOf, childrenOf, kindOf, nameOf, withItem, type Steps } from '../document/layout'
 import { panelTitle } from '../document/names'
 import { useEditing, type Editing } from '../editing'
-import { isSame, objectAt, textAt, valueAt, type JsonObject } from '../json'
-import { openPart } from '../places'
+import { isDeepEqual, objectAt, textAt, valueAt, type JsonObject } from '../json'
+import { openEditorView } from '../views'
 import { dragToMove, dragToResize } from './dragging'
-import { held, putDown, steerByKey, toggleHold } from './holding'
+import { draggedPanel, dropPanel, moveByKey, toggleKeyboardDrag } from './dragstate'
 import { panelItems } from './menus'
 import { savedRow, shownBoxes, type Copies } from './repeats'
 import { useTileOrder } from './tileorder'
@@ -24,26 +24,26 @@ import moreIcon from 'icon:ellipsis-vertical'
 import pencilIcon from 'icon:pencil'
 import plusIcon from 'icon:plus'
 
-/** By the name of a panel: its cell, or one for each copy of a repeat. */
+/** Cells by panel name: one cell, or one per copy of a repeated panel. */
 export const CellsContext = createContext(new Map<string, PanelCell[]>())
 
-/** What viewers get and the editor does not play out. */
+/** Labels for options that apply to viewers but that the editor does not simulate. */
 export const notesOf = (spec: JsonObject, repeat = textAt(spec, 'repeat.value')): string[] => [
   ...(repeat ? [t('edit.repeats', repeat)] : []),
   ...(valueAt(spec, 'conditionalRendering.spec.items.0') ? [t('edit.hasRule')] : []),
 ]
 
-type FaceProps = {
+type TileContentProps = {
   name: string
   title: string
   notes: string
   cell: PanelCell | undefined
   isLinked: boolean
-  isHeld: boolean
+  isDragged: boolean
   isSized: boolean
 }
 
-function Face({ name, title, notes, cell, isLinked, isHeld, isSized }: FaceProps): JSX.Element {
+function TileContent({ name, title, notes, cell, isLinked, isDragged, isSized }: TileContentProps): JSX.Element {
   const editing = useEditing()
   const panel = useMemo(() => cell && <Panel key={cell.key} cell={cell} alone />, [cell])
   return (
@@ -57,10 +57,10 @@ function Face({ name, title, notes, cell, isLinked, isHeld, isSized }: FaceProps
           name={t('edit.grip', title)}
           keys="Enter"
           data-focus={name}
-          aria-pressed={isHeld}
-          onClick={(event) => event.detail === 0 && toggleHold(editing, name)}
-          onKeyDown={(event) => steerByKey(editing, event)}
-          onBlur={() => isHeld && putDown(editing)}
+          aria-pressed={isDragged}
+          onClick={(event) => event.detail === 0 && toggleKeyboardDrag(editing, name)}
+          onKeyDown={(event) => moveByKey(editing, event)}
+          onBlur={() => isDragged && dropPanel(editing)}
         />
         <span class="grow" />
         <Button
@@ -69,7 +69,7 @@ function Face({ name, title, notes, cell, isLinked, isHeld, isSized }: FaceProps
           icon={pencilIcon}
           name={t('edit.editNamed', title)}
           keys="e"
-          onClick={() => openPart({ editPanel: name })}
+          onClick={() => openEditorView({ editPanel: name })}
         />
         <Menu
           label={t('menu.of', title)}
@@ -92,17 +92,17 @@ function Face({ name, title, notes, cell, isLinked, isHeld, isSized }: FaceProps
 
 const areaOf = ({ x, y, w, h }: Box): { gridArea: string } => ({ gridArea: `${y + 1} / ${x + 1} / span ${h} / span ${w}` })
 
-/** While panels give way to another, only their outermost element changes. */
-function Tile({ box, ...face }: FaceProps & { box: Box }): JSX.Element {
-  const content = useMemo(() => <Face {...face} />, Object.values(face))
+/** When a drag displaces a panel, only its outermost element re-renders. */
+function Tile({ box, ...contentProps }: TileContentProps & { box: Box }): JSX.Element {
+  const content = useMemo(() => <TileContent {...contentProps} />, Object.values(contentProps))
   return (
-    <div class={face.isHeld ? 'tile held' : 'tile'} data-tile={face.name} style={areaOf(box)}>
+    <div class={contentProps.isDragged ? 'tile held' : 'tile'} data-tile={contentProps.name} style={areaOf(box)}>
       {content}
     </div>
   )
 }
 
-/** A further copy of a repeated panel; it is edited through the first. */
+/** An additional copy of a repeated panel. It is edited through the original. */
 function Copy({ cell, box }: { cell: PanelCell | undefined; box: Box }): JSX.Element {
   const panel = useMemo(() => cell && <Panel key={cell.key} cell={cell} alone />, [cell])
   return (
@@ -114,47 +114,50 @@ function Copy({ cell, box }: { cell: PanelCell | undefined; box: Box }): JSX.Ele
 }
 
 const copiesIn =
-  (board: Board, cells: Map<string, PanelCell[]>): Copies =>
+  (draft: DashboardDraft, cells: Map<string, PanelCell[]>): Copies =>
   (name) => {
     const placed = (cells.get(name) ?? []).map((cell) => cell.placed.peek())
     if (placed[0]?.repeatIndex === undefined) return [undefined]
-    const { repeat, repeatDirection } = panelOf(board, name)
+    const { repeat, repeatDirection } = panelOf(draft, name)
     if (!repeat) return [undefined]
     const isSpread = repeatDirection !== 'v' && (placed.length > 1 || placed[0].w === COLUMNS)
     return placed.map(({ x, w }) => (isSpread ? { x, w } : undefined))
   }
 
-function takeHold(editing: Editing, copies: Copies, event: PointerEvent): void {
+function startPointerDrag(editing: Editing, copies: Copies, event: PointerEvent): void {
   const target = event.target as HTMLElement
   const tile = target.closest<HTMLElement>('[data-tile]')
   if (!tile || event.button !== 0 || target.closest('a, button:not(.tile-grip), .popover')) return
   const name = tile.dataset['tile'] ?? ''
   if (target.closest('.tile-corner')) dragToResize(editing, name, event, tile)
   else if (target.closest('.tile-head, .p-head'))
-    dragToMove(editing, name, event, tile, (steps, y) => savedRow(shownBoxes(objectAt(editing.board.peek(), steps), copies), name, y))
+    dragToMove(editing, name, event, tile, (steps, y) => savedRow(shownBoxes(objectAt(editing.draft.peek(), steps), copies), name, y))
 }
 
 export function Tiles({ steps, isOptional = false }: { steps: Steps; isOptional?: boolean }): JSX.Element {
   const [editing, cells] = [useEditing(), useContext(CellsContext)]
-  const [board, hold] = [editing.board.value, held.value]
-  const grid = objectAt(board, steps)
+  const [draft, dragged] = [editing.draft.value, draggedPanel.value]
+  const grid = objectAt(draft, steps)
   const tiles = useMemo(() => {
     const items = new Map(childrenOf(grid).map((item) => [nameOf(item), objectAt(item, 'spec')]))
     return boxesOf(grid).map(({ name, ...box }) => {
-      const head = headOf(board, name)
+      const head = metadataOf(draft, name)
       const isLinked = Boolean(head['libraryPanel'])
       const notes = [...(isLinked ? [t('edit.libraryPanel')] : []), ...notesOf(items.get(name) ?? {}, textAt(head, 'repeat') || undefined)]
-      return { name, box, isLinked, title: panelTitle(board, name), notes: notes.join(' · '), isSized: kindOf(grid) === 'GridLayout' }
+      return { name, box, isLinked, title: panelTitle(draft, name), notes: notes.join(' · '), isSized: kindOf(grid) === 'GridLayout' }
     })
-  }, [board, grid])
+  }, [draft, grid])
   const order = useTileOrder(useMemo(() => tiles.map((tile) => tile.name), [tiles]))
   const places = new Map(order.map((name, at) => [name, at]))
   const ordered = tiles.toSorted((a, b) => (places.get(a.name) ?? 0) - (places.get(b.name) ?? 0))
-  const copies = copiesIn(board, cells)
-  const isTarget = hold !== null && isSame(hold.steps, steps)
-  const shown = useMemo(() => shownBoxes(isTarget ? withItem(grid, hold.item, hold.box) : grid, copies), [board, cells, isTarget && hold])
+  const copies = copiesIn(draft, cells)
+  const isTarget = dragged !== null && isDeepEqual(dragged.steps, steps)
+  const shown = useMemo(
+    () => shownBoxes(isTarget ? withItem(grid, dragged.item, dragged.box) : grid, copies),
+    [draft, cells, isTarget && dragged],
+  )
   const firsts = new Map(shown.filter((box) => box.copy === 0).map((box) => [box.name, box]))
-  const shadow = isTarget ? firsts.get(hold.name) : undefined
+  const shadow = isTarget ? firsts.get(dragged.name) : undefined
   const touch = (): void => editing.reveal(steps)
   return (
     <div
@@ -163,7 +166,7 @@ export function Tiles({ steps, isOptional = false }: { steps: Steps; isOptional?
       onFocusIn={touch}
       onPointerDown={(event) => {
         touch()
-        takeHold(editing, copies, event)
+        startPointerDrag(editing, copies, event)
       }}
     >
       {shadow && <div class="tile-shadow" style={areaOf(shadow)} />}
@@ -173,7 +176,7 @@ export function Tiles({ steps, isOptional = false }: { steps: Steps; isOptional?
           {...tile}
           box={firsts.get(tile.name) ?? tile.box}
           cell={cells.get(tile.name)?.[0]}
-          isHeld={hold?.name === tile.name}
+          isDragged={dragged?.name === tile.name}
         />
       ))}
       {shown

@@ -1,4 +1,4 @@
-// Taking a panel from the library, giving one to it, and cutting the link.
+// Adding, creating and unlinking library panels.
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { typeWords } from '../../dashboards/paneltype'
@@ -8,46 +8,46 @@ import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { FormDialog, FormError } from '../../ui/saving'
 import { Table, type Column } from '../../ui/table'
-import { useAnswer } from '../../ui/typing'
-import { insertPanels, valueOrTold } from '../acts'
-import { headOf, jsonOf, panelOf, withPanel, type Board } from '../document/board'
+import { useDebouncedRequest } from '../../ui/typing'
+import { insertPanels, valueOrToast } from '../actions'
+import { metadataOf, toDashboardJson, panelOf, withPanel, type DashboardDraft } from '../document/dashboarddraft'
 import { panelTitle } from '../document/names'
 import { useEditing, type Editing } from '../editing'
 import { FolderField } from '../folderfield'
 import { textAt, withValue, type JsonObject } from '../json'
-import { upgradedPanel } from '../stored'
+import { upgradePanel } from '../stored'
 import { createLibraryPanel, findLibraryPanels, loadLibraryPanel, modelOf, referenceTo, type LibraryPanel } from './elements'
 
-function inPlaceOf(board: Board, name: string, content: JsonObject): Board {
-  const { id, gridPos, repeat, repeatDirection, maxPerRow } = panelOf(board, name)
-  return withPanel(board, name, { ...content, id, gridPos, ...(repeat ? { repeat, repeatDirection, maxPerRow } : {}) })
+function replacePanelContent(draft: DashboardDraft, name: string, content: JsonObject): DashboardDraft {
+  const { id, gridPos, repeat, repeatDirection, maxPerRow } = panelOf(draft, name)
+  return withPanel(draft, name, { ...content, id, gridPos, ...(repeat ? { repeat, repeatDirection, maxPerRow } : {}) })
 }
 
 export async function unlink(editing: Editing, name: string): Promise<void> {
-  const uid = textAt(headOf(editing.board.peek(), name), 'libraryPanel.uid')
-  const model = editing.work.peek().library[uid]?.model ?? valueOrTold(await loadLibraryPanel(uid))?.model
-  const panel = model && valueOrTold(await upgradedPanel(modelOf(model)))
+  const uid = textAt(metadataOf(editing.draft.peek(), name), 'libraryPanel.uid')
+  const model = editing.work.peek().library[uid]?.model ?? valueOrToast(await loadLibraryPanel(uid))?.model
+  const panel = model && valueOrToast(await upgradePanel(modelOf(model)))
   const { json, library } = editing.work.peek()
   if (panel)
     editing.set(t('edit.unlink'), {
-      json: jsonOf(inPlaceOf(editing.board.peek(), name, panel), json),
+      json: toDashboardJson(replacePanelContent(editing.draft.peek(), name, panel), json),
       library: withValue(library, [uid], undefined),
     })
 }
 
 export function NewLibraryPanel({ name }: { name: string }): JSX.Element {
   const editing = useEditing()
-  const [title, setTitle] = useState(panelTitle(editing.board.value, name))
+  const [title, setTitle] = useState(panelTitle(editing.draft.value, name))
   const [folder, setFolder] = useState(editing.stored.value.folderUid)
   const label = t('edit.makeLibraryPanel')
   return (
     <FormDialog
       narrow
       title={label}
-      act={t('edit.addToLibrary')}
+      submitLabel={t('edit.addToLibrary')}
       onClose={editing.closeDialog}
-      save={() => createLibraryPanel(title.trim(), folder, panelOf(editing.board.value, name))}
-      onSaved={(made) => editing.change(label, (board) => inPlaceOf(board, name, referenceTo(made)))}
+      save={() => createLibraryPanel(title.trim(), folder, panelOf(editing.draft.value, name))}
+      onSaved={(created) => editing.change(label, (draft) => replacePanelContent(draft, name, referenceTo(created)))}
     >
       <TextField
         label={t('edit.name')}
@@ -64,7 +64,7 @@ export function NewLibraryPanel({ name }: { name: string }): JSX.Element {
 export function LibraryChoice(): JSX.Element {
   const editing = useEditing()
   const [search, setSearch] = useState('')
-  const { value, error } = useAnswer(search, findLibraryPanels)
+  const { value, error } = useDebouncedRequest(search, findLibraryPanels)
   const take = (panel: LibraryPanel): void => {
     editing.closeDialog()
     insertPanels(editing, [referenceTo(panel)])

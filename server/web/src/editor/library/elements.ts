@@ -1,10 +1,10 @@
-// Library panels as the node keeps them.
+// API calls for library panels.
 import { request, withQuery } from '../../api/client'
 import { array, number, object, string, withDefault, type Decoded } from '../../api/decode'
 import { ok, type Result } from '../../api/result'
 import { t } from '../../ui/i18n'
-import { refusal } from '../../ui/saving'
-import { merged } from '../document/merge'
+import { validationFailure } from '../../ui/saving'
+import { mergeJson } from '../document/merge'
 import { pathText } from '../document/names'
 import type { LibraryEdit } from '../editing'
 import type { JsonObject } from '../json'
@@ -24,7 +24,7 @@ const elementDecoder = object({
 const pageDecoder = object({ result: object({ totalCount: number, elements: array(elementDecoder) }) })
 export type LibraryPanel = Decoded<typeof elementDecoder>
 
-/** Without what belongs to its place on one dashboard. */
+/** Omits the fields that describe the panel's position on one dashboard. */
 export const modelOf = ({ id: _id, gridPos: _place, libraryPanel: _link, ...model }: JsonObject): JsonObject => model
 export const referenceTo = ({ uid, name, model }: LibraryPanel): JsonObject => ({
   title: model['title'] ?? name,
@@ -32,8 +32,8 @@ export const referenceTo = ({ uid, name, model }: LibraryPanel): JsonObject => (
 })
 
 async function element(path: string, options?: Parameters<typeof request>[2]): Promise<Result<LibraryPanel>> {
-  const answer = await request(path, object({ result: elementDecoder }), options)
-  return answer.ok ? ok(answer.value.result) : answer
+  const response = await request(path, object({ result: elementDecoder }), options)
+  return response.ok ? ok(response.value.result) : response
 }
 
 export const loadLibraryPanel = (uid: string): Promise<Result<LibraryPanel>> => element(`${PATH}/${encodeURIComponent(uid)}`)
@@ -42,12 +42,12 @@ export const createLibraryPanel = (name: string, folderUid: string, panel: JsonO
 export const findLibraryPanels = (searchString: string, signal: AbortSignal): Promise<Result<Decoded<typeof pageDecoder>>> =>
   request(withQuery(PATH, { searchString, kind: PANEL_KIND, perPage: 20 }), pageDecoder, { signal })
 
-/** Keeps what others changed meanwhile; refused where they changed the same. */
+/** Merges concurrent changes by other users. Fails if they changed the same field. */
 export async function saveLibraryPanel(uid: string, edit: LibraryEdit): Promise<Result<LibraryPanel>> {
   const now = await loadLibraryPanel(uid)
   if (!now.ok) return now
   const clashes: string[] = []
-  const model = merged(edit.before, edit.model, now.value.model, ({ path }) => void clashes.push(pathText(path)))
-  if (clashes.length > 0) return refusal(t('edit.libraryClash', edit.name, clashes.join(', ')))
+  const model = mergeJson(edit.before, edit.model, now.value.model, ({ path }) => void clashes.push(pathText(path)))
+  if (clashes.length > 0) return validationFailure(t('edit.libraryClash', edit.name, clashes.join(', ')))
   return element(`${PATH}/${encodeURIComponent(uid)}`, { method: 'PATCH', body: { kind: PANEL_KIND, version: now.value.version, model } })
 }

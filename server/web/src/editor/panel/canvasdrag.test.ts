@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { shifted } from './canvasdrag'
+import { shiftPlacement } from './canvasdrag'
 
 it.each([
   ['left', 10, { left: 30 }],
@@ -9,5 +9,5 @@ it.each([
   ['center', 10, { left: 10 }],
   ['scale', 10, { left: 25, right: 25 }],
 ])('moves an element with the constraint %s by %d pixels', (constraint, by, placement) => {
-  expect(shifted({ left: 20, right: 30 }, constraint, ['left', 'right'], by, 100)).toEqual(placement)
+  expect(shiftPlacement({ left: 20, right: 30 }, constraint, ['left', 'right'], by, 100)).toEqual(placement)
 })

@@ -1,18 +1,24 @@
-// Dragging the elements of a canvas in the preview. An element follows by its style, and its placement is written when it is let go.
+// Drags canvas elements in the preview. An element moves by inline style, and its placement is written when it is dropped.
 import { objectAt, objectsAt, textAt, withValue, type JsonObject } from '../json'
-import { track } from '../pointerdrag'
+import { trackPointer } from '../pointerdrag'
 
 type Steps = (string | number)[]
 
-/** In the order in which the node draws them: each element before those within it. */
+/** In the server's drawing order: each element precedes its children. */
 const elementPaths = (panel: JsonObject, parent: Steps = ['options', 'root']): Steps[] =>
   objectsAt(panel, [...parent, 'elements']).flatMap((_, at) => {
     const own = [...parent, 'elements', at]
     return [own, ...elementPaths(panel, own)]
   })
 
-/** The distances to the start and the end of an axis after a move, as the element's constraint reads them. `length` is in pixels. */
-export function shifted(placement: JsonObject, constraint: string, [start, end]: [string, string], by: number, length: number): JsonObject {
+/** The distances to the start and end of an axis after a move, as defined by the element's constraint. `length` is in pixels. */
+export function shiftPlacement(
+  placement: JsonObject,
+  constraint: string,
+  [start, end]: [string, string],
+  by: number,
+  length: number,
+): JsonObject {
   const [before, behind] = [Number(placement[start] ?? 0), Number(placement[end] ?? 0)]
   if (constraint === 'center') return { [start]: Math.round(before - by) }
   if (constraint === 'scale') {
@@ -24,7 +30,7 @@ export function shifted(placement: JsonObject, constraint: string, [start, end]:
   return { [start]: before + step, ...(constraint === start + end && { [end]: behind - step }) }
 }
 
-/** Takes a press on an element away from the figure, which would pan. */
+/** Intercepts a pointer press on an element, which would otherwise pan the canvas. */
 export function dragCanvasElement(down: PointerEvent, panel: JsonObject, onChange: (panel: JsonObject) => void): void {
   const shape = (down.target as Element).closest<SVGGElement>('[data-element]')
   const path = shape && elementPaths(panel)[Number(shape.dataset['element'])]
@@ -34,7 +40,7 @@ export function dragCanvasElement(down: PointerEvent, panel: JsonObject, onChang
   const scale = (shape.parentNode as SVGGElement).getScreenCTM()?.a || 1
   const distance = (at: PointerEvent): [number, number] => [(at.clientX - down.clientX) / scale, (at.clientY - down.clientY) / scale]
   const follow = (at: PointerEvent): void => void (shape.style.translate = `${distance(at).join('px ')}px`)
-  track(down, follow, (at) => {
+  trackPointer(down, follow, (at) => {
     shape.style.translate = ''
     if (!at) return
     const [[x, y], element, { width, height }] = [distance(at), objectAt(panel, path), shape.getBBox()]
@@ -42,8 +48,8 @@ export function dragCanvasElement(down: PointerEvent, panel: JsonObject, onChang
     onChange(
       withValue(panel, [...path, 'placement'], {
         ...placement,
-        ...shifted(placement, textAt(element, 'constraint.horizontal'), ['left', 'right'], x, width),
-        ...shifted(placement, textAt(element, 'constraint.vertical'), ['top', 'bottom'], y, height),
+        ...shiftPlacement(placement, textAt(element, 'constraint.horizontal'), ['left', 'right'], x, width),
+        ...shiftPlacement(placement, textAt(element, 'constraint.vertical'), ['top', 'bottom'], y, height),
       }),
     )
   })

@@ -14,7 +14,7 @@ export function namesIn(frames: Frame[] = []): DataNames {
   }
 }
 
-export const suggesting =
+export const suggestFromNames =
   (names: Record<string, string[]>): Suggest =>
   (topic) =>
     names[topic] ?? []

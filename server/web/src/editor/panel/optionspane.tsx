@@ -2,21 +2,21 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { typeWords } from '../../dashboards/paneltype'
 import { reportInvalidField } from '../../queries/form/invalid'
-import { isChanged, isOffered, type Setting } from '../../queries/form/setting'
+import { isChanged, isVisible, type Setting } from '../../queries/form/setting'
 import { SettingFields, type Editing } from '../../queries/form/settingfields'
 import { Check, Field } from '../../ui/field'
 import { t, type PlainId } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { listAt, objectsAt, textAt, type JsonObject } from '../json'
 import { Gallery } from './gallery/gallery'
-import { Picture } from './gallery/pictures'
+import { Thumbnail } from './gallery/thumbnails'
 import { sectionsOf, withKind } from './options/kinds'
 import { section, type Section } from './options/standard'
 import { formOf, overridable, OVERRIDES, Overrides } from './overrides'
 import chevronDownIcon from 'icon:chevron-down'
 import searchIcon from 'icon:search'
 
-const OPEN_AT_FIRST = 3
+const INITIALLY_OPEN = 3
 
 function OptionSection({
   title,
@@ -49,8 +49,8 @@ function OptionSection({
   )
 }
 
-const wordsOf = ({ label, path, alternatives = [] }: Setting): string =>
-  [t(label), path.replace(/^(options|fieldConfig\.defaults)(\.custom)?/, ''), ...alternatives.map(([, word]) => word && t(word))].join(' ')
+const searchTextOf = ({ label, path, options = [] }: Setting): string =>
+  [t(label), path.replace(/^(options|fieldConfig\.defaults)(\.custom)?/, ''), ...options.map(([, word]) => word && t(word))].join(' ')
 
 type Listing = {
   listed: Section[]
@@ -60,14 +60,16 @@ type Listing = {
   isShown: (override: JsonObject) => boolean
 }
 
-function listingOf(panel: JsonObject, sought: string, narrowed: Setting[] | undefined): Listing {
+function listingOf(panel: JsonObject, search: string, modifiedOnly: Setting[] | undefined): Listing {
   const kind = textAt(panel, 'type')
   const sections = sectionsOf(kind)
-  const changed = sections.flatMap((part) => part.settings).filter((setting) => isOffered(setting, panel) && isChanged(setting, panel))
-  const words = sought.toLowerCase().split(/\s+/).filter(Boolean)
+  const changed = sections.flatMap((part) => part.settings).filter((setting) => isVisible(setting, panel) && isChanged(setting, panel))
+  const words = search.toLowerCase().split(/\s+/).filter(Boolean)
   const fits = (...texts: string[]): boolean => words.every((word) => texts.join(' ').toLowerCase().includes(word))
   const isListed = (setting: Setting, title: PlainId): boolean =>
-    isOffered(setting, panel) && (!narrowed || narrowed.includes(setting) || changed.includes(setting)) && fits(t(title), wordsOf(setting))
+    isVisible(setting, panel) &&
+    (!modifiedOnly || modifiedOnly.includes(setting) || changed.includes(setting)) &&
+    fits(t(title), searchTextOf(setting))
   const listed = sections
     .map(({ title, settings }) =>
       section(
@@ -83,18 +85,18 @@ function listingOf(panel: JsonObject, sought: string, narrowed: Setting[] | unde
     fits(
       overridesTitle,
       textAt(override, 'matcher.options'),
-      ...listAt(override, 'properties').flatMap((one) => formOf(textAt(one, 'id'), properties).map(wordsOf)),
+      ...listAt(override, 'properties').flatMap((one) => formOf(textAt(one, 'id'), properties).map(searchTextOf)),
     )
-  const hasOverrides = overrides.some(isShown) || (properties.length > 0 && !narrowed && fits(overridesTitle))
+  const hasOverrides = overrides.some(isShown) || (properties.length > 0 && !modifiedOnly && fits(overridesTitle))
   return { listed, changed, overrides, hasOverrides, isShown }
 }
 
 function Options({ value: panel, onValue }: Editing): JSX.Element {
-  const [sought, setSought] = useState('')
-  // What was changed when the list was narrowed stays in it: a field does not vanish while it is emptied.
-  const [narrowed, setNarrowed] = useState<Setting[]>()
-  const isFiltered = sought.trim() !== '' || narrowed !== undefined
-  const { listed, changed, overrides, hasOverrides, isShown } = listingOf(panel, sought, narrowed)
+  const [search, setSearch] = useState('')
+  // Options that were modified when the filter was enabled stay listed, so a field does not disappear while it is being cleared.
+  const [modifiedOnly, setModifiedOnly] = useState<Setting[]>()
+  const isFiltered = search.trim() !== '' || modifiedOnly !== undefined
+  const { listed, changed, overrides, hasOverrides, isShown } = listingOf(panel, search, modifiedOnly)
   return (
     <>
       <div class="options-head step-list">
@@ -104,14 +106,14 @@ function Options({ value: panel, onValue }: Editing): JSX.Element {
             type="search"
             aria-label={t('option.findOption')}
             placeholder={t('option.findOption')}
-            value={sought}
-            onInput={(event) => setSought(event.currentTarget.value)}
+            value={search}
+            onInput={(event) => setSearch(event.currentTarget.value)}
           />
         </label>
         <Check
           label={t('option.onlyChangedOptions', changed.length + overrides.length)}
-          checked={narrowed !== undefined}
-          onChecked={(isOn) => setNarrowed(isOn ? changed : undefined)}
+          checked={modifiedOnly !== undefined}
+          onChecked={(isOn) => setModifiedOnly(isOn ? changed : undefined)}
         />
         {listed.length === 0 && !hasOverrides && (
           <p class="soft" role="status">
@@ -123,7 +125,7 @@ function Options({ value: panel, onValue }: Editing): JSX.Element {
         <OptionSection
           key={`${title} ${isFiltered}`}
           title={t(title)}
-          opens={isFiltered || at < OPEN_AT_FIRST}
+          opens={isFiltered || at < INITIALLY_OPEN}
           count={settings.filter((setting) => changed.includes(setting)).length}
         >
           <SettingFields resets settings={settings} value={panel} onValue={onValue} />
@@ -138,7 +140,9 @@ function Options({ value: panel, onValue }: Editing): JSX.Element {
   )
 }
 
-/** The visualization of the panel and its options, to be searched or narrowed to what was changed. The gallery takes their place. */
+/**
+ * The panel's visualization and its options, with a search and a filter for modified options. The gallery replaces them while it is open.
+ */
 export function OptionsPane({ suggested, ...editing }: Editing & { suggested: string[] }): JSX.Element {
   const [isChoosing, setChoosing] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
@@ -170,7 +174,7 @@ export function OptionsPane({ suggested, ...editing }: Editing & { suggested: st
               aria-describedby={`${id}v`}
               onClick={(event) => reportInvalidField(event.currentTarget.closest('section')) || setChoosing(!isChoosing)}
             >
-              <Picture type={kind} />
+              <Thumbnail type={kind} />
               <span id={`${id}v`} class="grow clip">
                 {typeWords(kind)}
               </span>

@@ -1,4 +1,4 @@
-// An override sets, for some fields, what the panel's field options set for all; so it has their forms.
+// An override sets the panel's field options for selected fields, so it reuses their forms.
 import type { JSX } from 'preact'
 import { MoveButtons, RemoveButton, useRows } from '../../queries/form/rows'
 import { under, withShown, type Setting } from '../../queries/form/setting'
@@ -14,7 +14,7 @@ import plusIcon from 'icon:plus'
 
 export const OVERRIDES = 'fieldConfig.overrides'
 
-/** A property holds a whole member of the defaults or of their `custom`. */
+/** An override property holds one whole field of `defaults` or `defaults.custom`. */
 const propertyOf = (path: string): string | undefined => /^fieldConfig\.defaults\.((?:custom\.)?\w+)/.exec(path)?.[1]
 
 export const overridable = (kind: string): Setting[] => settingsOf(kind).filter(({ path }) => propertyOf(path))
@@ -24,15 +24,15 @@ export const formOf = (id: string, settings: Setting[]): Setting[] =>
     .filter(({ path }) => propertyOf(path) === id || path === `${DEFAULTS}.${id}`)
     .map(({ when, ...setting }) => (when && propertyOf(when[0]) === id ? { ...setting, when } : setting))
 
-/** Holds what its form shows, since an absent value would not override the panel's. */
+/** Starts with the value that the form shows, because an absent value would not override the panel's option. */
 function newProperty(chosen: Setting, settings: Setting[]): JsonObject {
   const id = propertyOf(chosen.path) ?? ''
-  let holder = formOf(id, settings)
+  let scratchPanel = formOf(id, settings)
     .filter(({ when }) => !when)
-    .reduce<JsonObject>((next, setting) => withShown(setting, next, setting.usual), {})
-  if (chosen.when) holder = withValue(holder, chosen.when[0], chosen.when[1])
-  if (chosen.kind === 'flag') holder = withValue(holder, chosen.path, !chosen.usual)
-  return { id, value: valueAt(holder, `${DEFAULTS}.${id}`) }
+    .reduce<JsonObject>((next, setting) => withShown(setting, next, setting.defaultValue), {})
+  if (chosen.when) scratchPanel = withValue(scratchPanel, chosen.when[0], chosen.when[1])
+  if (chosen.kind === 'flag') scratchPanel = withValue(scratchPanel, chosen.path, !chosen.defaultValue)
+  return { id, value: valueAt(scratchPanel, `${DEFAULTS}.${id}`) }
 }
 
 function PropertyFields({ value: property, onValue, form }: Editing & { form: Setting[] }): JSX.Element {
@@ -42,7 +42,7 @@ function PropertyFields({ value: property, onValue, form }: Editing & { form: Se
     <SettingFields
       settings={form}
       value={withValue({}, path, property['value'])}
-      onValue={(holder, typedAt) => onValue({ ...property, value: valueAt(holder, path) }, typedAt)}
+      onValue={(scratchPanel, typedAt) => onValue({ ...property, value: valueAt(scratchPanel, path) }, typedAt)}
     />
   )
 }
@@ -64,7 +64,7 @@ function Properties({ value: override, onValue, settings }: Editing & { settings
               value={property}
               onValue={(next, typedAt) => onValue({ ...override, properties: properties.with(at, next) }, typedAt)}
             />
-            <span class="listed-acts">
+            <span class="listed-actions">
               <RemoveButton rows={rows} at={at} name={form[0] ? t(form[0].label) : textAt(property, 'id')} />
             </span>
           </div>

@@ -10,7 +10,7 @@ import { isChanged } from '../../queries/form/setting'
 import { SettingFields, type Editing } from '../../queries/form/settingfields'
 import { Suggestions } from '../../queries/form/suggestions'
 import { isBlank } from '../../queries/languages'
-import { askingPart, usePreview, type Preview } from '../../queries/preview'
+import { queryFieldsOf, usePreview, type Preview } from '../../queries/preview'
 import { QueryList } from '../../queries/querylist'
 import { QueryScope, type Scope } from '../../queries/scope'
 import { sourceOfTarget } from '../../queries/targets'
@@ -20,7 +20,7 @@ import { msg, t } from '../../ui/i18n'
 import { Blank, Loading } from '../../ui/states'
 import { listAt, objectsAt, textAt, type JsonObject } from '../json'
 import { dragCanvasElement } from './canvasdrag'
-import { namesIn, suggesting } from './datanames'
+import { namesIn, suggestFromNames } from './datanames'
 import { suggestedTypes } from './gallery/suggest'
 import { hasQueries } from './options/kinds'
 import { QUERY_OPTIONS } from './options/standard'
@@ -31,31 +31,31 @@ import '../../ui/tabs.css'
 import './paneleditor.css'
 
 export type PanelEditorProps = {
-  /** Classic JSON of today's schema. */
+  /** Panel JSON in the current classic schema. */
   panel: JsonObject
-  /** Classic JSON without panels; its variables are those in the panel's scope. */
+  /** Classic dashboard JSON without panels. Its variables are those in the panel's scope. */
   dashboard: JsonObject
-  /** The other panels, whose results this one may use. */
+  /** The other panels, whose query results this panel may use. */
   others?: JsonObject[]
   view: RangeText & { variables: Record<string, string[]> }
-  /** Changes that follow each other with one `mergeKey` are one piece of typing. */
+  /** Consecutive changes with the same `mergeKey` form one undo step. */
   onChange: (panel: JsonObject, mergeKey?: string) => void
   onRange?: (range: RangeText) => void
 }
 
-const PAUSE_MS = 300
+const DEBOUNCE_MS = 300
 
-/** What the sources are asked: it follows the panel after a pause, but not while the text of a query is being written. */
-function useAsked(panel: JsonObject, isWriting: boolean): { asked: JsonObject; round: number; run: () => void } {
-  const [{ asked, round }, set] = useState({ asked: askingPart(panel), round: 0 })
+/** The panel version whose queries are run. It follows the panel after a debounce, but not while a query is being typed. */
+function useExecutedQueries(panel: JsonObject, isWriting: boolean): { executed: JsonObject; reloadKey: number; run: () => void } {
+  const [{ executed, reloadKey }, set] = useState({ executed: queryFieldsOf(panel), reloadKey: 0 })
   useEffect(() => {
-    const timer = isWriting ? undefined : setTimeout(() => set((before) => ({ ...before, asked: askingPart(panel) })), PAUSE_MS)
+    const timer = isWriting ? undefined : setTimeout(() => set((before) => ({ ...before, executed: queryFieldsOf(panel) })), DEBOUNCE_MS)
     return () => clearTimeout(timer)
-  }, [JSON.stringify(askingPart(panel)), isWriting])
-  return { asked, round, run: () => set({ asked: askingPart(panel), round: round + 1 }) }
+  }, [JSON.stringify(queryFieldsOf(panel)), isWriting])
+  return { executed, reloadKey, run: () => set({ executed: queryFieldsOf(panel), reloadKey: reloadKey + 1 }) }
 }
 
-/** The panels whose results a panel uses, and theirs. */
+/** The panels whose query results a panel uses, transitively. */
 function usedPanels(panel: JsonObject, others: JsonObject[]): JsonObject[] {
   const used = new Set([panel])
   for (const user of used)
@@ -67,17 +67,17 @@ const nameOf = (one: JsonObject): string => textAt(one, 'name')
 
 type PartProps = { preview: Preview; onRun: () => void }
 
-/** Why no query has run, if none has. */
-function idleReason(asked: JsonObject): string | undefined {
-  const written = objectsAt(asked, 'targets').filter((target) => !isBlank({ ...target, datasource: sourceOfTarget(asked, target) }))
+/** The reason why no query has run, if that is the case. */
+function idleReason(executed: JsonObject): string | undefined {
+  const written = objectsAt(executed, 'targets').filter((target) => !isBlank({ ...target, datasource: sourceOfTarget(executed, target) }))
   return written.length === 0 ? t('option.writeQuery') : written.every((target) => target['hide']) ? t('option.allHidden') : undefined
 }
 
-type PreviewProps = PartProps & Editing & { asked: JsonObject; box: { current: HTMLDivElement | null } }
+type PreviewProps = PartProps & Editing & { executed: JsonObject; box: { current: HTMLDivElement | null } }
 
-function PreviewCard({ preview: { view, busy }, value: panel, onValue, asked, onRun, box }: PreviewProps): JSX.Element {
+function PreviewCard({ preview: { view, busy }, value: panel, onValue, executed, onRun, box }: PreviewProps): JSX.Element {
   const [tabular, setTabular] = useState(false)
-  const idle = view?.state === 'nodata' && idleReason(asked)
+  const idle = view?.state === 'nodata' && idleReason(executed)
   const title = view?.title || typeWords(view?.type ?? '')
   return (
     <section
@@ -106,8 +106,8 @@ function PreviewCard({ preview: { view, busy }, value: panel, onValue, asked, on
 }
 
 const TABS = [
-  { member: 'targets', label: msg('explore.queries') },
-  { member: 'transformations', label: msg('option.transformations') },
+  { field: 'targets', label: msg('explore.queries') },
+  { field: 'transformations', label: msg('option.transformations') },
 ]
 
 function DataPane({
@@ -131,9 +131,9 @@ function DataPane({
   return (
     <div class="data-pane">
       <div class="tabs" role="tablist" onKeyDown={onKeyDown}>
-        {TABS.map(({ member, label }, at) => (
+        {TABS.map(({ field, label }, at) => (
           <button
-            key={member}
+            key={field}
             id={`${id}t${at}`}
             type="button"
             role="tab"
@@ -141,7 +141,7 @@ function DataPane({
             tabIndex={at === open ? 0 : -1}
             onClick={() => show(at)}
           >
-            {t(label)} <span class="count calm">{listAt(editing.value, member).length}</span>
+            {t(label)} <span class="count calm">{listAt(editing.value, field).length}</span>
           </button>
         ))}
       </div>
@@ -170,7 +170,7 @@ function DataPane({
   )
 }
 
-/** One panel under edit: its preview, its data, its options. It keeps nothing of the panel: each change goes to `onChange`. */
+/** Edits one panel: preview, queries and options. It is a controlled component that passes every change to `onChange`. */
 export function PanelEditor({
   panel,
   dashboard,
@@ -181,14 +181,14 @@ export function PanelEditor({
 }: PanelEditorProps): JSX.Element {
   const box = useRef<HTMLDivElement | null>(null)
   const [isWriting, setWriting] = useState(false)
-  const { asked, round, run } = useAsked(panel, isWriting)
+  const { executed, reloadKey, run } = useExecutedQueries(panel, isWriting)
   const preview = usePreview(
     {
-      panel: { ...panel, ...asked },
-      dashboard: { ...dashboard, panels: usedPanels(asked, others) },
+      panel: { ...panel, ...executed },
+      dashboard: { ...dashboard, panels: usedPanels(executed, others) },
       range: { from, to },
       variables,
-      round,
+      reloadKey,
     },
     box,
   )
@@ -201,14 +201,14 @@ export function PanelEditor({
     missingSources: preview.missingSources,
   }
   const names = { variables: scope.variables.map(nameOf), elements: objectsAt(panel, 'options.root.elements').map(nameOf) }
-  const suggest = useMemo(() => suggesting({ ...namesIn(preview.stages.at(-1)), ...names }), [preview.stages, JSON.stringify(names)])
+  const suggest = useMemo(() => suggestFromNames({ ...namesIn(preview.stages.at(-1)), ...names }), [preview.stages, JSON.stringify(names)])
   const suggested = useMemo(() => suggestedTypes(preview.stages.at(-1)), [preview.stages])
   const optionsPane = useMemo(() => <OptionsPane value={panel} onValue={onChange} suggested={suggested} />, [panel, onChange, suggested])
   return (
     <div class="panel-editor">
       <DrawingArea preview={preview} onRange={onRange}>
         <div class="panel-work">
-          <PreviewCard value={panel} onValue={onChange} asked={asked} preview={preview} onRun={run} box={box} />
+          <PreviewCard value={panel} onValue={onChange} executed={executed} preview={preview} onRun={run} box={box} />
           <QueryScope.Provider value={scope}>
             {hasQueries(textAt(panel, 'type')) && (
               <DataPane value={panel} onValue={onChange} preview={preview} onRun={run} onWriting={setWriting} />

@@ -14,7 +14,7 @@ import { Choice } from '../../ui/choice'
 import { SelectField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { objectsAt, textAt, withValue, type JsonObject } from '../json'
-import { namesIn, suggesting } from './datanames'
+import { namesIn, suggestFromNames } from './datanames'
 import { queryFilter } from './options/standard'
 import { TRANSFORMATIONS, type Transformation } from './options/transformations'
 import codeIcon from 'icon:code'
@@ -22,7 +22,7 @@ import eyeIcon from 'icon:eye'
 import plusIcon from 'icon:plus'
 import tableIcon from 'icon:table-2'
 
-const MOST_FRAMES = 200
+const MAX_FRAMES = 200
 
 function StageTable({ title, frames = [] }: { title: string; frames: Frame[] | undefined }): JSX.Element {
   const [chosen, setChosen] = useState('0')
@@ -30,7 +30,7 @@ function StageTable({ title, frames = [] }: { title: string; frames: Frame[] | u
   const zone = usePanels().zone.value
   const table = useMemo(() => frame && tableOf(frame, (time) => dateTimeText(time, zone)), [frame, zone])
   const names = frames
-    .slice(0, MOST_FRAMES)
+    .slice(0, MAX_FRAMES)
     .map(({ schema }, at) => ({
       value: String(at),
       text: `${at + 1}/${frames.length}: ${schema.fields.slice(0, 4).map(fieldName).join(', ')}`,
@@ -72,7 +72,7 @@ function TransformationCard({ value: step, onValue, before, after, rows, at }: C
   const known = knownOf(step)
   const name = known ? t(known.title) : textAt(step, 'id')
   const names = useMemo(() => namesIn(before), [before])
-  const suggest = useMemo(() => suggesting(names), [names])
+  const suggest = useMemo(() => suggestFromNames(names), [names])
   const form = typeof known?.form === 'function' ? known.form(names) : (known?.form ?? [])
   return (
     <div class="card listed" role="group" aria-label={name}>
@@ -147,7 +147,7 @@ export function TransformationList({ value: panel, onValue, stages }: Editing & 
         label={label}
         selected={[]}
         options={[...TRANSFORMATIONS].map(([value, { title }]) => ({ value, text: t(title) }))}
-        onSelect={([id = '']) => rows.add({ id, options: TRANSFORMATIONS.get(id)?.fresh })}
+        onSelect={([id = '']) => rows.add({ id, options: TRANSFORMATIONS.get(id)?.initial })}
         trigger={(button) => <Button {...button} class="adds" icon={plusIcon} label={label} />}
       />
     </div>

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { t } from '../../ui/i18n'
 import { FormDialog } from '../../ui/saving'
-import { insertPanels } from '../acts'
+import { insertPanels } from '../actions'
 import { useEditing } from '../editing'
 import { useQuestion } from './fields'
 
@@ -11,9 +11,9 @@ export function QuestionDialog(): JSX.Element {
   return (
     <FormDialog
       title={t('edit.questionTitle')}
-      act={t('edit.add')}
+      submitLabel={t('edit.add')}
       save={panels}
-      onSaved={(made) => insertPanels(editing, made)}
+      onSaved={(created) => insertPanels(editing, created)}
       onClose={editing.closeDialog}
     >
       {fields}

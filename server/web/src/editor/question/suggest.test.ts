@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { candidatesFor, readQuestion, suggestionOf } from './suggest'
+import { candidatesFor, parseQuestion, suggestionOf } from './suggest'
 
 const METRICS: Record<string, string[]> = {
   node_cpu_seconds_total: ['cpu', 'instance', 'mode'],
@@ -18,8 +18,8 @@ it.each([
   ['p99 latency by route', 'histogram_quantile(0.99, sum by (le, handler) (rate(http_request_duration_seconds_bucket[$__rate_interval])))'],
   ['highest queue depth', 'max(queue_depth)'],
   ['disk space', undefined],
-])('answers "%s" from the metrics that there are', (text, expr) => {
-  const question = readQuestion(text)
+])('suggests a query for "%s" from the available metrics', (text, expr) => {
+  const question = parseQuestion(text)
   const all = candidatesFor(question, Object.keys(METRICS)).map((candidate) =>
     suggestionOf(question, candidate, METRICS[candidate.metric] ?? []),
   )
@@ -29,7 +29,7 @@ it.each([
 it.each(['disk space left', 'How much disk space is left?', 'free storage', 'remaining disk space'])(
   'finds free space for "%s"',
   (text) => {
-    const [best] = candidatesFor(readQuestion(text), ['node_filesystem_avail_bytes', 'node_filesystem_size_bytes'])
+    const [best] = candidatesFor(parseQuestion(text), ['node_filesystem_avail_bytes', 'node_filesystem_size_bytes'])
     expect(best).toMatchObject({ expr: expect.stringMatching(/^node_filesystem_avail_bytes\{/), unit: 'bytes' })
   },
 )
@@ -43,4 +43,4 @@ it.each([
   ['p9999 latency', 0.9999],
   ['99.9th percentile latency', 0.999],
   ['1st percentile latency', 0.01],
-])('reads the quantile of "%s"', (text, quantile) => expect(readQuestion(text)).toMatchObject({ quantile, words: ['latency'] }))
+])('parses the quantile in "%s"', (text, quantile) => expect(parseQuestion(text)).toMatchObject({ quantile, words: ['latency'] }))

@@ -1,15 +1,15 @@
-// From a question such as "CPU by host" to PromQL over the metrics that a source has. Words are matched, nothing is understood.
+// Turns a question such as "CPU by host" into PromQL over a data source's metrics. It only matches keywords.
 import { msg, t, type PlainId } from '../../ui/i18n'
 
 export type Question = { words: string[]; by: string[]; matchers: string[]; top: number; quantile: number; aggregation: string }
-/** `expr` gives the single series; the question's matchers go into each of its braces. */
+/** `expr` returns the unaggregated series. The question's matchers are inserted into each pair of braces. */
 export type Candidate = { metric: string; title: string; expr: string; unit: string; aggregation: string }
 
-const MOST = 6
+const MAX_SUGGESTIONS = 6
 const rate = (metric: string, matcher = ''): string => `rate(${metric}{${matcher}}[$__rate_interval])`
 const DISKS = '{fstype!~"tmpfs|overlay|squashfs"}'
 
-/** What people mean by a word where the usual exporters run, and a metric's name alone does not say. */
+/** Queries for common terms with the usual exporters, where a metric name alone is not enough. */
 const RECIPES: [words: string, title: PlainId, metric: string, expr: string, unit: string, aggregation: string][] = [
   [
     'cpu processor busy',
@@ -86,7 +86,7 @@ const RECIPES: [words: string, title: PlainId, metric: string, expr: string, uni
   ],
   ['up down availability target', msg('edit.targetsUp'), 'up', 'up{}', 'percentunit', 'avg'],
 ]
-const ALIKE = [
+const SYNONYMS = [
   'host instance node hostname nodename server machine',
   'service job app application',
   'route path handler endpoint uri',
@@ -101,10 +101,11 @@ const ALIKE = [
   'traffic request',
   'free avail available remaining unused left',
 ].map((line) => line.split(' '))
-const FILLERS = new Set(
-  'a all an and are do does for have how i in is many me much my number of on our over rate show still the there time to usage use used utilisation utilization we what where which with'.split(
-    ' ',
-  ),
+const STOP_WORDS = new Set(
+  (
+    'a all an and are do does for have how i in is many me much my number of on our over rate show still the there time to usage use ' +
+    'used utilisation utilization we what where which with'
+  ).split(' '),
 )
 const AGGREGATIONS = new Map(
   Object.entries({
@@ -122,14 +123,14 @@ const AGGREGATIONS = new Map(
 )
 
 const singular = (word: string): string => word.replace(/(?<=..[^su])s$/, '')
-const alike = (word: string): string[] => [word, ...ALIKE.filter((group) => group.includes(word)).flat()]
+const synonymsOf = (word: string): string[] => [word, ...SYNONYMS.filter((group) => group.includes(word)).flat()]
 const wordsOf = (text: string): string[] =>
-  (text.match(/[\p{L}\d_:]+/gu) ?? []).filter((word) => !FILLERS.has(word) && !AGGREGATIONS.has(word)).map(singular)
+  (text.match(/[\p{L}\d_:]+/gu) ?? []).filter((word) => !STOP_WORDS.has(word) && !AGGREGATIONS.has(word)).map(singular)
 
 /** `99.9` and `999` are both 0.999. */
 const quantileOf = (percent: string): number => Number(Number(percent) > 100 ? `0.${percent.replace('.', '')}` : `${percent}e-2`)
 
-export function readQuestion(text: string): Question {
+export function parseQuestion(text: string): Question {
   const MATCHER = /\b([a-z_]\w*)\s*(=~|!~|!=|=)\s*(?:"([^"]*)"|([^\s,]+))/gi
   const [TOP, QUANTILE] = [/\btop (\d{1,3})\b/, /\bp(\d+(?:\.\d+)?)\b|\b(\d+(?:\.\d+)?)(?:st|nd|rd|th) percentile/]
   const rest = text
@@ -160,7 +161,7 @@ export function readQuestion(text: string): Question {
   }
 }
 
-/** By the conventions for names: the ending says the type, the word before it the unit. */
+/** Uses the Prometheus naming conventions: the suffix gives the type, and the word before it gives the unit. */
 function plainCandidate(metric: string, quantile: number): Candidate {
   const [, stem = metric, ending] = /^(.*)_(total|count|sum|bucket)$/.exec(metric) ?? []
   const unit =
@@ -181,14 +182,14 @@ function plainCandidate(metric: string, quantile: number): Candidate {
   return { metric, title, expr: rate(metric), unit: perSecond ?? 'ops', aggregation: 'sum' }
 }
 
-/** 0 unless each word, or one like it, is in the name. Whole words and short names count more. */
-function fit(metric: string, words: string[]): number {
+/** Returns 0 unless the name contains every word or a synonym. Whole words and short names score higher. */
+function matchScore(metric: string, words: string[]): number {
   const name = metric.toLowerCase()
   const parts = name.split(/[_:]/).map(singular)
   const points = words.map((word) => {
     if (parts.includes(word) || singular(name) === word) return 3
-    if (alike(word).some((other) => parts.includes(other))) return 2
-    return Number(alike(word).some((other) => other.length > 2 && name.includes(other)))
+    if (synonymsOf(word).some((other) => parts.includes(other))) return 2
+    return Number(synonymsOf(word).some((other) => other.length > 2 && name.includes(other)))
   })
   return points.includes(0)
     ? 0
@@ -202,10 +203,10 @@ export function candidatesFor({ words, quantile }: Question, metrics: string[]):
   ).map(([, title, metric, expr, unit, aggregation]) => ({ metric, title: t(title), expr, unit, aggregation }))
   const named = metrics
     .filter((metric) => /^[\w:]+$/.test(metric))
-    .map((metric) => ({ metric, points: fit(metric, words) }))
+    .map((metric) => ({ metric, points: matchScore(metric, words) }))
     .filter(({ points }) => points > 0)
     .toSorted((a, b) => b.points - a.points)
-  return [...known, ...named.slice(0, MOST).map(({ metric }) => plainCandidate(metric, quantile))].slice(0, MOST)
+  return [...known, ...named.slice(0, MAX_SUGGESTIONS).map(({ metric }) => plainCandidate(metric, quantile))].slice(0, MAX_SUGGESTIONS)
 }
 
 export type Suggestion = {
@@ -213,14 +214,14 @@ export type Suggestion = {
   expr: string
   legend: string
   unit: string
-  /** Words after "by" for which the metric has no label */ unknown: string[]
+  /** The words after "by" that match no label of the metric. */ unknown: string[]
 }
 
 export function suggestionOf(question: Question, candidate: Candidate, labels: string[]): Suggestion {
-  // A label that the expression has fixed tells nothing apart.
+  // Grouping by a label that the expression already fixes would have no effect.
   const free = labels.filter((label) => /^\w+$/.test(label) && !candidate.expr.includes(`{${label}="`))
   const labelFor = (word: string): string | undefined =>
-    alike(word)
+    synonymsOf(word)
       .map((other) => free.find((label) => singular(label.toLowerCase()) === other))
       .find(Boolean) ?? free.find((label) => label.split('_').includes(word) && label !== '__name__')
   const by = [...new Set(question.by.flatMap((word) => labelFor(word) ?? []))]

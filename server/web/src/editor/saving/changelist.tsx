@@ -10,13 +10,13 @@ const VERBS = {
   changed: ['info', msg('edit.changed')],
   moved: ['', msg('edit.moved')],
 } as const
-const LONGEST_VALUE = 2000
-/** So many changes stand open at first. */
-const FEW = 6
+const MAX_VALUE_LENGTH = 2000
+/** Up to this many changes are expanded initially. */
+const MAX_EXPANDED = 6
 
 export function valueText(value: Json | undefined): string {
   const text = typeof value === 'string' && value !== '' ? value : JSON.stringify(value ?? null)
-  return text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
 }
 
 function Entry({ change, startsOpen }: { change: Change; startsOpen: boolean }): JSX.Element {
@@ -50,7 +50,7 @@ export function ChangeList({ title, changes }: { title: string; changes: Change[
       <h3>{title}</h3>
       {changes.length === 0 && <p class="soft">{t('edit.noDifference')}</p>}
       {changes.map((change, at) => (
-        <Entry key={`${at} ${change.title}`} change={change} startsOpen={change.verb === 'changed' && changes.length <= FEW} />
+        <Entry key={`${at} ${change.title}`} change={change} startsOpen={change.verb === 'changed' && changes.length <= MAX_EXPANDED} />
       ))}
     </section>
   )

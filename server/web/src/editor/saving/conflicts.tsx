@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { t } from '../../ui/i18n'
-import { boardOf, type Board } from '../document/board'
+import { toDraft, type DashboardDraft } from '../document/dashboarddraft'
 import type { Conflict } from '../document/merge'
 import { panelTitle, pathText } from '../document/names'
 import type { JsonObject } from '../json'
@@ -10,14 +10,14 @@ import '../options.css'
 export type Sides = Record<string, 'mine' | 'theirs'>
 export const keyOf = (conflict: Conflict): string => JSON.stringify(conflict.path)
 
-const where = (board: Board, path: string[]): string =>
+const conflictLocation = (draft: DashboardDraft, path: string[]): string =>
   pathText(
     path
-      .map((step, at) => (['elements', 'items'].includes(path[at - 1] ?? '') ? panelTitle(board, step) : step))
+      .map((step, at) => (['elements', 'items'].includes(path[at - 1] ?? '') ? panelTitle(draft, step) : step))
       .filter((step) => step !== 'elements'),
   )
 
-/** What both changed, each with the choice of whose change holds. */
+/** Lists the conflicting changes and lets the user choose a side for each. */
 export function Conflicts({
   conflicts,
   base,
@@ -29,12 +29,12 @@ export function Conflicts({
   sides: Sides
   onSides: (sides: Sides) => void
 }): JSX.Element {
-  const board = boardOf(base)
+  const draft = toDraft(base)
   return (
     <>
       {conflicts.map((conflict) => (
         <fieldset key={keyOf(conflict)} class="edit-options">
-          <legend>{t('edit.bothChanged', where(board, conflict.path))}</legend>
+          <legend>{t('edit.bothChanged', conflictLocation(draft, conflict.path))}</legend>
           {(['mine', 'theirs'] as const).map((side) => (
             <label key={side}>
               <input

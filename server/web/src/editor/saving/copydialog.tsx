@@ -1,4 +1,4 @@
-// Ways out for a draft that is not to be saved over its dashboard.
+// Alternatives to overwriting the dashboard: save a copy or download the draft.
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { saveDashboard, type Saved } from '../../api/dashboards'
@@ -10,10 +10,10 @@ import { toast } from '../../ui/toast'
 import { useEditing, type Editing } from '../editing'
 import { FolderField } from '../folderfield'
 import { textAt } from '../json'
-import { leaveEditor } from '../places'
-import { withDialect } from '../stored'
+import { leaveEditor } from '../views'
+import { withApiVersion } from '../stored'
 
-export const downloadDraft = ({ uid, work }: Editing): void => downloadDashboard({ uid, ...withDialect(work.peek().json) })
+export const downloadDraft = ({ uid, work }: Editing): void => downloadDashboard({ uid, ...withApiVersion(work.peek().json) })
 
 export function CopyDialog(): JSX.Element {
   const editing = useEditing()
@@ -29,7 +29,7 @@ export function CopyDialog(): JSX.Element {
     <FormDialog
       narrow
       title={t('edit.copyTitle')}
-      save={() => saveDashboard({ ...withDialect(json), title: title.trim() }, { folderUid })}
+      save={() => saveDashboard({ ...withApiVersion(json), title: title.trim() }, { folderUid })}
       onSaved={onSaved}
       onClose={editing.closeDialog}
     >

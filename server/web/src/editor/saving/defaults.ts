@@ -1,7 +1,7 @@
-// What the person has chosen in the bars, as the dashboard's own choice.
+// Saves the current time range and variable values as the dashboard's defaults.
 import { readFilter } from '../../dashboards/bar/labelfilter'
-import type { DashboardModel } from '../../dashboards/model'
-import { boardOf, jsonOf, settingsOf, variableListing, withSettings } from '../document/board'
+import type { DashboardModel } from '../../dashboards/dashboardmodel'
+import { toDraft, toDashboardJson, settingsOf, variableListing, withSettings } from '../document/dashboarddraft'
 import { layoutsIn } from '../document/layout'
 import { objectsAt, textAt, withValue, type JsonObject } from '../json'
 
@@ -21,18 +21,18 @@ function withChoice(variable: JsonObject, model: DashboardModel): JsonObject {
 }
 
 export function withViewAsDefault(json: JsonObject, model: DashboardModel): JsonObject {
-  let board = boardOf(json)
+  let draft = toDraft(json)
   const { range } = model.url.peek()
-  if (range) board = withSettings(board, { ...settingsOf(board), time: range })
-  const sections = board.isV2
-    ? layoutsIn(board.layout)
+  if (range) draft = withSettings(draft, { ...settingsOf(draft), time: range })
+  const sections = draft.isV2
+    ? layoutsIn(draft.layout)
         .slice(1)
         .map(({ steps }) => steps.slice(0, -1))
     : []
   for (const section of [undefined, ...sections]) {
-    const { steps, lens } = variableListing(board, section)
-    for (const [at, stored] of objectsAt(board, steps).entries())
-      board = withValue(board, [...steps, at], lens.write(withChoice(lens.read(stored), model), stored))
+    const { steps, lens } = variableListing(draft, section)
+    for (const [at, stored] of objectsAt(draft, steps).entries())
+      draft = withValue(draft, [...steps, at], lens.write(withChoice(lens.read(stored), model), stored))
   }
-  return jsonOf(board, json)
+  return toDashboardJson(draft, json)
 }

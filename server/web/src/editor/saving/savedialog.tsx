@@ -1,4 +1,4 @@
-// Saving shows the difference first. It compares with what is stored now, and merges if that is newer than the draft's beginning.
+// The save dialog shows a diff against the stored version, and merges if that version is newer than the draft's base.
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { saveDashboard } from '../../api/dashboards'
@@ -11,47 +11,47 @@ import { Dialog } from '../../ui/dialog'
 import { errorSentence } from '../../ui/errors'
 import { Check, TextField } from '../../ui/field'
 import { msg, t } from '../../ui/i18n'
-import { FormDialog, refusal } from '../../ui/saving'
+import { FormDialog, validationFailure } from '../../ui/saving'
 import { Loading } from '../../ui/states'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
-import { isV2 } from '../document/board'
+import { isV2 } from '../document/dashboarddraft'
 import { changesBetween, differences, type Change } from '../document/changes'
 import type { Conflict } from '../document/merge'
-import { rebased } from '../document/rebase'
+import { rebaseDashboard } from '../document/rebase'
 import { useEditing, type Editing } from '../editing'
 import { FolderField } from '../folderfield'
-import { isSame, type JsonObject } from '../json'
+import { isDeepEqual, type JsonObject } from '../json'
 import { saveLibraryPanel } from '../library/elements'
-import { inOneForm, loadStored, withDialect, type Stored } from '../stored'
+import { toCommonSchema, loadStored, withApiVersion, type Stored } from '../stored'
 import { ChangeList } from './changelist'
 import { Conflicts, keyOf, type Sides } from './conflicts'
 import { CopyDialog, downloadDraft } from './copydialog'
 import { withViewAsDefault } from './defaults'
 
-type Compared = { newest: Stored; base: JsonObject; mine: JsonObject; theirs: JsonObject }
+type Comparison = { newest: Stored; base: JsonObject; mine: JsonObject; theirs: JsonObject }
 
-async function compare(editing: Editing, signal: AbortSignal): Promise<Result<Compared>> {
+async function compare(editing: Editing, signal: AbortSignal): Promise<Result<Comparison>> {
   const newest = await loadStored(editing.uid, signal)
   if (!newest.ok) return newest
-  const all = await inOneForm([editing.stored.peek().json, editing.work.peek().json, newest.value.json])
+  const all = await toCommonSchema([editing.stored.peek().json, editing.work.peek().json, newest.value.json])
   if (!all.ok) return all
   const [base = {}, mine = {}, theirs = {}] = all.value
   return ok({ newest: newest.value, base, mine, theirs })
 }
 
-/** What a save would write, and what that changes. */
+/** Computes the dashboard that a save would write, and its changes. */
 function outcomeOf(
   editing: Editing,
-  { base, mine, theirs }: Compared,
+  { base, mine, theirs }: Comparison,
   sides: Sides,
   finish: (json: JsonObject) => JsonObject,
 ): { json: JsonObject; conflicts: Conflict[]; changes: Change[] } {
   const { json, library } = editing.work.peek()
   const conflicts: Conflict[] = []
-  const both = isSame(base, theirs)
+  const both = isDeepEqual(base, theirs)
     ? undefined
-    : rebased(base, mine, theirs, (conflict) => {
+    : rebaseDashboard(base, mine, theirs, (conflict) => {
         conflicts.push(conflict)
         return conflict[sides[keyOf(conflict)] ?? 'mine']
       })
@@ -70,24 +70,24 @@ async function write(
   json: JsonObject,
   options: { folderUid: string; message: string },
 ): Promise<Result<number>> {
-  const saved = await saveDashboard({ ...withDialect(json), id: newest.id, uid: editing.uid, version: newest.version }, options)
+  const saved = await saveDashboard({ ...withApiVersion(json), id: newest.id, uid: editing.uid, version: newest.version }, options)
   if (!saved.ok) return saved
   const { version } = saved.value
   const library = { ...editing.work.peek().library }
   const failures: string[] = []
   for (const [uid, edit] of Object.entries(library)) {
-    const answer = await saveLibraryPanel(uid, edit)
-    if (answer.ok) delete library[uid]
-    else failures.push(t('edit.libraryUnsaved', edit.name, errorSentence(answer.error)))
+    const response = await saveLibraryPanel(uid, edit)
+    if (response.ok) delete library[uid]
+    else failures.push(t('edit.libraryUnsaved', edit.name, errorSentence(response.error)))
   }
-  const isMerged = !isSame(editing.stored.peek().json, newest.json)
+  const isMerged = !isDeepEqual(editing.stored.peek().json, newest.json)
   editing.adopt(t('edit.takeSaved'), { ...newest, json, version, folderUid: options.folderUid, isUpgraded: false }, { json, library })
-  // Earlier steps lack what the other person saved: to undo one would take that away, too.
+  // Earlier undo steps lack the other user's changes, so undoing one would revert those too.
   if (isMerged) editing.undos.value = []
-  return failures.length > 0 ? refusal(failures.join(' ')) : ok(version)
+  return failures.length > 0 ? validationFailure(failures.join(' ')) : ok(version)
 }
 
-function OtherWays(): JSX.Element {
+function SaveAlternatives(): JSX.Element {
   const editing = useEditing()
   return (
     <>
@@ -104,7 +104,7 @@ function OtherWays(): JSX.Element {
   )
 }
 
-function Meanwhile({ compared: { newest, base, theirs }, count }: { compared: Compared; count: number }): JSX.Element {
+function ConcurrentChanges({ compared: { newest, base, theirs }, count }: { compared: Comparison; count: number }): JSX.Element {
   const changes = useMemo(() => changesBetween(base, theirs), [base, theirs])
   const word =
     newest.updatedBy === user.value?.login
@@ -120,7 +120,7 @@ function Meanwhile({ compared: { newest, base, theirs }, count }: { compared: Co
   )
 }
 
-function SaveForm({ compared, again }: { compared: Compared; again: () => void }): JSX.Element {
+function SaveForm({ compared, again }: { compared: Comparison; again: () => void }): JSX.Element {
   const [editing, model] = [useEditing(), useDashboard()]
   const { newest, base, theirs } = compared
   const [message, setMessage] = useState('')
@@ -131,20 +131,20 @@ function SaveForm({ compared, again }: { compared: Compared; again: () => void }
     () => outcomeOf(editing, compared, sides, (draft) => (keepsView ? withViewAsDefault(draft, model) : draft)),
     [compared, sides, keepsView],
   )
-  const [isMerged, folderUid] = [!isSame(base, theirs), folder ?? newest.folderUid]
+  const [isMerged, folderUid] = [!isDeepEqual(base, theirs), folder ?? newest.folderUid]
   const save = async (): Promise<Result<number>> => {
-    const answer = await write(editing, newest, json, { folderUid, message })
-    if (answer.ok || answer.error.kind === 'unreachable') return answer
+    const response = await write(editing, newest, json, { folderUid, message })
+    if (response.ok || response.error.kind === 'unreachable') return response
     again()
-    if (answer.error.kind === 'conflict') setSides({})
-    return answer
+    if (response.error.kind === 'conflict') setSides({})
+    return response
   }
   const { range, variables } = model.url.value
   return (
     <FormDialog
       title={t('edit.saveTitle')}
-      act={isMerged ? t('edit.mergeAndSave') : t('edit.save')}
-      beside={<OtherWays />}
+      submitLabel={isMerged ? t('edit.mergeAndSave') : t('edit.save')}
+      beside={<SaveAlternatives />}
       save={save}
       onSaved={(version) => toast(t('edit.saved', version))}
       onClose={editing.closeDialog}
@@ -166,21 +166,21 @@ function SaveForm({ compared, again }: { compared: Compared; again: () => void }
           {isV2(json) ? t('edit.savedAsV2') : t('edit.savedAsClassic')}
         </Banner>
       )}
-      {isMerged && <Meanwhile compared={compared} count={conflicts.length} />}
+      {isMerged && <ConcurrentChanges compared={compared} count={conflicts.length} />}
       {conflicts.length > 0 && <Conflicts conflicts={conflicts} base={base} sides={sides} onSides={setSides} />}
       <ChangeList title={t('edit.myChanges')} changes={changes} />
     </FormDialog>
   )
 }
 
-/** `locked` says why the dashboard cannot be saved over. */
+/** `locked` is the reason why the dashboard cannot be overwritten. */
 export function SaveDialog({ locked }: { locked: string }): JSX.Element {
   const editing = useEditing()
   const { value, error, again } = useData('newest', (signal) => compare(editing, signal))
   if (value && !locked) return <SaveForm compared={value} again={again} />
   const reason = locked || (error && (error.kind === 'missing' ? t('edit.gone') : errorSentence(error)))
   return (
-    <Dialog wide title={t('edit.saveTitle')} onClose={editing.closeDialog} buttons={<OtherWays />}>
+    <Dialog wide title={t('edit.saveTitle')} onClose={editing.closeDialog} buttons={<SaveAlternatives />}>
       {reason ? <p>{reason}</p> : <Loading />}
     </Dialog>
   )

@@ -1,36 +1,36 @@
 import type { JSX } from 'preact'
-import { SearchedField } from '../../queries/form/controls'
-import { choice, code, colour, flag, numeric, several, text, under, type Setting } from '../../queries/form/setting'
+import { SearchableSelect } from '../../queries/form/controls'
+import { choice, code, colour, flag, numeric, multiSelect, text, under, type Setting } from '../../queries/form/setting'
 import { ObjectField, SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
 import { SourcePicker } from '../../queries/sourcepicker'
 import { refOf } from '../../queries/sources'
 import { msg, t } from '../../ui/i18n'
-import { annotationListing, idOf, variablesAt } from '../document/board'
+import { annotationListing, idOf, variablesAt } from '../document/dashboarddraft'
 import { panelTitle } from '../document/names'
 import { useEditing } from '../editing'
 import { listAt, objectAt, textAt, valueAt, withValue, type JsonObject } from '../json'
 import { Entries } from './entries'
 
-/** Under this name dashboards ask for the annotations that the server keeps. */
+/** The data source that dashboards use to query the annotations stored on the server. */
 const STORED = { type: 'grafana', uid: '-- Grafana --' }
 
 const COMMON = [
   text('name', msg('edit.name')),
-  colour('iconColor', msg('edit.colour'), { usual: 'red' }),
-  flag('enable', msg('edit.enabled'), { usual: true }),
+  colour('iconColor', msg('edit.colour'), { defaultValue: 'red' }),
+  flag('enable', msg('edit.enabled'), { defaultValue: true }),
 ]
-const OF_STORED = [
+const STORED_SETTINGS = [
   choice('type', msg('edit.which'), { dashboard: msg('edit.ofDashboard'), tags: msg('edit.withTags') }),
-  numeric('limit', msg('edit.limit'), { usual: 100, bounds: [1, 2000] }),
-  several('tags', msg('edit.tags'), { when: ['type', 'tags'] }),
+  numeric('limit', msg('edit.limit'), { defaultValue: 100, bounds: [1, 2000] }),
+  multiSelect('tags', msg('edit.tags'), { when: ['type', 'tags'] }),
   flag('matchAny', msg('edit.matchAny'), { when: ['type', 'tags'] }),
 ]
-const OF_LABELS = [
+const LABEL_SETTINGS = [
   text('titleFormat', msg('edit.title'), { example: '{{job}}' }),
   text('textFormat', msg('edit.text'), { example: '{{instance}}' }),
   text('tagKeys', msg('edit.tagKeys'), { example: 'job,instance' }),
 ]
-const OF_DOCUMENTS = [
+const DOCUMENT_SETTINGS = [
   text('timeField', msg('edit.timeField'), { example: '@timestamp' }),
   text('timeEndField', msg('edit.endField')),
   text('textField', msg('edit.textField'), { example: 'message' }),
@@ -41,28 +41,29 @@ const isStored = (annotation: JsonObject): boolean =>
   Boolean(annotation['builtIn']) ||
   [STORED.uid, STORED.type].includes(textAt(annotation, 'datasource.uid') || textAt(annotation, 'datasource'))
 
-/** Older annotations have their query beside their name, newer ones in `target`. */
+/** Older annotations have their query at the top level, and newer ones in `target`. */
 function querySettings(annotation: JsonObject, type: string): Setting[] {
-  if (isStored(annotation)) return annotation['tags'] && !valueAt(annotation, 'target.type') ? OF_STORED : under('target', OF_STORED)
-  const query = (member: string, more: Partial<Setting>, older = member): Setting => {
-    const isOlder = (member === 'expr' || typeof annotation[older] === 'string') && valueAt(annotation, ['target', member]) === undefined
-    return code(isOlder ? older : `target.${member}`, msg('edit.query'), more)
+  if (isStored(annotation))
+    return annotation['tags'] && !valueAt(annotation, 'target.type') ? STORED_SETTINGS : under('target', STORED_SETTINGS)
+  const query = (field: string, more: Partial<Setting>, older = field): Setting => {
+    const isOlder = (field === 'expr' || typeof annotation[older] === 'string') && valueAt(annotation, ['target', field]) === undefined
+    return code(isOlder ? older : `target.${field}`, msg('edit.query'), more)
   }
   if (type === 'prometheus' || type === 'metrics-dashboard-self')
-    return [query('expr', { language: 'promql' }), ...OF_LABELS, text('step', msg('edit.autoMin'), { usual: '60s' })]
-  if (type === 'loki') return [query('expr', { language: 'logql' }), ...OF_LABELS]
+    return [query('expr', { language: 'promql' }), ...LABEL_SETTINGS, text('step', msg('edit.autoMin'), { defaultValue: '60s' })]
+  if (type === 'loki') return [query('expr', { language: 'logql' }), ...LABEL_SETTINGS]
   if (type === 'influxdb') return [query('query', { example: 'SELECT title, text, tags FROM events WHERE $timeFilter' })]
   if (type === 'graphite')
-    return [query('target', { example: 'deploys.*' }), several(annotation['tags'] ? 'tags' : 'target.tags', msg('edit.tags'))]
+    return [query('target', { example: 'deploys.*' }), multiSelect(annotation['tags'] ? 'tags' : 'target.tags', msg('edit.tags'))]
   if (/postgres|mysql/.test(type))
     return [query('rawSql', { language: 'sql', example: 'SELECT time, text, tags FROM events WHERE $__timeFilter(time)' }, 'rawQuery')]
-  return /elasticsearch|opensearch/.test(type) ? [query('query', { example: 'kind:deploy' }), ...OF_DOCUMENTS] : []
+  return /elasticsearch|opensearch/.test(type) ? [query('query', { example: 'kind:deploy' }), ...DOCUMENT_SETTINGS] : []
 }
 
 function AnnotationForm(edited: Edited): JSX.Element {
-  const [{ value, onValue }, board] = [edited, useEditing().board.value]
+  const [{ value, onValue }, draft] = [edited, useEditing().draft.value]
   const settings = querySettings(value, refOf(value['datasource']).type)
-  const panels = Object.keys(board.elements).map((name) => ({ value: String(idOf(board, name)), text: panelTitle(board, name) }))
+  const panels = Object.keys(draft.elements).map((name) => ({ value: String(idOf(draft, name)), text: panelTitle(draft, name) }))
   const onPanels = (ids: string[]): void =>
     onValue(ids.length > 0 ? withValue(value, 'filter.ids', ids.map(Number)) : withValue(value, 'filter', undefined))
   return (
@@ -72,7 +73,7 @@ function AnnotationForm(edited: Edited): JSX.Element {
         <SourcePicker
           value={isStored(value) ? STORED : value['datasource']}
           more={[{ ...STORED, name: t('edit.storedHere') }]}
-          variables={variablesAt(board, [])}
+          variables={variablesAt(draft, [])}
           onChange={(datasource) =>
             onValue({ ...value, datasource, target: datasource.type === refOf(value['datasource']).type ? value['target'] : undefined })
           }
@@ -83,7 +84,7 @@ function AnnotationForm(edited: Edited): JSX.Element {
       ) : (
         <ObjectField value={objectAt(value, 'target')} onValue={(target, typedAt) => onValue({ ...value, target }, typedAt)} />
       )}
-      <SearchedField
+      <SearchableSelect
         multi
         label={t('edit.onPanels')}
         options={panels}
@@ -95,7 +96,7 @@ function AnnotationForm(edited: Edited): JSX.Element {
   )
 }
 
-const make = (like?: JsonObject): JsonObject =>
+const create = (like?: JsonObject): JsonObject =>
   like
     ? { ...like, builtIn: undefined, name: t('edit.copyOf', textAt(like, 'name')) }
     : { name: t('edit.annotation'), enable: true, iconColor: 'red', datasource: STORED, target: { type: 'tags', tags: [], limit: 100 } }
@@ -103,10 +104,10 @@ const make = (like?: JsonObject): JsonObject =>
 export function AnnotationList(): JSX.Element {
   return (
     <Entries
-      listing={annotationListing(useEditing().board.value)}
-      act={t('edit.editAnnotations')}
+      listing={annotationListing(useEditing().draft.value)}
+      undoLabel={t('edit.editAnnotations')}
       add={t('edit.addAnnotation')}
-      make={make}
+      create={create}
       hint={(entry) => textAt(entry, 'target.expr') || textAt(entry, 'expr')}
     >
       {(entry) => <AnnotationForm {...entry} />}

@@ -1,11 +1,11 @@
-// A list of the draft, such as its variables: one entry is open at a time.
+// Edits a list in the draft, such as its variables. One entry is open at a time.
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { MoveButtons, RemoveButton, useRows, type Rows } from '../../queries/form/rows'
 import type { Editing as Edited } from '../../queries/form/settingfields'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
-import type { Listing } from '../document/board'
+import type { Listing } from '../document/dashboarddraft'
 import { useEditing } from '../editing'
 import { objectsAt, textAt, withValue, type JsonObject } from '../json'
 import closedIcon from 'icon:chevron-right'
@@ -15,21 +15,21 @@ import plusIcon from 'icon:plus'
 
 type Props = {
   listing: Listing
-  /** What is undone */
-  act: string
+  /** The label of the undo step. */
+  undoLabel: string
   add: string
-  /** A new entry, or the copy of one */
-  make: (like?: JsonObject) => JsonObject
+  /** Creates a new entry, or a copy of `like`. */
+  create: (like?: JsonObject) => JsonObject
   hint: (entry: JsonObject) => string
   mayRemove?: (entry: JsonObject) => Promise<boolean>
   children: (entry: Edited, at: number) => ComponentChildren
 }
 
-export function Entries({ listing: { steps, lens }, act, add, make, hint, mayRemove, children }: Props): JSX.Element {
+export function Entries({ listing: { steps, lens }, undoLabel, add, create, hint, mayRemove, children }: Props): JSX.Element {
   const editing = useEditing()
   const [open, setOpen] = useState(-1)
-  const stored = objectsAt(editing.board.value, steps)
-  const write = (list: JsonObject[], key?: string): void => editing.change(act, (board) => withValue(board, steps, list), { key })
+  const stored = objectsAt(editing.draft.value, steps)
+  const write = (list: JsonObject[], key?: string): void => editing.change(undoLabel, (draft) => withValue(draft, steps, list), { key })
   const all = useRows(stored, (list) => {
     setOpen(list.findIndex((entry) => (list.length > stored.length ? !stored.includes(entry) : entry === stored[open])))
     write(list)
@@ -61,7 +61,7 @@ export function Entries({ listing: { steps, lens }, act, add, make, hint, mayRem
                 small
                 icon={copyIcon}
                 name={t('edit.duplicateNamed', name)}
-                onClick={() => rows.add(lens.write(make(value), own), at + 1)}
+                onClick={() => rows.add(lens.write(create(value), own), at + 1)}
               />
               <RemoveButton rows={rows} at={at} name={name} />
             </div>
@@ -70,7 +70,7 @@ export function Entries({ listing: { steps, lens }, act, add, make, hint, mayRem
                 {children(
                   {
                     value,
-                    onValue: (next, typedAt) => write(stored.with(at, lens.write(next, own)), typedAt && `${act} ${at} ${typedAt}`),
+                    onValue: (next, typedAt) => write(stored.with(at, lens.write(next, own)), typedAt && `${undoLabel} ${at} ${typedAt}`),
                   },
                   at,
                 )}
@@ -79,7 +79,7 @@ export function Entries({ listing: { steps, lens }, act, add, make, hint, mayRem
           </div>
         )
       })}
-      <Button class="adds" icon={plusIcon} label={add} onClick={() => rows.add(lens.write(make()))} />
+      <Button class="adds" icon={plusIcon} label={add} onClick={() => rows.add(lens.write(create()))} />
     </div>
   )
 }

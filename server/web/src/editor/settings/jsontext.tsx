@@ -1,4 +1,4 @@
-// The draft as text. What passes the check becomes the draft; what does not, changes nothing.
+// Edits the draft as JSON. Valid JSON replaces the draft, and invalid JSON changes nothing.
 import type { JSX } from 'preact'
 import { useMemo, useRef, useState } from 'preact/hooks'
 import { fail, ok, type Result } from '../../api/result'
@@ -6,14 +6,14 @@ import { CodeField } from '../../queries/codefield'
 import { Button } from '../../ui/button'
 import { errorSentence } from '../../ui/errors'
 import { t } from '../../ui/i18n'
-import { isV2 } from '../document/board'
+import { isV2 } from '../document/dashboarddraft'
 import { schemaProblems } from '../document/schema'
 import { useEditing } from '../editing'
 import { isObject, objectAt, objectsAt, valueAt, type JsonObject } from '../json'
 import { downloadDraft } from '../saving/copydialog'
-import { arrangeable, converted, unwrapped } from '../stored'
+import { normalisePanels, convertSchema, unwrapDashboard } from '../stored'
 
-const MOST_PROBLEMS = 10
+const MAX_PROBLEMS = 10
 
 const isOlderDialect = (json: JsonObject): boolean =>
   Object.values(objectAt(json, 'elements')).some(
@@ -22,7 +22,7 @@ const isOlderDialect = (json: JsonObject): boolean =>
       objectsAt(element, 'spec.data.spec.transformations').some((step) => step['kind'] !== 'Transformation'),
   )
 
-/** Oddities that are `known` came with the stored dashboard, and keep nobody from changing something else. */
+/** Problems in `known` were already in the stored dashboard and do not block other changes. */
 async function read(text: string, known: Set<string>): Promise<Result<JsonObject, string[]>> {
   let parsed: unknown
   try {
@@ -30,11 +30,11 @@ async function read(text: string, known: Set<string>): Promise<Result<JsonObject
   } catch (problem) {
     return fail([t('edit.noJson', (problem as Error).message)])
   }
-  const json = isObject(parsed) ? unwrapped(parsed) : {}
+  const json = isObject(parsed) ? unwrapDashboard(parsed) : {}
   const problems = schemaProblems(json).filter((problem) => !known.has(withoutIndexes(problem)))
   if (problems.length > 0) return fail(problems)
-  const answer = await (isOlderDialect(json) ? converted(json, 'v2') : arrangeable(json))
-  return answer.ok ? ok(answer.value) : fail([errorSentence(answer.error)])
+  const response = await (isOlderDialect(json) ? convertSchema(json, 'v2') : normalisePanels(json))
+  return response.ok ? ok(response.value) : fail([errorSentence(response.error)])
 }
 
 const withoutIndexes = (problem: string): string => problem.replace(/\[\d+\]/g, '')
@@ -49,10 +49,10 @@ export function JsonText(): JSX.Element {
   const onChange = async (next: string): Promise<void> => {
     newest.current = next
     setTyped({ text: next, means: json, problems })
-    const answer = await read(next, known)
+    const response = await read(next, known)
     if (newest.current !== next) return
-    if (answer.ok) editing.set(t('edit.editJson'), { json: answer.value }, { key: 'json' })
-    setTyped({ text: next, means: editing.work.peek().json, problems: answer.ok ? [] : answer.error })
+    if (response.ok) editing.set(t('edit.editJson'), { json: response.value }, { key: 'json' })
+    setTyped({ text: next, means: editing.work.peek().json, problems: response.ok ? [] : response.error })
   }
   return (
     <>
@@ -70,7 +70,7 @@ export function JsonText(): JSX.Element {
         />
       </div>
       <div role="status">
-        {problems.slice(0, MOST_PROBLEMS).map((problem) => (
+        {problems.slice(0, MAX_PROBLEMS).map((problem) => (
           <p key={problem} class="field-error">
             {problem}
           </p>

@@ -6,7 +6,7 @@ import { reportInvalidField } from '../../queries/form/invalid'
 import { t } from '../../ui/i18n'
 import { LinkTabs } from '../../ui/tabs'
 import { useEditing } from '../editing'
-import { partAddress } from '../places'
+import { editorViewUrl } from '../views'
 import { AnnotationList } from './annotations'
 import { LayoutForm, PanelRules, SectionForm } from './arrangement'
 import { General } from './general'
@@ -15,10 +15,10 @@ import { LinkList } from './links'
 import { VariableList } from './variables'
 import { Versions } from './versions'
 
-/** Names of `editview` in links to older releases of the field. */
-const FORMER: Record<string, string> = { templating: 'variables', dashboard_json: 'json-model' }
+/** The `editview` values in links from older Grafana releases. */
+const LEGACY_VIEW_NAMES: Record<string, string> = { templating: 'variables', dashboard_json: 'json-model' }
 
-function OfDashboard({ view, locked }: { view: string; locked: string }): JSX.Element {
+function DashboardSettings({ view, locked }: { view: string; locked: string }): JSX.Element {
   const { uid, stored } = useEditing()
   const general = { id: 'settings', label: t('edit.general'), body: <General /> }
   const tabs = [
@@ -33,27 +33,27 @@ function OfDashboard({ view, locked }: { view: string; locked: string }): JSX.El
       : []),
     { id: 'json-model', label: t('edit.json'), body: <JsonText /> },
   ]
-  const open = tabs.find(({ id }) => id === (FORMER[view] ?? view)) ?? general
+  const open = tabs.find(({ id }) => id === (LEGACY_VIEW_NAMES[view] ?? view)) ?? general
   return (
     <>
       <LinkTabs
         label={t('edit.settings')}
         current={open.id}
-        tabs={tabs.map(({ id, label }) => ({ id, label, href: url(partAddress({ editview: id })) }))}
+        tabs={tabs.map(({ id, label }) => ({ id, label, href: url(editorViewUrl({ editview: id })) }))}
       />
       {open.body}
     </>
   )
 }
 
-/** Another tab or entry would drop a text that has not been accepted. */
-function stayOnInvalid(event: MouseEvent): void {
+/** Switching to another tab or entry would discard invalid input. */
+function blockIfInvalid(event: MouseEvent): void {
   if (!(event.target as Element).closest('.tabs a, .edit-entry') || !reportInvalidField(event.currentTarget as Element)) return
   event.preventDefault()
   event.stopPropagation()
 }
 
-/** Every change is in the draft at once, so there is nothing to apply. */
+/** Changes go into the draft immediately, so there is no Apply button. */
 export default function Settings({ view, locked }: { view: string; locked: string }): JSX.Element {
   const { wantsFocus } = useEditing()
   const root = useRef<HTMLDivElement>(null)
@@ -64,13 +64,13 @@ export default function Settings({ view, locked }: { view: string; locked: strin
   }, [of])
   const steps = of.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step))
   return (
-    <div class="stack edit-settings" ref={root} onClickCapture={stayOnInvalid}>
+    <div class="stack edit-settings" ref={root} onClickCapture={blockIfInvalid}>
       {view === 'section' ? (
         <SectionForm steps={steps} />
       ) : view === 'rules' ? (
         <PanelRules name={of} />
       ) : (
-        <OfDashboard view={view} locked={locked} />
+        <DashboardSettings view={view} locked={locked} />
       )}
     </div>
   )

@@ -1,13 +1,13 @@
-// The kinds of variables: what a new one has, and its form.
-import { choice, code, flag, list, numeric, text, type Alternative, type Setting } from '../../queries/form/setting'
-import { knownSources, usualSource } from '../../queries/sources'
+// The variable types, each with its initial value and its form.
+import { choice, code, flag, list, numeric, text, type SettingOption, type Setting } from '../../queries/form/setting'
+import { knownSources, defaultSource } from '../../queries/sources'
 import { msg, type PlainId } from '../../ui/i18n'
 import { isObject, textAt, type JsonObject } from '../json'
 
-/** `further` settings stand below the preview. */
-type Kind = { word: PlainId; fresh: JsonObject; settings: Setting[]; further?: Setting[] }
+/** `further` settings are shown below the preview. */
+type Kind = { word: PlainId; initial: JsonObject; settings: Setting[]; further?: Setting[] }
 
-export const numbered = (...words: PlainId[]): Alternative[] => words.map((word, at) => [at, word])
+export const numbered = (...words: PlainId[]): SettingOption[] => words.map((word, at) => [at, word])
 
 export const COMMON = [
   text('label', msg('edit.label')),
@@ -26,7 +26,7 @@ const FIXED = [
     sorted: msg('edit.sortedIn'),
   }),
 ]
-const SEVERAL = [
+const MULTI_VALUE = [
   flag('multi', msg('edit.multi')),
   flag('includeAll', msg('edit.includeAll')),
   text('allValue', msg('edit.allValue'), { when: ['includeAll', true], example: '.*', wide: true }),
@@ -59,12 +59,12 @@ const REFRESH = choice(
   { shape: { read: (stored) => (stored === 2 ? 2 : 1), write: (shown) => shown } },
 )
 
-/** A query is a text, or an object that has one. */
-const textMember = (query: JsonObject): string | undefined => ['query', 'rawSql', 'target'].find((name) => name in query)
+/** A variable's query is either a string or an object that contains one. */
+const queryTextField = (query: JsonObject): string | undefined => ['query', 'rawSql', 'target'].find((name) => name in query)
 export function queryText(query: JsonObject['query']): string {
   if (!isObject(query)) return textAt(query)
-  const [member, label] = [textMember(query), textAt(query, 'label')]
-  if (member || !label) return textAt(query, member)
+  const [field, label] = [queryTextField(query), textAt(query, 'label')]
+  if (field || !label) return textAt(query, field)
   return `label_values(${[textAt(query, 'stream'), label].filter(Boolean).join(', ')})`
 }
 const QUERY = code('query', msg('edit.query'), {
@@ -72,15 +72,15 @@ const QUERY = code('query', msg('edit.query'), {
   shape: {
     read: queryText,
     write: (shown, stored) => {
-      const member = isObject(stored) && textMember(stored)
-      return member ? { ...stored, [member]: shown } : shown
+      const field = isObject(stored) && queryTextField(stored)
+      return field ? { ...stored, [field]: shown } : shown
     },
   },
 })
 
 export function variableKinds(): Record<string, Kind> {
-  const datasource = usualSource()
-  const types = [...new Set(knownSources().map((source) => source.type))].map((type): Alternative => [type])
+  const datasource = defaultSource()
+  const types = [...new Set(knownSources().map((source) => source.type))].map((type): SettingOption => [type])
   const chosen = { multi: false, includeAll: false, options: [] }
   const on = { text: 'true', value: 'true' }
   const off = { text: 'false', value: 'false' }
@@ -88,49 +88,49 @@ export function variableKinds(): Record<string, Kind> {
   return {
     query: {
       word: msg('edit.kindQuery'),
-      fresh: { ...chosen, datasource, query: '', regex: '', refresh: 2, sort: 1 },
-      settings: [QUERY, REGEX, SORT, REFRESH, ...SEVERAL],
+      initial: { ...chosen, datasource, query: '', regex: '', refresh: 2, sort: 1 },
+      settings: [QUERY, REGEX, SORT, REFRESH, ...MULTI_VALUE],
       further: FIXED,
     },
     custom: {
       word: msg('edit.kindCustom'),
-      fresh: { ...chosen, query: '' },
+      initial: { ...chosen, query: '' },
       settings: [
         text('query', values, { wide: true, example: 'eu, us, Asia : ap', when: ['valuesFormat', 'csv', '', undefined] }),
         code('query', msg('edit.json'), { language: 'json', example: '[{"text": "Asia", "value": "ap"}]', when: ['valuesFormat', 'json'] }),
-        ...SEVERAL,
+        ...MULTI_VALUE,
       ],
       further: [choice('valuesFormat', msg('edit.writtenAs'), { csv: msg('edit.kindCustom'), json: msg('edit.json') })],
     },
-    textbox: { word: msg('edit.kindText'), fresh: { query: '' }, settings: [text('query', msg('edit.value'))] },
-    constant: { word: msg('edit.kindConstant'), fresh: { query: '', hide: 2 }, settings: [text('query', msg('edit.value'))] },
+    textbox: { word: msg('edit.kindText'), initial: { query: '' }, settings: [text('query', msg('edit.value'))] },
+    constant: { word: msg('edit.kindConstant'), initial: { query: '', hide: 2 }, settings: [text('query', msg('edit.value'))] },
     datasource: {
       word: msg('edit.kindSource'),
-      fresh: { ...chosen, query: datasource.type, regex: '', refresh: 1 },
-      settings: [choice('query', msg('edit.sourceType'), types), REGEX, ...SEVERAL],
+      initial: { ...chosen, query: datasource.type, regex: '', refresh: 1 },
+      settings: [choice('query', msg('edit.sourceType'), types), REGEX, ...MULTI_VALUE],
     },
     interval: {
       word: msg('edit.kindInterval'),
-      fresh: { query: '1m,5m,30m,1h,6h,1d', options: [], refresh: 2, auto: false, auto_count: 30, auto_min: '10s' },
+      initial: { query: '1m,5m,30m,1h,6h,1d', options: [], refresh: 2, auto: false, auto_count: 30, auto_min: '10s' },
       settings: [
         text('query', values, { wide: true }),
         flag('auto', msg('edit.auto')),
-        numeric('auto_count', msg('edit.autoCount'), { when: ['auto', true], usual: 30, bounds: [1, 10_000] }),
-        text('auto_min', msg('edit.autoMin'), { when: ['auto', true], usual: '10s' }),
+        numeric('auto_count', msg('edit.autoCount'), { when: ['auto', true], defaultValue: 30, bounds: [1, 10_000] }),
+        text('auto_min', msg('edit.autoMin'), { when: ['auto', true], defaultValue: '10s' }),
       ],
     },
-    adhoc: { word: msg('edit.kindFilters'), fresh: { datasource, filters: [], baseFilters: [] }, settings: [] },
-    groupby: { word: msg('edit.kindGroupBy'), fresh: { datasource, multi: true, options: [] }, settings: [] },
+    adhoc: { word: msg('edit.kindFilters'), initial: { datasource, filters: [], baseFilters: [] }, settings: [] },
+    groupby: { word: msg('edit.kindGroupBy'), initial: { datasource, multi: true, options: [] }, settings: [] },
     switch: {
       word: msg('edit.kindSwitch'),
-      fresh: { current: off, options: [on, off] },
+      initial: { current: off, options: [on, off] },
       settings: [text('options.0.value', msg('edit.whenOn')), text('options.1.value', msg('edit.whenOff'))],
     },
   }
 }
 
-/** What is saved beside a query, and would contradict a new one. */
-export function withQueryFollowed(variable: JsonObject): JsonObject {
+/** Updates the fields that are stored alongside the query and would contradict an edited query. */
+export function syncQueryFields(variable: JsonObject): JsonObject {
   const value = queryText(variable['query'])
   const isSingle = variable['type'] === 'textbox' || variable['type'] === 'constant'
   return {

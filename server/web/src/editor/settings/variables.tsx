@@ -8,44 +8,47 @@ import { PickField } from '../../pages/alerting/forms/fields'
 import { SettingFields, type Editing as Edited } from '../../queries/form/settingfields'
 import { SourcePicker } from '../../queries/sourcepicker'
 import { TextField } from '../../ui/field'
-import { readable, t } from '../../ui/i18n'
-import { FormError, refusal } from '../../ui/saving'
-import { useAnswer } from '../../ui/typing'
-import { askToRemove } from '../acts'
-import { annotationListing, entriesOf, linkListing, variableListing, variablesAt, type Board } from '../document/board'
+import { t } from '../../ui/i18n'
+import { FormError, validationFailure } from '../../ui/saving'
+import { useDebouncedRequest } from '../../ui/typing'
+import { confirmRemove } from '../actions'
+import { annotationListing, entriesOf, linkListing, variableListing, variablesAt, type DashboardDraft } from '../document/dashboarddraft'
 import { itemsIn, nameOf, type Steps } from '../document/layout'
 import { identityOf } from '../document/merge'
 import { panelTitle } from '../document/names'
-import { usesVariable, withUsesRenamed } from '../document/references'
+import { usesVariable, withReferencesRenamed } from '../document/references'
 import { useEditing } from '../editing'
 import { objectAt, textAt, withValue, type JsonObject } from '../json'
-import { askPreview } from '../livepanels'
+import { createPreviewRequest } from '../livepanels'
 import { Entries } from './entries'
-import { COMMON, queryText, variableKinds, withQueryFollowed } from './variablekinds'
+import { COMMON, queryText, variableKinds, syncQueryFields } from './variablekinds'
 
-const MOST_SHOWN = 30
+const MAX_SHOWN = 30
 
 async function resolve(
   { name, dashboard, view }: { name: string; dashboard: JsonObject; view: ViewRequest },
   signal: AbortSignal,
 ): Promise<Result<VariableLine>> {
   const lines: VariableLine[] = []
-  const end = await askPreview(() => dashboard)(view, (line) => line.kind === 'variable' && lines.push(line), signal)
+  const end = await createPreviewRequest(() => dashboard)(view, (line) => line.kind === 'variable' && lines.push(line), signal)
   const own = lines.findLast((line) => line.name === name)
-  if (own) return own.error ? refusal(own.error) : ok(own)
-  return refusal(end.kind === 'refused' ? readable(end.message) : t('error.unreachable'))
+  if (own) return own.error ? validationFailure(own.error) : ok(own)
+  return validationFailure(end.kind === 'refused' ? end.message : t('error.unreachable'))
 }
 
 function Preview({ name, list }: { name: string; list: JsonObject[] }): JSX.Element {
   const { uid, range, url } = useDashboard()
   const view = { ...range.value, ...reader.value, variables: withValue(url.value.variables, [name], undefined) }
-  const { value, error, loading } = useAnswer({ name, dashboard: { uid, schemaVersion: 39, templating: { list } }, view }, resolve)
+  const { value, error, loading } = useDebouncedRequest(
+    { name, dashboard: { uid, schemaVersion: 39, templating: { list } }, view },
+    resolve,
+  )
   const texts = value?.options.length ? value.options.map((option) => option.text) : (value?.current.text.filter(Boolean) ?? [])
   if (error) return <FormError error={error} />
   return (
     <div class="row wrap edit-values" role="status" aria-busy={loading}>
       <span class="caption soft">{value ? t('edit.preview', texts.length + (value.more ?? 0)) : t('states.loading')}</span>
-      {texts.slice(0, MOST_SHOWN).map((text, at) => (
+      {texts.slice(0, MAX_SHOWN).map((text, at) => (
         <span key={at} class="chip">
           <span class="clip">{text}</span>
         </span>
@@ -54,7 +57,7 @@ function Preview({ name, list }: { name: string; list: JsonObject[] }): JSX.Elem
   )
 }
 
-/** The name holds when the field is left: a half typed one could be that of something else. */
+/** The name is applied on blur, because a partly typed name could match another variable. */
 function NameField({ name, taken, onName }: { name: string; taken: string[]; onName: (name: string) => void }): JSX.Element {
   const [typed, setTyped] = useState(name)
   useLayoutEffect(() => setTyped(name), [name])
@@ -83,26 +86,26 @@ const ofKind = (type: string, { name, label, description }: JsonObject): JsonObj
   description,
   type,
   hide: 0,
-  ...variableKinds()[type]?.fresh,
+  ...variableKinds()[type]?.initial,
 })
 
 function VariableForm({ value, onValue, at, section }: Edited & { at: number; section: Steps | undefined }): JSX.Element {
   const editing = useEditing()
-  const [board, kinds] = [editing.board.value, variableKinds()]
+  const [draft, kinds] = [editing.draft.value, variableKinds()]
   const [name, type, listing, list] = [
     textAt(value, 'name'),
     textAt(value, 'type'),
-    variableListing(board, section),
-    variablesAt(board, section ?? []),
+    variableListing(draft, section),
+    variablesAt(draft, section ?? []),
   ]
   const rename = (to: string): void =>
     editing.change(t('edit.rename', name), (now) =>
-      withValue(withUsesRenamed(now, section, name, to), [...listing.steps, at, ...(now.isV2 ? ['spec'] : []), 'name'], to),
+      withValue(withReferencesRenamed(now, section, name, to), [...listing.steps, at, ...(now.isV2 ? ['spec'] : []), 'name'], to),
     )
   return (
     <>
       <div class="edit-pair">
-        <NameField name={name} taken={entriesOf(board, listing).map((other) => textAt(other, 'name'))} onName={rename} />
+        <NameField name={name} taken={entriesOf(draft, listing).map((other) => textAt(other, 'name'))} onName={rename} />
         <PickField
           label={t('edit.kind')}
           value={type}
@@ -110,13 +113,13 @@ function VariableForm({ value, onValue, at, section }: Edited & { at: number; se
           onValue={(next) => onValue(ofKind(next, value))}
         />
       </div>
-      {kinds[type]?.fresh['datasource'] && (
+      {kinds[type]?.initial['datasource'] && (
         <SourcePicker value={value['datasource']} variables={list} onChange={(datasource) => onValue({ ...value, datasource })} />
       )}
       <SettingFields
         settings={kinds[type]?.settings ?? []}
         value={value}
-        onValue={(next, typedAt) => onValue(next['query'] === value['query'] ? next : withQueryFollowed(next), typedAt)}
+        onValue={(next, typedAt) => onValue(next['query'] === value['query'] ? next : syncQueryFields(next), typedAt)}
       />
       {value['query'] && <Preview name={name} list={list} />}
       <SettingFields settings={[...COMMON, ...(kinds[type]?.further ?? [])]} value={value} onValue={onValue} />
@@ -124,42 +127,42 @@ function VariableForm({ value, onValue, at, section }: Edited & { at: number; se
   )
 }
 
-async function mayRemove(board: Board, section: Steps, name: string): Promise<boolean> {
-  const layout = objectAt(board, [...section, 'layout'])
+async function confirmRemoveVariable(draft: DashboardDraft, section: Steps, name: string): Promise<boolean> {
+  const layout = objectAt(draft, [...section, 'layout'])
   const users = [
-    ...variablesAt(board, section)
+    ...variablesAt(draft, section)
       .filter((other) => usesVariable(other, name))
       .map((other) => `$${textAt(other, 'name')}`),
     ...itemsIn(layout)
       .map(nameOf)
-      .filter((panel) => usesVariable(board.elements[panel], name))
-      .map((panel) => panelTitle(board, panel)),
+      .filter((panel) => usesVariable(draft.elements[panel], name))
+      .map((panel) => panelTitle(draft, panel)),
     ...(usesVariable(layout, name) ? [t('edit.layout')] : []),
-    ...(section.length === 0 ? [annotationListing(board), linkListing] : [])
-      .flatMap((listing) => entriesOf(board, listing))
+    ...(section.length === 0 ? [annotationListing(draft), linkListing] : [])
+      .flatMap((listing) => entriesOf(draft, listing))
       .filter((entry) => usesVariable(entry, name))
       .map(identityOf),
   ]
-  return users.length === 0 || askToRemove(name, users)
+  return users.length === 0 || confirmRemove(name, users)
 }
 
-/** Of the dashboard, or of one row or tab. */
+/** The variables of the dashboard, or of one row or tab. */
 export function VariableList({ section }: { section?: Steps }): JSX.Element {
-  const board = useEditing().board.value
-  const make = (like = ofKind('query', { name: 'variable' })): JsonObject => {
-    const taken = new Set(variablesAt(board, section ?? []).map((variable) => variable['name']))
+  const draft = useEditing().draft.value
+  const create = (like = ofKind('query', { name: 'variable' })): JsonObject => {
+    const taken = new Set(variablesAt(draft, section ?? []).map((variable) => variable['name']))
     let count = 1
     while (taken.has(textAt(like, 'name') + count)) count += 1
     return { ...like, name: textAt(like, 'name') + count }
   }
   return (
     <Entries
-      listing={variableListing(board, section)}
-      act={t('edit.editVariables')}
+      listing={variableListing(draft, section)}
+      undoLabel={t('edit.editVariables')}
       add={t('edit.addVariable')}
-      make={make}
+      create={create}
       hint={(variable) => queryText(variable['query'])}
-      mayRemove={(variable) => mayRemove(board, section ?? [], textAt(variable, 'name'))}
+      mayRemove={(variable) => confirmRemoveVariable(draft, section ?? [], textAt(variable, 'name'))}
     >
       {(entry, at) => <VariableForm {...entry} at={at} section={section} />}
     </Entries>

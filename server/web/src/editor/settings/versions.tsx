@@ -7,21 +7,26 @@ import { Button } from '../../ui/button'
 import { Dialog } from '../../ui/dialog'
 import { SelectField } from '../../ui/field'
 import { exactText } from '../../ui/format'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { FormError } from '../../ui/saving'
 import { Failed, Loading } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
-import { valueOrTold } from '../acts'
-import { isV2 } from '../document/board'
+import { valueOrToast } from '../actions'
+import { isV2 } from '../document/dashboarddraft'
 import { changesBetween, type Change } from '../document/changes'
 import { useEditing, type Editing } from '../editing'
 import { ChangeList } from '../saving/changelist'
 import { listVersions, loadStored, loadVersion, restoreVersion, type Version } from '../stored'
 
-/** All others are what people wrote. */
-const NOTE_OF_NODE = /^(Initial save|Provisioned from a file|Restored from version \d+)$/
+/** The server stores three notes of its own in English. All others were written by users and are shown as they are. */
+function noteText(note: string): string {
+  if (note === 'Initial save') return t('edit.initialSave')
+  if (note === 'Provisioned from a file') return t('edit.provisionedFromFile')
+  const restored = /^Restored from version (\d+)$/.exec(note)?.[1]
+  return restored ? t('edit.restoredFromVersion', restored) : note
+}
 
 const PAGE = 50
 
@@ -30,7 +35,7 @@ async function restore(editing: Editing, version: number): Promise<void> {
   const effect = editing.isChanged.peek() ? t('edit.restoreOverDraft') : t('edit.restoreEffect')
   if (!(await ask({ title, effect, act: t('edit.restore') }))) return
   const restored = await restoreVersion(editing.uid, version)
-  const stored = valueOrTold(restored.ok ? await loadStored(editing.uid) : restored)
+  const stored = valueOrToast(restored.ok ? await loadStored(editing.uid) : restored)
   if (!stored) return
   editing.adopt(title, stored)
   toast(t('edit.saved', stored.version))
@@ -84,7 +89,7 @@ export function Versions({ locked }: { locked: string }): JSX.Element {
       <Comparison versions={versions} first={{ from: version === newest ? (versions[1]?.version ?? version) : version, to: newest }} />
     )
   }
-  const acts = ({ version }: Version): JSX.Element => (
+  const actions = ({ version }: Version): JSX.Element => (
     <span class="row">
       {versions.length > 1 && (
         <Button small label={t('edit.compare')} name={t('edit.compareNumber', version)} onClick={() => compare(version)} />
@@ -104,8 +109,8 @@ export function Versions({ locked }: { locked: string }): JSX.Element {
     { id: 'version', title: t('edit.version'), cell: (one) => one.version },
     { id: 'at', title: t('edit.savedAt'), hide: 'phone', cell: (one) => exactText(Date.parse(one.created), timeZone.value) },
     { id: 'by', title: t('edit.savedBy'), hide: 'phone', cell: (one) => one.createdBy },
-    { id: 'message', title: t('edit.message'), cell: ({ message }) => (NOTE_OF_NODE.test(message) ? readable(message) : message) },
-    { id: 'acts', title: t('edit.compare'), quiet: true, cell: acts },
+    { id: 'message', title: t('edit.message'), cell: ({ message }) => noteText(message) },
+    { id: 'acts', title: t('edit.compare'), quiet: true, cell: actions },
   ]
   return (
     <>

@@ -1,11 +1,11 @@
-// "Why can she do that?", asked of the node from the side of the thing or of the person.
+// Explains a user's access to a resource, starting from either the resource or the user.
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { mapped, PAGE_SIZE } from '../../api/lists'
-import { explainAccess, type Explanation, type Reason, type Secured } from '../../api/permissions'
+import { mapResult, PAGE_SIZE } from '../../api/lists'
+import { explainAccess, type Explanation, type Reason, type SecuredResource } from '../../api/permissions'
 import { search } from '../../api/search'
 import { url } from '../../app/router'
-import type { Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
 import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { SearchPicker, type Finder } from '../../ui/picker'
@@ -14,21 +14,23 @@ import { optionText, roleText } from './cells'
 import { findMembers } from './finders'
 import { permissionOptions } from './grants'
 
-/** `round`: the node is asked again when this changes. */
-type Asks = { round?: unknown }
+/** The explanation is reloaded when `reloadKey` changes. */
+type ReloadProps = { reloadKey?: unknown }
 
-export function AccessTo({ secured, round }: Asks & { secured: Secured }): JSX.Element {
+export function AccessTo({ resource, reloadKey }: ReloadProps & { resource: SecuredResource }): JSX.Element {
   const [person, setPerson] = useState<Option>()
   return (
     <div class="record-form">
       <SearchPicker label={t('why.person')} find={findMembers} value={person} onValue={setPerson} />
-      <div aria-live="polite">{person && <Answer key={person.value} secured={secured} userId={Number(person.value)} round={round} />}</div>
+      <div aria-live="polite">
+        {person && <AccessExplanation key={person.value} resource={resource} userId={Number(person.value)} reloadKey={reloadKey} />}
+      </div>
     </div>
   )
 }
 
 const findContent: Finder = async (query, signal) =>
-  mapped(await search({ query, limit: PAGE_SIZE }, signal), (hits) =>
+  mapResult(await search({ query, limit: PAGE_SIZE }, signal), (hits) =>
     hits.map((hit) => ({
       value: `${hit.type}/${hit.uid}`,
       text: hit.title,
@@ -36,15 +38,20 @@ const findContent: Finder = async (query, signal) =>
     })),
   )
 
-export function AccessOf({ userId, round }: Asks & { userId: number }): JSX.Element {
-  const [thing, setThing] = useState<Option>()
-  const [type, uid] = thing?.value.split('/') ?? []
+export function AccessOf({ userId, reloadKey }: ReloadProps & { userId: number }): JSX.Element {
+  const [selected, setSelected] = useState<Option>()
+  const [type, uid] = selected?.value.split('/') ?? []
   return (
     <div class="record-form">
-      <SearchPicker label={t('why.thing')} find={findContent} value={thing} onValue={setThing} />
+      <SearchPicker label={t('why.thing')} find={findContent} value={selected} onValue={setSelected} />
       <div aria-live="polite">
         {uid && (
-          <Answer key={uid} secured={{ kind: type === 'dash-folder' ? 'folders' : 'dashboards', uid }} userId={userId} round={round} />
+          <AccessExplanation
+            key={uid}
+            resource={{ kind: type === 'dash-folder' ? 'folders' : 'dashboards', uid }}
+            userId={userId}
+            reloadKey={reloadKey}
+          />
         )}
       </div>
     </div>
@@ -66,10 +73,10 @@ function reasonText({ permission, role, team, isDefault }: Reason, ownRole: stri
   return isDefault ? t('why.default', level, roleText(role)) : t('why.role', level, roleText(role))
 }
 
-function Answer({ secured, userId, round }: Asks & { secured: Secured; userId: number }): JSX.Element {
-  const answer = useData(JSON.stringify([secured, userId, round]), (signal) => explainAccess(secured, userId, signal))
+function AccessExplanation({ resource, userId, reloadKey }: ReloadProps & { resource: SecuredResource; userId: number }): JSX.Element {
+  const response = useData(JSON.stringify([resource, userId, reloadKey]), (signal) => explainAccess(resource, userId, signal))
   return (
-    <Loaded data={answer}>
+    <Loaded data={response}>
       {(access) => (
         <div class="field">
           <b class="strong">{verdictOf(access)}</b>

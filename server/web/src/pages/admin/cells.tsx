@@ -1,11 +1,11 @@
-// What the tables and heads of several lists show alike.
+// Table cells and headers shared by the administration lists.
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Person } from '../../api/people'
 import { url } from '../../app/router'
 import { may, timeZone } from '../../app/session'
 import { Button } from '../../ui/button'
-import type { Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
 import { copyText } from '../../ui/clipboard'
 import { SelectField, TextField } from '../../ui/field'
 import { clockText, exactText, sinceText } from '../../ui/format'
@@ -13,7 +13,7 @@ import { t } from '../../ui/i18n'
 import { Menu } from '../../ui/menu'
 import type { Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
-import type { Edits } from '../alerting/forms/fields'
+import type { ValueProps } from '../alerting/forms/fields'
 import chevron from 'icon:chevron-down'
 import plus from 'icon:plus'
 import '../../ui/records.css'
@@ -27,16 +27,16 @@ export const roleOptions = (): Option[] => [
 export const optionText = (options: Option[], value: string): string => options.find((one) => one.value === value)?.text ?? value
 export const roleText = (role: string): string => optionText(roleOptions(), role)
 
-export const RoleField = (edits: Edits<string>): JSX.Element => (
+export const RoleField = (edits: ValueProps<string>): JSX.Element => (
   <SelectField {...edits} label={t('admin.role')} options={roleOptions()} help={t('admin.roleHelp')} />
 )
 
-export const NameField = (edits: Edits<string>): JSX.Element => (
+export const NameField = (edits: ValueProps<string>): JSX.Element => (
   <TextField {...edits} label={t('table.name')} required maxLength={190} autocomplete="off" />
 )
 
-/** A value that is changed where it stands. Not a select, which would save each value that the arrow keys pass. */
-export function ValueMenu({ label, options, value, onValue }: Edits<string> & { label: string; options: Option[] }): JSX.Element {
+/** Edits a value inline. A select would save every value that the arrow keys pass through. */
+export function ValueMenu({ label, options, value, onValue }: ValueProps<string> & { label: string; options: Option[] }): JSX.Element {
   const shown = optionText(options, value)
   const items = options.map((one) => ({ label: one.text, checked: one.value === value, run: () => onValue(one.value) }))
   return (
@@ -48,10 +48,10 @@ export function ValueMenu({ label, options, value, onValue }: Edits<string> & { 
   )
 }
 
-/** The API says "never" by a time that is ten years ago, or fifty ahead. */
+/** The API represents "never" as a time ten years in the past or fifty years in the future. */
 const NEVER_MS = 9.9 * 365 * 86_400_000
 
-export function Moment({ at }: { at: string | undefined }): JSX.Element {
+export function Timestamp({ at }: { at: string | undefined }): JSX.Element {
   const time = Date.parse(at ?? '')
   const ahead = time - Date.now()
   if (Number.isNaN(time) || Math.abs(ahead) > NEVER_MS) return <span class="soft">{t('admin.never')}</span>
@@ -63,7 +63,7 @@ export function Moment({ at }: { at: string | undefined }): JSX.Element {
   )
 }
 
-export function Named({ name, path, badge }: { name: string; path?: string | false; badge?: string | false }): JSX.Element {
+export function NameCell({ name, path, badge }: { name: string; path?: string | false; badge?: string | false }): JSX.Element {
   return (
     <span class="row">
       {path ? (
@@ -83,7 +83,7 @@ export const personColumns = <Row extends Person & { isDisabled?: boolean }>(idO
     id: 'login',
     title: t('admin.login'),
     cell: (row) => (
-      <Named
+      <NameCell
         name={row.login}
         path={may('users:read') && `admin/users/edit/${idOf(row)}`}
         badge={row.isDisabled === true && t('admin.disabled')}
@@ -99,10 +99,10 @@ export const timeColumn = <Row,>(title: string, timeOf: (row: Row) => string | u
   title,
   number: true,
   hide: 'phone',
-  cell: (row) => <Moment at={timeOf(row)} />,
+  cell: (row) => <Timestamp at={timeOf(row)} />,
 })
 
-export const actsColumn = <Row,>(cell: (row: Row) => ComponentChildren): Column<Row> => ({
+export const actionsColumn = <Row,>(cell: (row: Row) => ComponentChildren): Column<Row> => ({
   id: 'acts',
   title: t('palette.acts'),
   quiet: true,
@@ -110,23 +110,23 @@ export const actsColumn = <Row,>(cell: (row: Row) => ComponentChildren): Column<
   cell: (row) => <span class="row">{cell(row)}</span>,
 })
 
-/** A button of a row; assistive software hears which row it is of. */
-export const RowAct = ({ label, of, run }: { label: string; of: string; run: () => unknown }): JSX.Element => (
+/** A row button whose accessible name includes the row's name. */
+export const RowAction = ({ label, of, run }: { label: string; of: string; run: () => unknown }): JSX.Element => (
   <Button small kind="ghost" label={label} name={`${label}: ${of}`} onClick={() => void run()} />
 )
 
-export async function copyAndTell(text: string): Promise<void> {
+export async function copyWithToast(text: string): Promise<void> {
   if (await copyText(text)) toast(t('admin.copied'))
 }
 
 export const CopyLink = ({ of, href }: { of: string; href: string }): JSX.Element => (
-  <RowAct label={t('admin.copyLink')} of={of} run={() => copyAndTell(new URL(href, location.href).href)} />
+  <RowAction label={t('admin.copyLink')} of={of} run={() => copyWithToast(new URL(href, location.href).href)} />
 )
 
-export type Closes = { onClose: () => void }
+export type CloseProps = { onClose: () => void }
 
-/** A button that opens the dialogue of adding something. */
-export function Adder({
+/** A button that opens a dialog for adding an item. */
+export function AddButton({
   label,
   open = false,
   small = false,
@@ -146,7 +146,15 @@ export function Adder({
   )
 }
 
-export function EntryHead({ name, badge, children }: { name: string; badge?: string | false; children?: ComponentChildren }): JSX.Element {
+export function EntryHeader({
+  name,
+  badge,
+  children,
+}: {
+  name: string
+  badge?: string | false
+  children?: ComponentChildren
+}): JSX.Element {
   return (
     <div class="row wrap">
       <h2 class="record-title">{name}</h2>

@@ -1,17 +1,17 @@
-// What pickers ask the node.
-import { mapped, PAGE_SIZE, type Lister } from '../../api/lists'
+// Server-side searches for pickers.
+import { mapResult, PAGE_SIZE, type PageLoader } from '../../api/lists'
 import { listAccounts, listOrganisations, listTeams, listUsers, lookUpMembers } from '../../api/people'
 import type { Result } from '../../api/result'
 import { search, type Hit } from '../../api/search'
-import type { Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
 import { t } from '../../ui/i18n'
 import type { Finder } from '../../ui/picker'
-import { refusal } from '../../ui/saving'
+import { validationFailure } from '../../ui/saving'
 
 const finderOf =
-  <Row>(lister: Lister<Row>, optionOf: (row: Row) => Option): Finder =>
+  <Row>(lister: PageLoader<Row>, optionOf: (row: Row) => Option): Finder =>
   async (query, signal) =>
-    mapped(await lister({ query, page: 1 }, signal), ({ rows }) => rows.map(optionOf))
+    mapResult(await lister({ query, page: 1 }, signal), ({ rows }) => rows.map(optionOf))
 const byName = ({ id, name }: { id: number; name: string }): Option => ({ value: String(id), text: name })
 
 export const findMembers = finderOf(lookUpMembers, ({ userId, login, name }) => ({ value: String(userId), text: login, hint: name }))
@@ -20,13 +20,13 @@ export const findTeams = finderOf(listTeams, byName)
 export const findAccounts = finderOf(listAccounts, byName)
 export const findOrganisations = finderOf(listOrganisations, byName)
 
-/** `none` stands first while nothing is typed. */
+/** `none` is the first option while the search text is empty. */
 export const contentFinder =
   (type: Hit['type'], none?: Option): Finder =>
   async (query, signal) =>
-    mapped(await search({ type, query, limit: PAGE_SIZE }, signal), (hits) => [
+    mapResult(await search({ type, query, limit: PAGE_SIZE }, signal), (hits) => [
       ...(none && !query ? [none] : []),
       ...hits.map((hit) => ({ value: hit.uid, text: hit.title, hint: hit.folderTitle ?? '' })),
     ])
 
-export const notChosen = (label: string): Result<never> => refusal(t('admin.notChosen', label))
+export const nothingSelected = (label: string): Result<never> => validationFailure(t('admin.notChosen', label))

@@ -1,20 +1,20 @@
-// Giving, changing and taking a permission on a folder, dashboard, service account or team.
+// Granting, changing and revoking permissions on a folder, dashboard, service account or team.
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { setPermission, type Grantee, type Secured } from '../../api/permissions'
+import { setPermission, type Grantee, type SecuredResource } from '../../api/permissions'
 import { ok } from '../../api/result'
 import { may } from '../../app/session'
-import type { Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
 import { SelectField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { SearchPicker, type Finder } from '../../ui/picker'
-import { FormDialog, told } from '../../ui/saving'
+import { FormDialog, reportResult } from '../../ui/saving'
 import type { Column } from '../../ui/table'
-import { actsColumn, optionText, roleOptions, RowAct, ValueMenu, type Closes } from './cells'
-import { askAndRemove } from './deletion'
-import { findAccounts, findMembers, findTeams, notChosen } from './finders'
+import { actionsColumn, optionText, roleOptions, RowAction, ValueMenu, type CloseProps } from './cells'
+import { confirmAndRemove } from './deletion'
+import { findAccounts, findMembers, findTeams, nothingSelected } from './finders'
 
-export function permissionOptions(kind: Secured['kind']): Option[] {
+export function permissionOptions(kind: SecuredResource['kind']): Option[] {
   const admin = { value: 'Admin', text: t('role.admin') }
   const edit = { value: 'Edit', text: t('permission.edit') }
   if (kind === 'teams') return [{ value: 'Member', text: t('permission.member') }, admin]
@@ -23,42 +23,42 @@ export function permissionOptions(kind: Secured['kind']): Option[] {
 
 export type GrantEntry = { grantee: Grantee; name: string; permission: string; isManaged: boolean }
 
-export function grantColumns<Row>(secured: Secured, entryOf: (row: Row) => GrantEntry, onChanged: () => void): Column<Row>[] {
-  const options = permissionOptions(secured.kind)
+export function grantColumns<Row>(resource: SecuredResource, entryOf: (row: Row) => GrantEntry, onChanged: () => void): Column<Row>[] {
+  const options = permissionOptions(resource.kind)
   const level = ({ grantee, name, permission, isManaged }: GrantEntry): ComponentChildren =>
     isManaged ? (
       <ValueMenu
         label={t('permission.of', name)}
         options={options}
         value={permission}
-        onValue={(wanted) => void told(setPermission(secured, [grantee], wanted), t('admin.saved'), onChanged)}
+        onValue={(wanted) => void reportResult(setPermission(resource, [grantee], wanted), t('admin.saved'), onChanged)}
       />
     ) : (
       <span class="nowrap">{optionText(options, permission)}</span>
     )
-  const effect = secured.kind === 'teams' ? t('permission.leaveEffect') : t('permission.removeEffect')
+  const effect = resource.kind === 'teams' ? t('permission.leaveEffect') : t('permission.removeEffect')
   const removal = ({ grantee, name, isManaged }: GrantEntry): ComponentChildren =>
     isManaged && (
-      <RowAct
+      <RowAction
         label={t('admin.remove')}
         of={name}
-        run={() => askAndRemove({ name, effect, remove: () => setPermission(secured, [grantee], ''), onDone: onChanged })}
+        run={() => confirmAndRemove({ name, effect, remove: () => setPermission(resource, [grantee], ''), onDone: onChanged })}
       />
     )
   return [
     { id: 'permission', title: t('permission.level'), cell: (row) => level(entryOf(row)) },
-    actsColumn((row) => removal(entryOf(row))),
+    actionsColumn((row) => removal(entryOf(row))),
   ]
 }
 
-type Sort = Option & { find: Finder; granteeOf: (value: string) => Grantee }
+type GranteeType = Option & { find: Finder; granteeOf: (value: string) => Grantee }
 const asUser = (value: string): Grantee => ({ userId: Number(value) })
 
-function sortsOf({ kind }: Secured): [Sort, ...Sort[]] {
-  const sorts: [Sort, ...Sort[]] = [{ value: 'user', text: t('admin.user'), find: findMembers, granteeOf: asUser }]
+function granteeTypes({ kind }: SecuredResource): [GranteeType, ...GranteeType[]] {
+  const types: [GranteeType, ...GranteeType[]] = [{ value: 'user', text: t('admin.user'), find: findMembers, granteeOf: asUser }]
   if (kind !== 'teams' && may('teams:read'))
-    sorts.push({ value: 'team', text: t('admin.team'), find: findTeams, granteeOf: (value) => ({ teamId: Number(value) }) })
-  if (may('serviceaccounts:read')) sorts.push({ value: 'account', text: t('admin.account'), find: findAccounts, granteeOf: asUser })
+    types.push({ value: 'team', text: t('admin.team'), find: findTeams, granteeOf: (value) => ({ teamId: Number(value) }) })
+  if (may('serviceaccounts:read')) types.push({ value: 'account', text: t('admin.account'), find: findAccounts, granteeOf: asUser })
   const findRoles: Finder = (query) =>
     Promise.resolve(
       ok(
@@ -68,25 +68,34 @@ function sortsOf({ kind }: Secured): [Sort, ...Sort[]] {
       ),
     )
   if (kind === 'folders' || kind === 'dashboards')
-    sorts.push({ value: 'role', text: t('admin.role'), find: findRoles, granteeOf: (builtInRole) => ({ builtInRole }) })
-  return sorts
+    types.push({ value: 'role', text: t('admin.role'), find: findRoles, granteeOf: (builtInRole) => ({ builtInRole }) })
+  return types
 }
 
-export function NewGrant({ secured, ...dialog }: Closes & { title: string; secured: Secured; onSaved: () => void }): JSX.Element {
-  const sorts = sortsOf(secured)
-  const options = permissionOptions(secured.kind)
-  const [who, setWho] = useState<{ sort: string; chosen?: Option }>({ sort: 'user' })
+export function NewGrant({
+  resource,
+  ...dialog
+}: CloseProps & { title: string; resource: SecuredResource; onSaved: () => void }): JSX.Element {
+  const types = granteeTypes(resource)
+  const options = permissionOptions(resource.kind)
+  const [grantee, setGrantee] = useState<{ sort: string; chosen?: Option }>({ sort: 'user' })
   const [permission, onPermission] = useState(options[0]?.value ?? '')
-  const { text, find, granteeOf } = sorts.find((one) => one.value === who.sort) ?? sorts[0]
+  const { text, find, granteeOf } = types.find((one) => one.value === grantee.sort) ?? types[0]
   return (
     <FormDialog
       {...dialog}
       narrow
-      act={t('admin.add')}
-      save={() => (who.chosen ? setPermission(secured, [granteeOf(who.chosen.value)], permission) : notChosen(text))}
+      submitLabel={t('admin.add')}
+      save={() => (grantee.chosen ? setPermission(resource, [granteeOf(grantee.chosen.value)], permission) : nothingSelected(text))}
     >
-      <SelectField label={t('permission.for')} options={sorts} value={who.sort} onValue={(sort) => setWho({ sort })} />
-      <SearchPicker key={who.sort} label={text} find={find} value={who.chosen} onValue={(chosen) => setWho({ ...who, chosen })} />
+      <SelectField label={t('permission.for')} options={types} value={grantee.sort} onValue={(sort) => setGrantee({ sort })} />
+      <SearchPicker
+        key={grantee.sort}
+        label={text}
+        find={find}
+        value={grantee.chosen}
+        onValue={(chosen) => setGrantee({ ...grantee, chosen })}
+      />
       <SelectField label={t('permission.level')} options={options} value={permission} onValue={onPermission} />
     </FormDialog>
   )

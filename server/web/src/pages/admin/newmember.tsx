@@ -4,7 +4,7 @@ import { addMember, createUser, setMemberRole } from '../../api/people'
 import type { Result } from '../../api/result'
 import { may } from '../../app/session'
 import { Button } from '../../ui/button'
-import type { Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
 import { errorSentence } from '../../ui/errors'
 import { TextField } from '../../ui/field'
 import { useRecord } from '../../ui/formcard'
@@ -13,11 +13,11 @@ import { SearchPicker } from '../../ui/picker'
 import { FormDialog } from '../../ui/saving'
 import { toast } from '../../ui/toast'
 import { PersonFields } from '../profile/profileform'
-import { RoleField, type Closes } from './cells'
-import { findUsers, notChosen } from './finders'
+import { RoleField, type CloseProps } from './cells'
+import { findUsers, nothingSelected } from './finders'
 
-/** Adds a user who has an account to an organisation, or creates one in it. */
-export function NewMember({ orgId, ...dialog }: Closes & { orgId: number; onSaved: () => void }): JSX.Element {
+/** Adds an existing user to an organisation, or creates a new user in it. */
+export function NewMember({ orgId, ...dialog }: CloseProps & { orgId: number; onSaved: () => void }): JSX.Element {
   const [isNew, setNew] = useState(false)
   const [chosen, setChosen] = useState<Option>()
   const [person, bind] = useRecord({ login: '', name: '', email: '' })
@@ -29,13 +29,14 @@ export function NewMember({ orgId, ...dialog }: Closes & { orgId: number; onSave
     if (assigned && !assigned.ok) toast(t('admin.roleNotSet', person.login, errorSentence(assigned.error)), { state: 'warning' })
     return created
   }
-  const add = (): Promise<Result<unknown>> | Result<unknown> => (chosen ? addMember(orgId, chosen.value, role) : notChosen(t('admin.user')))
+  const add = (): Promise<Result<unknown>> | Result<unknown> =>
+    chosen ? addMember(orgId, chosen.value, role) : nothingSelected(t('admin.user'))
   return (
     <FormDialog
       {...dialog}
       narrow
       title={t('admin.addMember')}
-      act={isNew ? t('admin.create') : t('admin.add')}
+      submitLabel={isNew ? t('admin.create') : t('admin.add')}
       save={isNew ? create : add}
     >
       {may('users:create') && (

@@ -8,7 +8,7 @@ import {
   renameOrganisation,
   type Organisation,
 } from '../../api/people'
-import { usesOf } from '../../api/permissions'
+import { usagesOf } from '../../api/permissions'
 import { navigate } from '../../app/router'
 import { organisationId } from '../../app/session'
 import { Button } from '../../ui/button'
@@ -20,28 +20,28 @@ import { PagedList, usePages } from '../../ui/pagedlist'
 import { FormDialog } from '../../ui/saving'
 import type { Column } from '../../ui/table'
 import { useData } from '../../ui/usedata'
-import type { SpotProps } from '../area'
+import type { SubpageParams } from '../area'
 import { PreferencesCard } from '../profile/preferencesform'
-import { Adder, EntryHead, Named, NameField, type Closes } from './cells'
-import { askAndDelete } from './deletion'
+import { AddButton, EntryHeader, NameCell, NameField, type CloseProps } from './cells'
+import { confirmAndDelete } from './deletion'
 import { Members } from './members'
 import { ViewerSwitch } from './viewerswitch'
 
-export function OrganisationList({ adding }: SpotProps): JSX.Element {
+export function OrganisationList({ adding }: SubpageParams): JSX.Element {
   const columns: Column<Organisation>[] = [
     {
       id: 'name',
       title: t('table.name'),
       cell: (one) => (
-        <Named name={one.name} path={`admin/orgs/edit/${one.id}`} badge={one.id === organisationId.value && t('admin.current')} />
+        <NameCell name={one.name} path={`admin/orgs/edit/${one.id}`} badge={one.id === organisationId.value && t('admin.current')} />
       ),
     },
     { id: 'id', title: t('admin.id'), number: true, cell: (one) => one.id },
   ]
-  const acts = (
-    <Adder label={t('admin.newOrganisation')} open={adding}>
+  const actions = (
+    <AddButton label={t('admin.newOrganisation')} open={adding}>
       {(close) => <NewOrganisation onClose={close} />}
-    </Adder>
+    </AddButton>
   )
   return (
     <PagedList
@@ -49,18 +49,18 @@ export function OrganisationList({ adding }: SpotProps): JSX.Element {
       pages={usePages(listOrganisations)}
       columns={columns}
       keyOf={(one) => String(one.id)}
-      acts={acts}
+      actions={actions}
     />
   )
 }
 
-function NewOrganisation({ onClose }: Closes): JSX.Element {
+function NewOrganisation({ onClose }: CloseProps): JSX.Element {
   const [name, setName] = useState('')
   return (
     <FormDialog
       narrow
       title={t('admin.newOrganisation')}
-      act={t('admin.create')}
+      submitLabel={t('admin.create')}
       save={() => createOrganisation(name.trim())}
       onSaved={({ orgId }) => navigate(`admin/orgs/edit/${orgId}`)}
       onClose={onClose}
@@ -76,7 +76,7 @@ function NameCard({ organisation, onSaved }: { organisation: Organisation; onSav
   return (
     <FormCard
       title={t('datasources.organization')}
-      act={t('browse.renameAct')}
+      submitLabel={t('browse.renameAct')}
       save={() => renameOrganisation(organisation.id, name.trim())}
       onSaved={onSaved}
     >
@@ -86,17 +86,17 @@ function NameCard({ organisation, onSaved }: { organisation: Organisation; onSav
 }
 
 const remove = ({ id, name }: Organisation): Promise<void> =>
-  askAndDelete({
+  confirmAndDelete({
     name,
     typed: name,
     effect: t('admin.deleteOrganisationEffect'),
-    uses: usesOf(`orgs/${id}`),
+    uses: usagesOf(`orgs/${id}`),
     remove: () => deleteOrganisation(id),
     onDone: () => navigate('admin/orgs'),
   })
 
-/** Any organisation, for server administrators. */
-export function OrganisationPage({ params }: SpotProps): JSX.Element {
+/** The page of any organisation, for server administrators. */
+export function OrganisationPage({ params }: SubpageParams): JSX.Element {
   const id = Number(params['id'])
   const stored = useData('organisation', (signal) => getOrganisation(id, signal))
   const isCurrent = id === organisationId.value
@@ -104,14 +104,14 @@ export function OrganisationPage({ params }: SpotProps): JSX.Element {
     <Loaded data={stored}>
       {(organisation) => (
         <>
-          <EntryHead name={organisation.name} badge={isCurrent && t('admin.current')}>
+          <EntryHeader name={organisation.name} badge={isCurrent && t('admin.current')}>
             <Button
               kind="danger"
               label={t('browse.deleteAsk')}
               disabledReason={isCurrent ? t('admin.leaveFirst') : undefined}
               onClick={() => void remove(organisation)}
             />
-          </EntryHead>
+          </EntryHeader>
           <NameCard organisation={organisation} onSaved={stored.again} />
           <Members orgId={id} />
         </>

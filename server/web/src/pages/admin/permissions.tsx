@@ -1,40 +1,40 @@
 import type { JSX } from 'preact'
-import { grantsOn, type Grant, type Secured } from '../../api/permissions'
+import { grantsOn, type Grant, type SecuredResource } from '../../api/permissions'
 import { Card } from '../../ui/card'
 import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { Table, type Column } from '../../ui/table'
 import { useData } from '../../ui/usedata'
-import { Adder, Named, roleText } from './cells'
+import { AddButton, NameCell, roleText } from './cells'
 import { grantColumns, NewGrant } from './grants'
-import { AccessTo } from './why'
+import { AccessTo } from './accessexplanation'
 
 const nameOf = (grant: Grant): string => grant.userLogin ?? grant.team ?? roleText(grant.builtInRole ?? '')
 
-function sortOf(grant: Grant): string {
+function granteeTypeOf(grant: Grant): string {
   if (grant.userId) return grant.isServiceAccount ? t('admin.account') : t('admin.user')
   return grant.teamId ? t('admin.team') : t('admin.role')
 }
 
-/** Who may do what with one thing. Changes hold at once. */
-export function Permissions({ kind, uid }: Secured): JSX.Element {
-  const secured = { kind, uid }
-  const grants = useData(`${kind}/${uid}`, (signal) => grantsOn(secured, signal))
+/** The permissions of one resource. Changes apply immediately. */
+export function Permissions({ kind, uid }: SecuredResource): JSX.Element {
+  const resource = { kind, uid }
+  const grants = useData(`${kind}/${uid}`, (signal) => grantsOn(resource, signal))
   const isContent = kind !== 'serviceaccounts'
   const title = isContent ? t('permission.title') : t('permission.keepers')
   const columns: Column<Grant>[] = [
     {
       id: 'name',
       title: t('permission.for'),
-      cell: (one) => <Named name={nameOf(one)} badge={one.isInherited && t('permission.inherited')} />,
+      cell: (one) => <NameCell name={nameOf(one)} badge={one.isInherited && t('permission.inherited')} />,
     },
-    { id: 'sort', title: t('datasources.kind'), hide: 'phone', cell: sortOf },
-    ...grantColumns<Grant>(secured, (one) => ({ ...one, grantee: one, name: nameOf(one) }), grants.again),
+    { id: 'sort', title: t('datasources.kind'), hide: 'phone', cell: granteeTypeOf },
+    ...grantColumns<Grant>(resource, (one) => ({ ...one, grantee: one, name: nameOf(one) }), grants.again),
   ]
   const adder = (
-    <Adder small label={t('permission.add')}>
-      {(close) => <NewGrant title={t('permission.add')} secured={secured} onSaved={grants.again} onClose={close} />}
-    </Adder>
+    <AddButton small label={t('permission.add')}>
+      {(close) => <NewGrant title={t('permission.add')} resource={resource} onSaved={grants.again} onClose={close} />}
+    </AddButton>
   )
   return (
     <div class="record-columns">
@@ -45,7 +45,7 @@ export function Permissions({ kind, uid }: Secured): JSX.Element {
               label={title}
               columns={columns}
               rows={rows}
-              keyOf={(one) => (one.isInherited ? `${one.id} ` : '') + sortOf(one) + nameOf(one)}
+              keyOf={(one) => (one.isInherited ? `${one.id} ` : '') + granteeTypeOf(one) + nameOf(one)}
             />
           )}
         </Loaded>
@@ -54,7 +54,7 @@ export function Permissions({ kind, uid }: Secured): JSX.Element {
       {isContent && grants.value && (
         <Card title={t('why.title')}>
           <div class="card-body">
-            <AccessTo secured={secured} round={grants.value} />
+            <AccessTo resource={resource} reloadKey={grants.value} />
           </div>
         </Card>
       )}

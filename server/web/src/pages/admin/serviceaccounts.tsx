@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { changeAccount, createAccount, deleteAccount, getAccount, listAccounts, type ServiceAccount } from '../../api/people'
-import { usesOf } from '../../api/permissions'
+import { usagesOf } from '../../api/permissions'
 import { ok, type Result } from '../../api/result'
 import { navigate } from '../../app/router'
 import { may } from '../../app/session'
@@ -15,28 +15,28 @@ import { PagedList, usePages } from '../../ui/pagedlist'
 import { FormDialog } from '../../ui/saving'
 import type { Column } from '../../ui/table'
 import { useData } from '../../ui/usedata'
-import type { SpotProps } from '../area'
-import { Adder, EntryHead, Named, NameField, RoleField, roleText, type Closes } from './cells'
-import { askAndDelete } from './deletion'
+import type { SubpageParams } from '../area'
+import { AddButton, EntryHeader, NameCell, NameField, RoleField, roleText, type CloseProps } from './cells'
+import { confirmAndDelete } from './deletion'
 import { Permissions } from './permissions'
 import { Tokens } from './tokens'
-import { AccessOf } from './why'
+import { AccessOf } from './accessexplanation'
 
-export function AccountList({ adding }: SpotProps): JSX.Element {
+export function AccountList({ adding }: SubpageParams): JSX.Element {
   const columns: Column<ServiceAccount>[] = [
     {
       id: 'name',
       title: t('table.name'),
-      cell: (one) => <Named name={one.name} path={`org/serviceaccounts/${one.id}`} badge={one.isDisabled && t('admin.disabled')} />,
+      cell: (one) => <NameCell name={one.name} path={`org/serviceaccounts/${one.id}`} badge={one.isDisabled && t('admin.disabled')} />,
     },
     { id: 'login', title: t('admin.login'), hide: 'phone', cell: (one) => <span class="soft">{one.login}</span> },
     { id: 'role', title: t('admin.role'), cell: (one) => roleText(one.role) },
     { id: 'tokens', title: t('admin.tokens'), number: true, cell: (one) => countText(one.tokens) },
   ]
-  const acts = may('serviceaccounts:create') && (
-    <Adder label={t('admin.newAccount')} open={adding}>
+  const actions = may('serviceaccounts:create') && (
+    <AddButton label={t('admin.newAccount')} open={adding}>
       {(close) => <NewAccount onClose={close} />}
-    </Adder>
+    </AddButton>
   )
   const about = t('admin.accountsAbout')
   return (
@@ -45,19 +45,19 @@ export function AccountList({ adding }: SpotProps): JSX.Element {
       pages={usePages(listAccounts)}
       columns={columns}
       keyOf={(one) => String(one.id)}
-      acts={acts}
+      actions={actions}
       about={about}
     />
   )
 }
 
-function NewAccount({ onClose }: Closes): JSX.Element {
+function NewAccount({ onClose }: CloseProps): JSX.Element {
   const [draft, bind] = useRecord({ name: '', role: 'Viewer' })
   return (
     <FormDialog
       narrow
       title={t('admin.newAccount')}
-      act={t('admin.create')}
+      submitLabel={t('admin.create')}
       save={() => createAccount(draft)}
       onSaved={({ id }) => navigate(`org/serviceaccounts/${id}`)}
       onClose={onClose}
@@ -68,17 +68,17 @@ function NewAccount({ onClose }: Closes): JSX.Element {
   )
 }
 
-export function AccountPage({ params }: SpotProps): JSX.Element {
+export function AccountPage({ params }: SubpageParams): JSX.Element {
   const stored = useData('account', (signal) => getAccount(params['id'] ?? '', signal))
   return <Loaded data={stored}>{(account) => <AccountDetails account={account} onChanged={stored.again} />}</Loaded>
 }
 
 const remove = ({ id, orgId, name, tokens }: ServiceAccount): Promise<void> =>
-  askAndDelete({
+  confirmAndDelete({
     name,
     effect: t('admin.deleteAccountEffect'),
     uses: may('org.users:read')
-      ? usesOf(`orgs/${orgId}/users/${id}`)
+      ? usagesOf(`orgs/${orgId}/users/${id}`)
       : Promise.resolve(ok([{ kind: 'tokens', count: tokens, titles: [] }])),
     remove: () => deleteAccount(id),
     onDone: () => navigate('org/serviceaccounts'),
@@ -86,13 +86,13 @@ const remove = ({ id, orgId, name, tokens }: ServiceAccount): Promise<void> =>
 
 function AccountDetails({ account, onChanged }: { account: ServiceAccount; onChanged: () => void }): JSX.Element {
   const [{ name, role, isDisabled }, bind] = useRecord(account)
-  // Who keeps an account above his own role may not name that role.
+  // A user who manages an account with a higher role than their own may not send that role.
   const save = (): Promise<Result<null>> => changeAccount(account.id, { name, isDisabled, ...(role === account.role ? {} : { role }) })
   return (
     <>
-      <EntryHead name={account.name} badge={account.isDisabled && t('admin.disabled')}>
+      <EntryHeader name={account.name} badge={account.isDisabled && t('admin.disabled')}>
         {may('serviceaccounts:delete') && <Button kind="danger" label={t('browse.deleteAsk')} onClick={() => void remove(account)} />}
-      </EntryHead>
+      </EntryHeader>
       <Tokens accountId={account.id} onChanged={onChanged} />
       <div class="record-columns">
         <FormCard title={t('admin.account')} save={save} onSaved={onChanged}>
@@ -105,7 +105,7 @@ function AccountDetails({ account, onChanged }: { account: ServiceAccount; onCha
           {may('folders.permissions:read') && (
             <Card title={t('why.title')}>
               <div class="card-body">
-                <AccessOf userId={account.id} round={account} />
+                <AccessOf userId={account.id} reloadKey={account} />
               </div>
             </Card>
           )}

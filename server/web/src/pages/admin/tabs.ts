@@ -1,13 +1,13 @@
-// The tabs of administration and of dashboards, which the palette leads to as well.
+// The tabs of the administration and dashboards pages. The command palette links to them too.
 import { url } from '../../app/router'
 import { may } from '../../app/session'
 import { msg, t, type PlainId } from '../../ui/i18n'
 import type { Tab } from '../../ui/tabs'
 
-/** `needs`: any of these actions. `add`: the act of adding one. */
-export type AreaPlace = { path: string; name: PlainId; needs?: string[]; add?: { path: string; name: PlainId; needs: string } }
+/** `needs`: the user must have one of these actions. `add`: the command for adding an item. */
+export type AreaTab = { path: string; name: PlainId; needs?: string[]; add?: { path: string; name: PlainId; needs: string } }
 
-export const ADMIN_PLACES: AreaPlace[] = [
+export const ADMIN_TABS: AreaTab[] = [
   { path: 'org/users', name: msg('admin.members'), needs: ['org.users:read'] },
   {
     path: 'org/invites',
@@ -43,7 +43,7 @@ export const ADMIN_PLACES: AreaPlace[] = [
   { path: 'api-docs', name: msg('admin.apiDocs') },
 ]
 
-export const DASHBOARD_PLACES: AreaPlace[] = [
+export const DASHBOARD_TABS: AreaTab[] = [
   { path: 'dashboards', name: msg('collections.browse') },
   {
     path: 'playlists',
@@ -68,14 +68,14 @@ export const DASHBOARD_PLACES: AreaPlace[] = [
   { path: 'dashboard/recently-deleted', name: msg('trash.title'), needs: ['dashboards:delete'] },
 ]
 
-export const PROFILE_PLACES: AreaPlace[] = [
+export const PROFILE_TABS: AreaTab[] = [
   { path: 'profile', name: msg('account.preferences') },
   { path: 'profile/password', name: msg('account.password') },
   { path: 'profile/sessions', name: msg('account.sessions') },
   { path: 'profile/select-org', name: msg('account.memberships') },
 ]
 
-export const tabsOf = (places: AreaPlace[]): Tab[] =>
+export const tabsOf = (places: AreaTab[]): Tab[] =>
   places
     .filter(({ needs }) => needs?.some((action) => may(action)) ?? true)
     .map(({ path, name }) => ({ id: path, label: t(name), href: url(path) }))

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
-import type { Lister } from '../../api/lists'
+import type { PageLoader } from '../../api/lists'
 import { changeTeam, createTeam, deleteTeam, getTeam, listTeams, teamMembersOf, type Team, type TeamMember } from '../../api/people'
-import { usesOf, type Secured } from '../../api/permissions'
+import { usagesOf, type SecuredResource } from '../../api/permissions'
 import { ok } from '../../api/result'
 import { navigate } from '../../app/router'
 import { loadSession, may } from '../../app/session'
@@ -13,26 +13,33 @@ import { Loaded } from '../../ui/loaded'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import { FormDialog } from '../../ui/saving'
 import { useData } from '../../ui/usedata'
-import type { SpotProps } from '../area'
+import type { SubpageParams } from '../area'
 import { teamColumns } from '../profile/memberships'
 import { PreferencesCard } from '../profile/preferencesform'
-import { Adder, EntryHead, NameField, personColumns, type Closes } from './cells'
-import { askAndDelete } from './deletion'
+import { AddButton, EntryHeader, NameField, personColumns, type CloseProps } from './cells'
+import { confirmAndDelete } from './deletion'
 import { grantColumns, NewGrant, type GrantEntry } from './grants'
 
 const TEAM_ADMIN = 4
-const noTeams: Lister<Team> = () => Promise.resolve(ok({ rows: [], total: 0 }))
+const noTeams: PageLoader<Team> = () => Promise.resolve(ok({ rows: [], total: 0 }))
 
-export function TeamList({ adding }: SpotProps): JSX.Element {
+export function TeamList({ adding }: SubpageParams): JSX.Element {
   const pages = usePages(may('teams:read') ? listTeams : noTeams)
-  const acts = may('teams:create') && (
-    <Adder label={t('admin.newTeam')} open={adding}>
+  const actions = may('teams:create') && (
+    <AddButton label={t('admin.newTeam')} open={adding}>
       {(close) => <NewTeam onClose={close} />}
-    </Adder>
+    </AddButton>
   )
   const about = t('admin.teamsAbout')
   return (
-    <PagedList label={t('admin.teams')} pages={pages} columns={teamColumns()} keyOf={(one) => String(one.id)} acts={acts} about={about} />
+    <PagedList
+      label={t('admin.teams')}
+      pages={pages}
+      columns={teamColumns()}
+      keyOf={(one) => String(one.id)}
+      actions={actions}
+      about={about}
+    />
   )
 }
 
@@ -44,19 +51,19 @@ const TeamFields = ({ bind }: { bind: Bind<{ name: string; email: string }> }): 
 )
 
 async function openNew({ teamId }: { teamId: number }): Promise<void> {
-  await loadSession() // who makes a team administrates it
+  await loadSession() // the creator of a team becomes its admin
   navigate(`org/teams/edit/${teamId}`)
 }
 
-function NewTeam({ onClose }: Closes): JSX.Element {
+function NewTeam({ onClose }: CloseProps): JSX.Element {
   const [draft, bind] = useRecord({ name: '', email: '' })
   return (
     <FormDialog
       narrow
       title={t('admin.newTeam')}
-      act={t('admin.create')}
+      submitLabel={t('admin.create')}
       save={() => createTeam(draft)}
-      onSaved={(made) => void openNew(made)}
+      onSaved={(created) => void openNew(created)}
       onClose={onClose}
     >
       <TeamFields bind={bind} />
@@ -65,23 +72,23 @@ function NewTeam({ onClose }: Closes): JSX.Element {
 }
 
 const remove = ({ id, name }: Team): Promise<void> =>
-  askAndDelete({
+  confirmAndDelete({
     name,
     effect: t('admin.deleteTeamEffect'),
-    uses: usesOf(`teams/${id}`),
+    uses: usagesOf(`teams/${id}`),
     remove: () => deleteTeam(id),
     onDone: () => navigate('org/teams'),
   })
 
-export function TeamPage({ params }: SpotProps): JSX.Element {
+export function TeamPage({ params }: SubpageParams): JSX.Element {
   const stored = useData('team', (signal) => getTeam(params['id'] ?? '', signal))
   return (
     <Loaded data={stored}>
       {(team) => (
         <>
-          <EntryHead name={team.name}>
+          <EntryHeader name={team.name}>
             {may('teams:delete') && <Button kind="danger" label={t('browse.deleteAsk')} onClick={() => void remove(team)} />}
-          </EntryHead>
+          </EntryHeader>
           <div class="record-columns">
             <TeamMembers id={team.id} />
             {may('teams:write') && <TeamSettings team={team} onSaved={stored.again} />}
@@ -106,7 +113,7 @@ function TeamSettings({ team, onSaved }: { team: Team; onSaved: () => void }): J
 
 function TeamMembers({ id }: { id: number }): JSX.Element {
   const pages = usePages(teamMembersOf(id))
-  const secured: Secured = { kind: 'teams', uid: String(id) }
+  const resource: SecuredResource = { kind: 'teams', uid: String(id) }
   const isManaged = may('teams.permissions:write')
   const entryOf = ({ userId, login, permission }: TeamMember): GrantEntry => ({
     grantee: { userId },
@@ -114,11 +121,11 @@ function TeamMembers({ id }: { id: number }): JSX.Element {
     permission: permission === TEAM_ADMIN ? 'Admin' : 'Member',
     isManaged,
   })
-  const columns = [...personColumns<TeamMember>((one) => one.userId).slice(0, 2), ...grantColumns(secured, entryOf, pages.again)]
-  const acts = isManaged && (
-    <Adder label={t('admin.addMember')}>
-      {(close) => <NewGrant title={t('admin.addMember')} secured={secured} onSaved={pages.again} onClose={close} />}
-    </Adder>
+  const columns = [...personColumns<TeamMember>((one) => one.userId).slice(0, 2), ...grantColumns(resource, entryOf, pages.again)]
+  const actions = isManaged && (
+    <AddButton label={t('admin.addMember')}>
+      {(close) => <NewGrant title={t('admin.addMember')} resource={resource} onSaved={pages.again} onClose={close} />}
+    </AddButton>
   )
-  return <PagedList label={t('admin.members')} pages={pages} columns={columns} keyOf={(one) => String(one.userId)} acts={acts} />
+  return <PagedList label={t('admin.members')} pages={pages} columns={columns} keyOf={(one) => String(one.userId)} actions={actions} />
 }

@@ -11,8 +11,8 @@ import { Loaded } from '../../ui/loaded'
 import { FormDialog } from '../../ui/saving'
 import { Table, type Column } from '../../ui/table'
 import { useData } from '../../ui/usedata'
-import { actsColumn, Adder, copyAndTell, Named, NameField, RowAct, timeColumn, type Closes } from './cells'
-import { askAndDelete } from './deletion'
+import { actionsColumn, AddButton, copyWithToast, NameCell, NameField, RowAction, timeColumn, type CloseProps } from './cells'
+import { confirmAndDelete } from './deletion'
 
 const DAY_SECONDS = 86_400
 
@@ -25,7 +25,7 @@ export function Tokens({ accountId, onChanged }: { accountId: number; onChanged:
     onChanged()
   }
   const remove = ({ id, name, lastUsedAt }: Token): Promise<void> =>
-    askAndDelete({
+    confirmAndDelete({
       name,
       effect: lastUsedAt ? t('admin.tokenUsed', sinceText(Date.parse(lastUsedAt), Date.now())) : t('admin.tokenUnused'),
       remove: () => deleteToken(accountId, id),
@@ -35,17 +35,17 @@ export function Tokens({ accountId, onChanged }: { accountId: number; onChanged:
     {
       id: 'name',
       title: t('table.name'),
-      cell: (one) => <Named name={one.name} badge={one.isRevoked ? t('admin.revoked') : one.hasExpired && t('admin.expired')} />,
+      cell: (one) => <NameCell name={one.name} badge={one.isRevoked ? t('admin.revoked') : one.hasExpired && t('admin.expired')} />,
     },
     timeColumn(t('admin.created'), (one) => one.created),
     timeColumn(t('admin.lastUsed'), (one) => one.lastUsedAt),
     timeColumn(t('admin.expires'), (one) => one.expiration),
-    actsColumn((one) => <RowAct label={t('browse.delete')} of={one.name} run={() => remove(one)} />),
+    actionsColumn((one) => <RowAction label={t('browse.delete')} of={one.name} run={() => remove(one)} />),
   ]
   const adder = (
-    <Adder small label={t('admin.newToken')}>
+    <AddButton small label={t('admin.newToken')}>
       {(close) => <NewToken accountId={accountId} onIssued={changed} onClose={close} />}
-    </Adder>
+    </AddButton>
   )
   return (
     <Card title={t('admin.tokens')} aside={adder} class="records">
@@ -63,13 +63,13 @@ export function Tokens({ accountId, onChanged }: { accountId: number; onChanged:
   )
 }
 
-function NewToken({ accountId, onIssued, onClose }: Closes & { accountId: number; onIssued: (key: string) => void }): JSX.Element {
+function NewToken({ accountId, onIssued, onClose }: CloseProps & { accountId: number; onIssued: (key: string) => void }): JSX.Element {
   const [{ name, days }, bind] = useRecord({ name: '', days: '' })
   return (
     <FormDialog
       narrow
       title={t('admin.newToken')}
-      act={t('admin.create')}
+      submitLabel={t('admin.create')}
       save={() => issueToken(accountId, name, Math.round(Number(days) * DAY_SECONDS))}
       onSaved={({ key }) => onIssued(key)}
       onClose={onClose}
@@ -80,8 +80,8 @@ function NewToken({ accountId, onIssued, onClose }: Closes & { accountId: number
   )
 }
 
-/** On the page, not in a dialogue, which a stray click would close for good. */
-function IssuedToken({ secret, onClose }: Closes & { secret: string }): JSX.Element {
+/** Shown on the page, because a stray click would close a dialog and the token cannot be shown again. */
+function IssuedToken({ secret, onClose }: CloseProps & { secret: string }): JSX.Element {
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => box.current?.querySelector('input')?.focus(), [])
   return (
@@ -95,7 +95,7 @@ function IssuedToken({ secret, onClose }: Closes & { secret: string }): JSX.Elem
         onFocus={(event) => event.currentTarget.select()}
       />
       <div class="row">
-        <Button kind="primary" label={t('admin.copy')} onClick={() => void copyAndTell(secret)} />
+        <Button kind="primary" label={t('admin.copy')} onClick={() => void copyWithToast(secret)} />
         <Button label={t('choice.done')} onClick={onClose} />
       </div>
     </div>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { mapped } from '../../api/lists'
+import { mapResult } from '../../api/lists'
 import {
   addMember,
   deleteUser,
@@ -12,7 +12,7 @@ import {
   type Membership,
   type Profile,
 } from '../../api/people'
-import { usesOf, type Use } from '../../api/permissions'
+import { usagesOf, type Usage } from '../../api/permissions'
 import type { Result } from '../../api/result'
 import { navigate } from '../../app/router'
 import { loadSession, may, organisationId } from '../../app/session'
@@ -23,20 +23,20 @@ import { TextField } from '../../ui/field'
 import { FormCard } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
-import { told } from '../../ui/saving'
+import { reportResult } from '../../ui/saving'
 import { Table, type Column } from '../../ui/table'
 import { useData, type Data } from '../../ui/usedata'
-import type { SpotProps } from '../area'
+import type { SubpageParams } from '../area'
 import { TeamsCard } from '../profile/memberships'
 import { ProfileForm } from '../profile/profileform'
 import { Sessions } from '../profile/sessions'
-import { actsColumn, Adder, EntryHead, Named, RowAct } from './cells'
-import { askAndDelete, namedUse } from './deletion'
+import { actionsColumn, AddButton, EntryHeader, NameCell, RowAction } from './cells'
+import { confirmAndDelete, namedUsage } from './deletion'
 import { findOrganisations } from './finders'
-import { endMembership, MemberRole, NewMembership } from './members'
-import { AccessOf } from './why'
+import { removeMembership, MemberRole, NewMembership } from './members'
+import { AccessOf } from './accessexplanation'
 
-export function UserPage({ params }: SpotProps): JSX.Element {
+export function UserPage({ params }: SubpageParams): JSX.Element {
   const stored = useData('user', (signal) => getUser(params['id'] ?? '', signal))
   const changed = (): void => {
     stored.again()
@@ -54,9 +54,9 @@ function UserDetails({ profile, onChanged }: Props): JSX.Element {
   const isHere = memberships.value?.some((one) => one.orgId === organisationId.value)
   return (
     <>
-      <EntryHead name={login} badge={isDisabled ? t('admin.disabled') : profile.isGrafanaAdmin && t('admin.serverAdmin')}>
-        {memberships.value && <UserActs profile={profile} memberships={memberships.value} onChanged={onChanged} />}
-      </EntryHead>
+      <EntryHeader name={login} badge={isDisabled ? t('admin.disabled') : profile.isGrafanaAdmin && t('admin.serverAdmin')}>
+        {memberships.value && <UserActions profile={profile} memberships={memberships.value} onChanged={onChanged} />}
+      </EntryHeader>
       <div class="record-columns">
         <div class="stack">
           <ProfileForm userId={id} person={profile} onSaved={onChanged} />
@@ -68,7 +68,7 @@ function UserDetails({ profile, onChanged }: Props): JSX.Element {
           {isHere && may('folders.permissions:read') && (
             <Card title={t('why.title')}>
               <div class="card-body">
-                <AccessOf userId={id} round={[profile, memberships.value]} />
+                <AccessOf userId={id} reloadKey={[profile, memberships.value]} />
               </div>
             </Card>
           )}
@@ -79,7 +79,7 @@ function UserDetails({ profile, onChanged }: Props): JSX.Element {
   )
 }
 
-function UserActs({
+function UserActions({
   profile: { id, login, isDisabled, isGrafanaAdmin },
   memberships,
   onChanged,
@@ -87,22 +87,23 @@ function UserActs({
   const promotion = isGrafanaAdmin ? t('admin.demote') : t('admin.promote')
   const promote = async (): Promise<void> => {
     const effect = t('admin.promoteEffect')
-    if (await ask({ title: login, effect, act: promotion })) await told(setServerAdmin(id, !isGrafanaAdmin), t('admin.saved'), onChanged)
+    if (await ask({ title: login, effect, act: promotion }))
+      await reportResult(setServerAdmin(id, !isGrafanaAdmin), t('admin.saved'), onChanged)
   }
   const disable = async (): Promise<void> => {
     const question = { title: login, effect: t('admin.disableEffect'), act: t('admin.disable'), danger: true }
-    if (isDisabled || (await ask(question))) await told(setDisabled(id, !isDisabled), t('admin.saved'), onChanged)
+    if (isDisabled || (await ask(question))) await reportResult(setDisabled(id, !isDisabled), t('admin.saved'), onChanged)
   }
-  const uses = async (): Promise<Result<Use[]>> =>
-    mapped(await usesOf(...memberships.map(({ orgId }) => `orgs/${orgId}/users/${id}`)), (found) => [
-      namedUse(
+  const uses = async (): Promise<Result<Usage[]>> =>
+    mapResult(await usagesOf(...memberships.map(({ orgId }) => `orgs/${orgId}/users/${id}`)), (found) => [
+      namedUsage(
         'organisations',
         memberships.map((one) => one.name),
       ),
       ...found,
     ])
   const remove = (): Promise<void> =>
-    askAndDelete({
+    confirmAndDelete({
       name: login,
       effect: t('admin.deleteUserEffect'),
       uses: uses(),
@@ -123,7 +124,7 @@ function NewPassword({ id, onSaved }: { id: number; onSaved: () => void }): JSX.
   return (
     <FormCard
       title={t('account.password')}
-      act={t('password.change')}
+      submitLabel={t('password.change')}
       done={t('password.changed')}
       save={() => setPassword(id, password)}
       onSaved={onSaved}
@@ -143,14 +144,14 @@ function NewPassword({ id, onSaved }: { id: number; onSaved: () => void }): JSX.
 
 function Memberships({ profile: { id, login }, memberships }: { profile: Profile; memberships: Data<Membership[]> }): JSX.Element {
   const columns: Column<Membership>[] = [
-    { id: 'name', title: t('table.name'), cell: (one) => <Named name={one.name} path={`admin/orgs/edit/${one.orgId}`} /> },
+    { id: 'name', title: t('table.name'), cell: (one) => <NameCell name={one.name} path={`admin/orgs/edit/${one.orgId}`} /> },
     { id: 'role', title: t('admin.role'), cell: (one) => <MemberRole {...one} userId={id} onChanged={memberships.again} /> },
-    actsColumn((one) => (
-      <RowAct label={t('admin.remove')} of={one.name} run={() => endMembership(one.orgId, id, login, memberships.again)} />
+    actionsColumn((one) => (
+      <RowAction label={t('admin.remove')} of={one.name} run={() => removeMembership(one.orgId, id, login, memberships.again)} />
     )),
   ]
   const adder = (
-    <Adder small label={t('admin.join')}>
+    <AddButton small label={t('admin.join')}>
       {(close) => (
         <NewMembership
           title={t('admin.join')}
@@ -161,7 +162,7 @@ function Memberships({ profile: { id, login }, memberships }: { profile: Profile
           onClose={close}
         />
       )}
-    </Adder>
+    </AddButton>
   )
   return (
     <Card title={t('admin.organisations')} aside={adder} class="records">

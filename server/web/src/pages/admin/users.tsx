@@ -8,9 +8,9 @@ import { t } from '../../ui/i18n'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import { FormDialog } from '../../ui/saving'
 import type { Column } from '../../ui/table'
-import type { SpotProps } from '../area'
+import type { SubpageParams } from '../area'
 import { PersonFields } from '../profile/profileform'
-import { Adder, personColumns, timeColumn, type Closes } from './cells'
+import { AddButton, personColumns, timeColumn, type CloseProps } from './cells'
 
 const columns = (): Column<ListedUser>[] => [
   ...personColumns<ListedUser>((one) => one.id),
@@ -18,24 +18,26 @@ const columns = (): Column<ListedUser>[] => [
   timeColumn(t('sessions.seen'), (one) => one.lastSeenAt),
 ]
 
-/** Everybody who has an account, in whichever organisation. */
-export function UserList({ adding }: SpotProps): JSX.Element {
-  const acts = (
-    <Adder label={t('admin.newUser')} open={adding}>
+/** All users of all organisations. */
+export function UserList({ adding }: SubpageParams): JSX.Element {
+  const actions = (
+    <AddButton label={t('admin.newUser')} open={adding}>
       {(close) => <NewUser onClose={close} />}
-    </Adder>
+    </AddButton>
   )
-  return <PagedList label={t('admin.users')} pages={usePages(listUsers)} columns={columns()} keyOf={(one) => String(one.id)} acts={acts} />
+  return (
+    <PagedList label={t('admin.users')} pages={usePages(listUsers)} columns={columns()} keyOf={(one) => String(one.id)} actions={actions} />
+  )
 }
 
-function NewUser({ onClose }: Closes): JSX.Element {
+function NewUser({ onClose }: CloseProps): JSX.Element {
   const [person, bind] = useRecord({ login: '', name: '', email: '' })
   const [password, onPassword] = useState('')
   return (
     <FormDialog
       narrow
       title={t('admin.newUser')}
-      act={t('admin.create')}
+      submitLabel={t('admin.create')}
       save={() => createUser({ ...person, password })}
       onSaved={({ id }) => navigate(`admin/users/edit/${id}`)}
       onClose={onClose}

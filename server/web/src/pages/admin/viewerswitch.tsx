@@ -8,16 +8,16 @@ import { FormError } from '../../ui/saving'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
 
-/** Takes the right to query from the viewers of this organisation, or gives it back. */
+/** Allows or forbids the viewers of this organisation to run their own queries. */
 export function ViewerSwitch(): JSX.Element {
   const stored = useData('access', getViewerAccess)
   const [chosen, setChosen] = useState<boolean>()
   const [error, setError] = useState<ApiError>()
   const choose = async (isOn: boolean): Promise<void> => {
     setChosen(isOn)
-    const answer = await setViewerAccess({ viewersMayQuery: !isOn })
-    setError(answer.ok ? undefined : answer.error)
-    if (answer.ok) toast(t('admin.saved'))
+    const response = await setViewerAccess({ viewersMayQuery: !isOn })
+    setError(response.ok ? undefined : response.error)
+    if (response.ok) toast(t('admin.saved'))
     else setChosen(!isOn)
   }
   return (

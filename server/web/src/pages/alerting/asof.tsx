@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { getPast, pastPath, type Past } from '../../api/alerthistory'
+import { getAlertingSnapshot, snapshotPath, type AlertingSnapshot } from '../../api/alerthistory'
 import { withQuery } from '../../api/client'
 import { navigate, place, url } from '../../app/router'
 import { timeZone } from '../../app/session'
@@ -8,39 +8,39 @@ import { Card } from '../../ui/card'
 import { exactText } from '../../ui/format'
 import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
-import { MomentField } from './forms/fields'
-import { useSettled } from '../../ui/typing'
+import { PastTimeField } from './forms/fields'
+import { useDebounced } from '../../ui/typing'
 import { HistoryViews } from './history'
-import { messageColumns } from './notificationcolumns'
-import type { PartProps } from './page'
-import { Chips, Moment, NotYet, Rows, useList } from './parts'
+import { notificationColumns } from './notificationcolumns'
+import type { SubpageProps } from './subpageprops'
+import { Chips, Timestamp, ListPlaceholder, Rows, useList } from './parts'
 import { PolicyTree } from './routing/policytree'
-import { ExplainedAlerts } from './whowastold'
+import { ExplainedAlerts } from './rulenotifications'
 import downloadIcon from 'icon:download'
 
-/** What fired, was silenced and was told at one moment, and by which policies. */
-export function AsOf({ onReady }: PartProps): JSX.Element {
+/** The alerts, silences, notifications and policies at a given point in time. */
+export function AsOf({ onReady }: SubpageProps): JSX.Element {
   const at = Number(place.value.query.get('at')) || undefined
-  const past = useList((signal) => getPast(at, signal), 0, onReady, useSettled(String(at)))
+  const past = useList((signal) => getAlertingSnapshot(at, signal), 0, onReady, useDebounced(String(at)))
   const shown = past.error ? undefined : past.value
   return (
     <div class="stack">
       <HistoryViews current="as-of" />
       <div class="alert-fields alert-filters">
-        <MomentField value={at} onValue={(next) => navigate(withQuery('alerting/as-of', { at: next }), { replace: true })} />
+        <PastTimeField value={at} onValue={(next) => navigate(withQuery('alerting/as-of', { at: next }), { replace: true })} />
         {shown && (
-          <a class="btn" download href={url(pastPath(shown.at, true))}>
+          <a class="btn" download href={url(snapshotPath(shown.at, true))}>
             <Icon of={downloadIcon} />
             {t('alerting.export')}
           </a>
         )}
       </div>
-      {shown ? <Snapshot past={shown} /> : <NotYet list={past} />}
+      {shown ? <Snapshot past={shown} /> : <ListPlaceholder list={past} />}
     </div>
   )
 }
 
-function Snapshot({ past }: { past: Past }): JSX.Element {
+function Snapshot({ past }: { past: AlertingSnapshot }): JSX.Element {
   const { policy } = past
   return (
     <>
@@ -69,7 +69,7 @@ function Snapshot({ past }: { past: Past }): JSX.Element {
                 </span>
               ),
             },
-            { id: 'end', title: t('alerting.until'), number: true, hide: 'phone', cell: (one) => <Moment at={one.endsAt} /> },
+            { id: 'end', title: t('alerting.until'), number: true, hide: 'phone', cell: (one) => <Timestamp at={one.endsAt} /> },
           ]}
         />
       </Card>
@@ -78,7 +78,7 @@ function Snapshot({ past }: { past: Past }): JSX.Element {
           label={t('alerting.notifications')}
           rows={past.notifications}
           none={t('alerting.noMessageThen')}
-          columns={messageColumns(undefined)}
+          columns={notificationColumns(undefined)}
         />
       </Card>
       {policy.route && (
@@ -86,7 +86,7 @@ function Snapshot({ past }: { past: Past }): JSX.Element {
           title={t('alerting.policyVersion', policy.version)}
           aside={
             <span class="soft">
-              <Moment at={policy.updatedAt} /> {policy.updatedBy}
+              <Timestamp at={policy.updatedAt} /> {policy.updatedBy}
             </span>
           }
         >

@@ -1,24 +1,24 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { rehearse, type Rehearsed, type RehearsedEdit } from '../../api/alerthistory'
+import { runBacktest, type BacktestNotification, type BacktestEdit } from '../../api/alerthistory'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Dialog } from '../../ui/dialog'
 import { Check } from '../../ui/field'
 import { countText, lengthText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { useData } from '../../ui/usedata'
 import { secondsOf } from './forms/durations'
-import { Answered, Moment, Some, Switch } from './parts'
-import { messageKind } from './words'
+import { RequestState, Timestamp, ShowMore, SegmentedControl } from './parts'
+import { notificationKind } from './statelabels'
 import playIcon from 'icon:play'
 
 export const spanChoices = (spans: string[]): { id: string; label: string }[] =>
   spans.map((id) => ({ id, label: lengthText((secondsOf(id) ?? 0) * 1000) }))
 
-/** Stands beside Save: what the edit would have sent over the past days. */
-export function RehearseButton({ edit, isComplete = () => true }: { edit: RehearsedEdit; isComplete?: () => boolean }): JSX.Element {
+/** Shown next to Save. Backtests the edit: lists the notifications that it would have sent over the past days. */
+export function BacktestButton({ edit, isComplete = () => true }: { edit: BacktestEdit; isComplete?: () => boolean }): JSX.Element {
   const [isOpen, setOpen] = useState(false)
   const [span, setSpan] = useState('1d')
   return (
@@ -28,22 +28,27 @@ export function RehearseButton({ edit, isComplete = () => true }: { edit: Rehear
         <Dialog wide title={t('alerting.rehearsal')} onClose={() => setOpen(false)}>
           <div class="row wrap">
             <p class="soft grow">{t('alerting.rehearsalAbout')}</p>
-            <Switch label={t('alerting.lookBack')} choices={spanChoices(['1h', '6h', '1d', '3d', '7d'])} choice={span} onChoice={setSpan} />
+            <SegmentedControl
+              label={t('alerting.lookBack')}
+              choices={spanChoices(['1h', '6h', '1d', '3d', '7d'])}
+              choice={span}
+              onChoice={setSpan}
+            />
           </div>
-          <Rehearsal key={span} edit={edit} span={span} />
+          <Backtest key={span} edit={edit} span={span} />
         </Dialog>
       )}
     </>
   )
 }
 
-function Rehearsal({ edit, span }: { edit: RehearsedEdit; span: string }): JSX.Element {
-  const outcome = useData(span, (signal) => rehearse(edit, `now-${span}`, signal))
+function Backtest({ edit, span }: { edit: BacktestEdit; span: string }): JSX.Element {
+  const outcome = useData(span, (signal) => runBacktest(edit, `now-${span}`, signal))
   const [onlyDifferent, setOnlyDifferent] = useState(false)
-  const to = (name: string, messages: Rehearsed[]): Rehearsed[] =>
-    messages.filter((one) => one.receiver === name && (one.differs || !onlyDifferent))
+  const to = (name: string, notifications: BacktestNotification[]): BacktestNotification[] =>
+    notifications.filter((one) => one.receiver === name && (one.differs || !onlyDifferent))
   return (
-    <Answered to={outcome}>
+    <RequestState to={outcome}>
       {({ receivers, before, after, notes }) => (
         <>
           <div role="alert">
@@ -59,7 +64,7 @@ function Rehearsal({ edit, span }: { edit: RehearsedEdit; span: string }): JSX.E
           </div>
           {notes.map((note) => (
             <p key={note} class="soft">
-              {readable(note)}
+              {note}
             </p>
           ))}
           {receivers.length > 0 && <Check label={t('alerting.onlyDifferent')} checked={onlyDifferent} onChecked={setOnlyDifferent} />}
@@ -67,33 +72,53 @@ function Rehearsal({ edit, span }: { edit: RehearsedEdit; span: string }): JSX.E
             <section key={one.name} class="alert-box stack">
               <h3>{one.name}</h3>
               <div class="alert-halves">
-                <Side title={t('alerting.before')} count={one.before} mark={t('alerting.dropped')} messages={to(one.name, before)} />
-                <Side title={t('alerting.after')} count={one.after} mark={t('alerting.added')} messages={to(one.name, after)} />
+                <BacktestColumn
+                  title={t('alerting.before')}
+                  count={one.before}
+                  mark={t('alerting.dropped')}
+                  notifications={to(one.name, before)}
+                />
+                <BacktestColumn
+                  title={t('alerting.after')}
+                  count={one.after}
+                  mark={t('alerting.added')}
+                  notifications={to(one.name, after)}
+                />
               </div>
             </section>
           ))}
         </>
       )}
-    </Answered>
+    </RequestState>
   )
 }
 
-function Side({ title, count, mark, messages }: { title: string; count: number; mark: string; messages: Rehearsed[] }): JSX.Element {
+function BacktestColumn({
+  title,
+  count,
+  mark,
+  notifications,
+}: {
+  title: string
+  count: number
+  mark: string
+  notifications: BacktestNotification[]
+}): JSX.Element {
   return (
     <div>
       <p class="soft">
         {title} <span class="count calm">{countText(count)}</span>
       </p>
-      <Some of={messages}>
+      <ShowMore of={notifications}>
         {(shown) => (
           <ul class="alert-lines" aria-label={title}>
             {shown.map((one, index) => (
               <li key={index}>
                 <p class="row">
-                  <StateWord {...messageKind(one)} />
+                  <StateWord {...notificationKind(one)} />
                   <span>{one.integrationName}</span>
                   <span class="soft grow">
-                    <Moment at={one.at} />
+                    <Timestamp at={one.at} />
                   </span>
                   {one.differs && <span class="badge info">{mark}</span>}
                 </p>
@@ -102,7 +127,7 @@ function Side({ title, count, mark, messages }: { title: string; count: number; 
             ))}
           </ul>
         )}
-      </Some>
+      </ShowMore>
     </div>
   )
 }

@@ -4,22 +4,22 @@ import { ask } from '../../ui/ask'
 import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { t } from '../../ui/i18n'
-import { told } from '../../ui/saving'
-import type { PartProps } from './page'
-import { NotYet, useList } from './parts'
+import { reportResult } from '../../ui/saving'
+import type { SubpageProps } from './subpageprops'
+import { ListPlaceholder, useList } from './parts'
 
-const EVERY_MS = 5000
+const POLL_INTERVAL_MS = 5000
 
 /** Switches all organisations between the alerting behaviour of earlier releases and the current one. */
-export function Compatibility({ onReady }: PartProps): JSX.Element {
-  const stored = useList(getCompatibility, EVERY_MS, onReady)
-  if (!stored.value) return <NotYet list={stored} />
+export function Compatibility({ onReady }: SubpageProps): JSX.Element {
+  const stored = useList(getCompatibility, POLL_INTERVAL_MS, onReady)
+  if (!stored.value) return <ListPlaceholder list={stored} />
   const { legacyAlerting, olderNodes } = stored.value
-  const act = legacyAlerting ? t('alerting.useCurrent') : t('alerting.useLegacy')
+  const action = legacyAlerting ? t('alerting.useCurrent') : t('alerting.useLegacy')
   const isBlocked = legacyAlerting && olderNodes.length > 0
   const change = async (): Promise<void> => {
-    if (await ask({ title: act, effect: t('alerting.switchEffect'), act, danger: true }))
-      await told(setCompatibility(!legacyAlerting), t('admin.saved'), stored.again)
+    if (await ask({ title: action, effect: t('alerting.switchEffect'), act: action, danger: true }))
+      await reportResult(setCompatibility(!legacyAlerting), t('admin.saved'), stored.again)
   }
   return (
     <Card title={t('alerting.compatibility')}>
@@ -38,7 +38,7 @@ export function Compatibility({ onReady }: PartProps): JSX.Element {
           <li>{t('alerting.currentQueries')}</li>
         </ul>
         <div class="row">
-          {isBlocked ? <p>{t('alerting.olderNodes', olderNodes.join(', '))}</p> : <Button label={act} onClick={() => void change()} />}
+          {isBlocked ? <p>{t('alerting.olderNodes', olderNodes.join(', '))}</p> : <Button label={action} onClick={() => void change()} />}
         </div>
       </div>
     </Card>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { listTransitions, MOST_TRANSITIONS, type Transition } from '../../api/alerthistory'
+import { listTransitions, MAX_TRANSITIONS, type Transition } from '../../api/alerthistory'
 import { withQuery } from '../../api/client'
 import { navigate, url } from '../../app/router'
 import { Banner } from '../../ui/banner'
@@ -10,17 +10,30 @@ import { t } from '../../ui/i18n'
 import { Blank } from '../../ui/states'
 import type { Column } from '../../ui/table'
 import { RULE_LABELS } from './labelsets'
-import type { PartProps } from './page'
-import { actsColumn, AlertName, Filter, finds, Labels, Moment, NoneFits, NotYet, Rows, Switch, useFilter, useList } from './parts'
-import { spanChoices } from './rehearsal'
-import { instanceState, valueText } from './words'
+import type { SubpageProps } from './subpageprops'
+import {
+  actionsColumn,
+  AlertName,
+  Filter,
+  matchesSearch,
+  Labels,
+  Timestamp,
+  NoMatches,
+  ListPlaceholder,
+  Rows,
+  SegmentedControl,
+  useFilter,
+  useList,
+} from './parts'
+import { spanChoices } from './backtest'
+import { instanceState, valueText } from './statelabels'
 import historyIcon from 'icon:history'
 
-const EVERY_MS = 10_000
+const POLL_INTERVAL_MS = 10_000
 const STATES = ['Alerting', 'Pending', 'Normal', 'NoData', 'Error']
 
 export const HistoryViews = ({ current }: { current: 'history' | 'as-of' }): JSX.Element => (
-  <Switch
+  <SegmentedControl
     label={t('alerting.history')}
     choices={[
       { id: 'history', label: t('alerting.stateChanges') },
@@ -34,33 +47,38 @@ export const HistoryViews = ({ current }: { current: 'history' | 'as-of' }): JSX
 const textsOf = ({ labels }: Transition): string[] => Object.entries(labels).map((pair) => pair.join('='))
 
 /** The state changes of all rules that the user may read, newest first. */
-export function History({ onReady }: PartProps): JSX.Element {
+export function History({ onReady }: SubpageProps): JSX.Element {
   const [span, setSpan] = useState('1d')
-  const list = useList((signal) => listTransitions({ from: `now-${span}` }, signal), EVERY_MS, onReady, span)
+  const list = useList((signal) => listTransitions({ from: `now-${span}` }, signal), POLL_INTERVAL_MS, onReady, span)
   const filter = useFilter('')
-  const rows = list.value?.filter((one) => (!filter.choice || one.to === filter.choice) && finds(filter.text, textsOf(one)))
+  const rows = list.value?.filter((one) => (!filter.choice || one.to === filter.choice) && matchesSearch(filter.text, textsOf(one)))
   const states = STATES.map((id) => ({ id, label: instanceState(id).word }))
   return (
     <div class="stack">
       <div class="row wrap">
         <HistoryViews current="history" />
         <span class="grow" />
-        <Switch label={t('alerting.lookBack')} choices={spanChoices(['1h', '6h', '1d', '7d', '30d'])} choice={span} onChoice={setSpan} />
+        <SegmentedControl
+          label={t('alerting.lookBack')}
+          choices={spanChoices(['1h', '6h', '1d', '7d', '30d'])}
+          choice={span}
+          onChoice={setSpan}
+        />
       </div>
       <Filter label={t('alerting.searchAlerts')} {...filter} choices={[{ id: '', label: t('alerting.all') }, ...states]} />
-      {list.value?.length === MOST_TRANSITIONS && (
+      {list.value?.length === MAX_TRANSITIONS && (
         <Banner state="info" word={t('alerting.truncatedWord')}>
-          {t('alerting.historyTruncated', countText(MOST_TRANSITIONS))}
+          {t('alerting.historyTruncated', countText(MAX_TRANSITIONS))}
         </Banner>
       )}
       {!rows ? (
-        <NotYet list={list} />
+        <ListPlaceholder list={list} />
       ) : (
         <section class="card alert-stacked">
           {list.value?.length === 0 ? (
             <Blank state="unknown" icon={historyIcon} title={t('alerting.noTransitions')} />
           ) : rows.length === 0 ? (
-            <NoneFits title={t('alerting.noAlertFits')} onClear={filter.clear} />
+            <NoMatches title={t('alerting.noAlertFits')} onClear={filter.clear} />
           ) : (
             <Rows label={t('alerting.stateChanges')} rows={rows} none="" columns={columns()} />
           )}
@@ -71,7 +89,7 @@ export function History({ onReady }: PartProps): JSX.Element {
 }
 
 const columns = (): Column<Transition>[] => [
-  { id: 'at', title: t('alerting.at'), cell: (one) => <Moment at={one.at} /> },
+  { id: 'at', title: t('alerting.at'), cell: (one) => <Timestamp at={one.at} /> },
   {
     id: 'alert',
     title: t('alerting.alert'),
@@ -93,7 +111,7 @@ const columns = (): Column<Transition>[] => [
     ),
   },
   { id: 'value', title: t('alerting.value'), hide: 'phone', cell: (one) => <span class="alert-value">{valueText(one.value)}</span> },
-  actsColumn((one) => (
+  actionsColumn((one) => (
     <a class="btn small" href={url(withQuery('alerting/as-of', { at: one.at }))}>
       {t('alerting.explain')}
     </a>

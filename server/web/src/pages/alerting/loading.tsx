@@ -1,4 +1,4 @@
-// How the alerting pages load. Every failure reaches one notice, and while there is one, no state on the page has its colour.
+// Data loading for the alerting pages. All failures are reported in one notice, and state colours are hidden while it is shown.
 import { signal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
@@ -16,17 +16,17 @@ import { useData, type Data } from '../../ui/usedata'
 import { useLive, type Live } from '../../ui/uselive'
 
 export type Load<T> = (signal: AbortSignal) => Promise<Result<T>>
-/** `at` is when the value that is still shown came, epoch ms; 0 if none is shown. */
+/** `at` is when the displayed value was received, in epoch ms, or 0 if no value is displayed. */
 type Failure = { error: ApiError; at: number; again: () => void }
 
-/** A refresh that takes longer counts as failed until its response comes: a frozen node sends none. */
+/** A slower refresh counts as failed until its response arrives, because a hung node never responds. */
 const OVERDUE_MS = 5000
-const HEALTH_EVERY_MS = 5000
+const HEALTH_POLL_INTERVAL_MS = 5000
 const OVERDUE: ApiError = { kind: 'unreachable', status: 0, message: 'The node did not respond in time.' }
 
 const failures = signal<Failure[]>([])
 
-export function useReported(error: ApiError | undefined, at: number, again: () => void): void {
+export function useFailureReport(error: ApiError | undefined, at: number, again: () => void): void {
   useLayoutEffect(() => {
     if (!error) return undefined
     const failure = { error, at, again }
@@ -37,8 +37,8 @@ export function useReported(error: ApiError | undefined, at: number, again: () =
   }, [error, at])
 }
 
-/** As useLive(), but a response that is overdue is an error, and what is no longer permitted is no longer shown. */
-export function useWatched<T>(load: Load<T>, period: number, key: string): Live<T> {
+/** Like useLive(), but an overdue response is an error, and data is cleared when access to it is denied. */
+export function useLiveWithTimeout<T>(load: Load<T>, period: number, key: string): Live<T> {
   const [isOverdue, setOverdue] = useState(false)
   const newest = useRef<AbortSignal>(undefined)
   const timed: Load<T> = async (abort) => {
@@ -51,22 +51,22 @@ export function useWatched<T>(load: Load<T>, period: number, key: string): Live<
   }
   const live = useLive(timed, period, key)
   const isForbidden = live.error?.kind === 'forbidden'
-  useEffect(() => void (isForbidden && loadSession()), [isForbidden]) // the role may have changed, and with it all that the page offers
+  useEffect(() => void (isForbidden && loadSession()), [isForbidden]) // the user's role may have changed
   if (isForbidden || live.error?.kind === 'signedOut') return { ...live, value: undefined, at: 0 }
   return isOverdue && live.value !== undefined ? { ...live, error: live.error ?? OVERDUE } : live
 }
 
-/** Data beside the main list of a page. */
+/** Polls secondary data of a page. */
 export function usePolled<T>(load: Load<T>, period: number, key = ''): Live<T> {
-  const live = useWatched(load, period, key)
-  useReported(live.error, live.at, live.again)
+  const live = useLiveWithTimeout(load, period, key)
+  useFailureReport(live.error, live.at, live.again)
   return live
 }
 
-/** The same for what is loaded once, such as the choices of a form. */
+/** Like usePolled(), for data that is loaded once, such as a form's options. */
 export function useLoaded<T>(key: string, load: Load<T>): Data<T> {
   const data = useData(key, load)
-  useReported(data.error, 0, data.again)
+  useFailureReport(data.error, 0, data.again)
   return data
 }
 
@@ -88,9 +88,9 @@ function FailureNotice({ of, isStale, hasDatabaseFault }: { of: Failure[]; isSta
   )
 }
 
-/** The content of a page. The node's health names the cause, and covers pages that load only once. */
+/** Wraps the page content. It polls the node's health to name the cause of a failure, and to cover pages that load only once. */
 export function Freshness({ children }: { children: ComponentChildren }): JSX.Element {
-  const { error, again } = useWatched(getHealth, HEALTH_EVERY_MS, '')
+  const { error, again } = useLiveWithTimeout(getHealth, HEALTH_POLL_INTERVAL_MS, '')
   const hasDatabaseFault = isRecord(error?.body) && error.body['database'] === 'failing'
   const all = error && (hasDatabaseFault || error.kind === 'unreachable') ? [...failures.value, { error, at: 0, again }] : failures.value
   const isStale = hasDatabaseFault || oldSince.value !== undefined || all.some((one) => one.at > 0 || one.error.kind === 'unreachable')

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { isTooWide, matcherText, operatorOf, parseMatcher, parseMatchers, tripleOf, withOperator } from './matchers'
+import { matchesEverything, matcherText, operatorOf, parseMatcher, parseMatchers, tripleOf, withOperator } from './matchers'
 
 const matcher = (text: string) => parseMatcher(text) ?? expect.fail(text)
 
@@ -13,11 +13,11 @@ describe('parseMatcher', () => {
     ['a!=b=c', 'a!="b=c"'],
     ['a!~', 'a!~""'],
     ['a="b"', 'a="\\"b\\""'],
-  ])('reads %s', (text, written) => {
+  ])('parses %s', (text, written) => {
     expect(matcherText(matcher(text))).toBe(written)
   })
-  it.each(['', 'team', '=core', '!=x'])('refuses %j', (text) => expect(parseMatcher(text)).toBeUndefined())
-  it('keeps each operator', () => {
+  it.each(['', 'team', '=core', '!=x'])('rejects %j', (text) => expect(parseMatcher(text)).toBeUndefined())
+  it('preserves every operator', () => {
     for (const operator of ['=', '!=', '=~', '!~']) expect(operatorOf(withOperator(matcher('a=b'), operator))).toBe(operator)
   })
 })
@@ -29,13 +29,13 @@ describe('isTooWide', () => {
     [['team!=core'], true],
     [[], true],
     [['team=~.*', 'zone=eu'], false],
-  ])('%j', (texts, expected) => expect(isTooWide(texts.map(matcher))).toBe(expected))
+  ])('%j', (texts, expected) => expect(matchesEverything(texts.map(matcher))).toBe(expected))
 })
 
 type Vector = { text: string; matchers: string[][] | null }
 const vectors = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../../tests/vectors/matchers.json'), 'utf8')) as Vector[]
 
-it.each(vectors)('reads $text as the server does, and writes it so that it reads the same', ({ text, matchers }) => {
+it.each(vectors)('parses $text as the server does, and round-trips it', ({ text, matchers }) => {
   const parsed = parseMatchers(text)
   expect(parsed?.map(tripleOf) ?? null).toEqual(matchers)
   expect(parseMatchers((parsed ?? []).map(matcherText).join(', '))).toEqual(parsed ?? [])

@@ -1,4 +1,4 @@
-// Which alerts a silence is about: `team="core"`, `instance=~"web-.*"`.
+// Label matchers such as `team="core"` and `instance=~"web-.*"`.
 import type { Matcher } from '../../api/alerting'
 import { RULE_UID_LABEL } from './labelsets'
 
@@ -11,36 +11,44 @@ export const withOperator = (matcher: Matcher, operator: string): Matcher => ({
   isRegex: operator.endsWith('~'),
   isEqual: !operator.startsWith('!'),
 })
-const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`
-/** As parseMatchers and the server read it back. */
+const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`
+/** Formats a matcher so that parseMatchers() and the server can parse it. */
 export const matcherText = (matcher: Matcher): string =>
-  `${/[=!~,\s{}"]/.test(matcher.name) ? quoted(matcher.name) : matcher.name}${operatorOf(matcher)}${quoted(matcher.value)}`
+  `${/[=!~,\s{}"]/.test(matcher.name) ? quote(matcher.name) : matcher.name}${operatorOf(matcher)}${quote(matcher.value)}`
 
-/** What a link in a message says: `name=value`, the value as it is. */
+/** Parses a matcher from a notification link: `name=value`, with the value taken literally. */
 export function parseMatcher(text: string): Matcher | undefined {
   const [, name, operator, value] = /^\s*([^=!~\s]+)\s*(=~|!~|!=|=)(.*)$/s.exec(text) ?? []
   return name && operator ? withOperator({ name, value: value ?? '', isRegex: false, isEqual: true }, operator) : undefined
 }
 
-/** Whether a silence would hold all alerts: none of its matchers refuses one without labels. The server checks other regular expressions. */
-export const isTooWide = (matchers: Matcher[]): boolean =>
+/**
+ * Whether a silence would match all alerts, because every matcher accepts an alert without labels. The server checks other regular
+ * expressions.
+ */
+export const matchesEverything = (matchers: Matcher[]): boolean =>
   matchers.every(({ value, isRegex, isEqual }) => (isRegex ? isEqual && value === '.*' : (value === '') === isEqual))
 
 export const matcherOf = ([name = '', operator = '=', value = '']: string[]): Matcher =>
   withOperator({ name, value, isRegex: false, isEqual: true }, operator)
 export const isRuleMatcher = (matcher: Matcher): boolean => matcher.name === RULE_UID_LABEL && operatorOf(matcher) === '='
 export const tripleOf = (matcher: Matcher): string[] => [matcher.name, operatorOf(matcher), matcher.value]
-/** Without the rows of a form that were left empty. */
+/** Drops the form rows that were left empty. */
 export const namedMatchers = (matchers: Matcher[]): Matcher[] =>
   matchers.map((one) => ({ ...one, name: one.name.trim() })).filter((one) => one.name !== '')
 
-const unescaped = (text: string): string => text.replace(/\\(["\\n])/g, (_, sign: string) => (sign === 'n' ? '\n' : sign))
+const unescapeValue = (text: string): string => text.replace(/\\(["\\n])/g, (_, sign: string) => (sign === 'n' ? '\n' : sign))
 
-/** A quoted or bare name, the operator, and a quoted or bare value. The comma of `{1,3}` does not end a bare value. */
-const NEXT_MATCHER =
-  /\s*(?:"((?:\\.|[^"\\])+)"|([^=!~,\s{}"]+))\s*(=~|!~|!=|=(?!~))\s*(?:"((?:\\.|[^"\\])*)"\s*|(?![\s"])((?:\{\d+,\d*\}|[^,])*))(?:,\s*|$)/gsy
+const NAME_PATTERN = /"((?:\\.|[^"\\])+)"|([^=!~,\s{}"]+)/.source
+/** The comma in `{1,3}` does not end a bare value. */
+const VALUE_PATTERN = /"((?:\\.|[^"\\])*)"\s*|(?![\s"])((?:\{\d+,\d*\}|[^,])*)/.source
+/** A quoted or bare name, the operator, and a quoted or bare value. */
+const NEXT_MATCHER = new RegExp(String.raw`\s*(?:${NAME_PATTERN})\s*(=~|!~|!=|=(?!~))\s*(?:${VALUE_PATTERN})(?:,\s*|$)`, 'gsy')
 
-/** `{team="core", job=~db.*}`, with or without braces and quotes; undefined if a part is no matcher. See tests/vectors/matchers.json. */
+/**
+ * Parses `{team="core", job=~db.*}`; braces and quotes are optional. Returns undefined if any matcher is invalid. See
+ * tests/vectors/matchers.json.
+ */
 export function parseMatchers(text: string): Matcher[] | undefined {
   const whole = text.trim()
   const dropsLastBrace = whole.startsWith('{') || whole.split('}').length > whole.split('{').length
@@ -48,6 +56,6 @@ export function parseMatchers(text: string): Matcher[] | undefined {
   const parts = [...inner.matchAll(NEXT_MATCHER)]
   if (parts.map(([part]) => part).join('') !== inner) return undefined
   return parts.map(([, quotedName = '', name, operator = '', quotedValue, value = '']) =>
-    matcherOf([name ?? unescaped(quotedName), operator, unescaped(quotedValue ?? value.trim())]),
+    matcherOf([name ?? unescapeValue(quotedName), operator, unescapeValue(quotedValue ?? value.trim())]),
   )
 }

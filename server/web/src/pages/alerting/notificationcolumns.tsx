@@ -1,81 +1,82 @@
-import type { Message } from '../../api/alerting'
+import type { LoggedNotification } from '../../api/alerting'
 import { countText, lengthText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import type { Column } from '../../ui/table'
-import { chosen, Moment } from './parts'
-import { messageKind, messageResult } from './words'
+import { selectionUrl, Timestamp } from './parts'
+import { notificationKind, notificationResult } from './statelabels'
 import './notifications.css'
 
-const MOST_RULES = 2
+const MAX_RULES = 2
 
-export const integrationText = (message: Message): string => message.integrationName || t('alerting.removedIntegration')
+export const integrationText = (notification: LoggedNotification): string =>
+  notification.integrationName || t('alerting.removedIntegration')
 
-/** The titles of its first rules; for a test, which has none, its own title. */
-export function subjectText({ rules, ruleCount, title }: Message): string {
-  const titles = rules.slice(0, MOST_RULES).flatMap((rule) => rule.title || [])
+/** The titles of the notification's first rules. A test notification has no rules and uses its own title. */
+export function subjectText({ rules, ruleCount, title }: LoggedNotification): string {
+  const titles = rules.slice(0, MAX_RULES).flatMap((rule) => rule.title || [])
   if (titles.length === 0) return title || t('alerting.message')
   return titles.join(', ') + (ruleCount > titles.length ? ` ${t('alerting.notifiedMore', ruleCount - titles.length)}` : '')
 }
 
-const subjectColumn = (nkey: string | undefined): Column<Message> => ({
+const subjectColumn = (nkey: string | undefined): Column<LoggedNotification> => ({
   id: 'title',
   title: t('alerting.notifiedRule'),
-  cell: (message) => (
+  cell: (notification) => (
     <span class="notified-subject">
       <a
         class="strong"
-        href={chosen('alerting/notifications', 'message', message.nkey)}
-        aria-current={message.nkey === nkey ? 'true' : undefined}
+        href={selectionUrl('alerting/notifications', 'message', notification.nkey)}
+        aria-current={notification.nkey === nkey ? 'true' : undefined}
       >
-        {subjectText(message)}
+        {subjectText(notification)}
       </a>
-      {message.title !== subjectText(message) && (
-        <span class="soft caption clip" title={message.title}>
-          {message.title}
+      {notification.title !== subjectText(notification) && (
+        <span class="soft caption clip" title={notification.title}>
+          {notification.title}
         </span>
       )}
       <span class="soft caption notified-phone">
-        {message.receiver} · {integrationText(message)}
+        {notification.receiver} · {integrationText(notification)}
       </span>
     </span>
   ),
 })
 
-const receiverColumn = (): Column<Message> => ({
+const receiverColumn = (): Column<LoggedNotification> => ({
   id: 'receiver',
   title: t('alerting.notifiedTo'),
   hide: 'phone',
-  cell: (message) => (
+  cell: (notification) => (
     <span class="notified-to">
-      <span class="clip" title={message.receiver}>
-        {message.receiver}
+      <span class="clip" title={notification.receiver}>
+        {notification.receiver}
       </span>
       <span class="soft caption clip">
-        {integrationText(message)}
-        {message.inPlaceOf && `, ${t('alerting.inPlaceOf', message.inPlaceOf)}`}
+        {integrationText(notification)}
+        {notification.inPlaceOf && `, ${t('alerting.inPlaceOf', notification.inPlaceOf)}`}
       </span>
     </span>
   ),
 })
 
-/** While the details of `nkey` are open beside the table, it leaves node and note to them. */
-export function messageColumns(nkey: string | undefined): Column<Message>[] {
-  const columns: Column<Message>[] = [
-    { id: 'decided', title: t('alerting.decided'), cell: (message) => <Moment at={message.decidedAt} /> },
+/** Omits the node and note columns while the details of `nkey` are open next to the table. */
+export function notificationColumns(nkey: string | undefined): Column<LoggedNotification>[] {
+  const columns: Column<LoggedNotification>[] = [
+    { id: 'decided', title: t('alerting.decided'), cell: (notification) => <Timestamp at={notification.decidedAt} /> },
     subjectColumn(nkey),
-    { id: 'kind', title: t('alerting.kind'), hide: 'phone', cell: (message) => <StateWord {...messageKind(message)} /> },
+    { id: 'kind', title: t('alerting.kind'), hide: 'phone', cell: (notification) => <StateWord {...notificationKind(notification)} /> },
     receiverColumn(),
-    { id: 'node', title: t('alerting.sentBy'), hide: 'phone', cell: (message) => message.node || <span class="muted">–</span> },
-    { id: 'tries', title: t('alerting.tries'), number: true, hide: 'phone', cell: (message) => countText(message.attempts) },
-    { id: 'result', title: t('alerting.result'), cell: (message) => <StateWord {...messageResult(message)} /> },
+    { id: 'node', title: t('alerting.sentBy'), hide: 'phone', cell: (notification) => notification.node || <span class="muted">–</span> },
+    { id: 'tries', title: t('alerting.tries'), number: true, hide: 'phone', cell: (notification) => countText(notification.attempts) },
+    { id: 'result', title: t('alerting.result'), cell: (notification) => <StateWord {...notificationResult(notification)} /> },
     {
       id: 'note',
       title: t('alerting.note'),
       hide: 'narrow',
-      cell: (message) => (
-        <span class="soft alert-note clip" title={readable(message.error)}>
-          {readable(message.error) || (message.finishedAt ? lengthText(message.finishedAt - message.decidedAt) : '')}
+      cell: (notification) => (
+        <span class="soft alert-note clip" title={notification.error}>
+          {notification.error || (notification.finishedAt ? lengthText(notification.finishedAt - notification.decidedAt) : '')}
         </span>
       ),
     },

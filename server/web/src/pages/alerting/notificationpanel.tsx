@@ -1,13 +1,13 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import {
-  dismissMessage,
-  getMessage,
+  dismissNotification,
+  getNotification,
   markDelivered,
-  retryMessage,
+  retryNotification,
   type Attempt,
-  type Message,
-  type MessageDetails,
+  type LoggedNotification,
+  type NotificationDetail,
 } from '../../api/alerting'
 import type { Result } from '../../api/result'
 import { may } from '../../app/session'
@@ -16,24 +16,24 @@ import { Button } from '../../ui/button'
 import { errorSentence } from '../../ui/errors'
 import { countText, lengthText } from '../../ui/format'
 import { Glyph, StateWord } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Failed, Loading } from '../../ui/states'
 import { toast } from '../../ui/toast'
-import { ruleAddress } from './addresses'
+import { ruleUrl } from './urls'
 import { RULE_LABELS } from './labelsets'
 import { usePolled } from './loading'
 import { integrationText, subjectText } from './notificationcolumns'
-import { Detail, Labels, Moment } from './parts'
-import { attemptOutcome, hasFailed, messageKind, messageResult } from './words'
+import { Detail, Labels, Timestamp } from './parts'
+import { attemptOutcome, hasFailed, notificationKind, notificationResult } from './statelabels'
 
-const EVERY_MS = 5000
+const POLL_INTERVAL_MS = 5000
 const LAST_ATTEMPTS = 5
 
 type ChangeProps = { onChanged: () => void }
 
-/** Why a notification was created, each attempt to deliver it, and what can be done if it failed. */
-export function MessageDetail({ nkey, onChanged }: { nkey: string } & ChangeProps): JSX.Element {
-  const details = usePolled((signal) => getMessage(nkey, signal), EVERY_MS)
+/** Shows why a notification was created, its delivery attempts, and the available actions if it failed. */
+export function NotificationPanel({ nkey, onChanged }: { nkey: string } & ChangeProps): JSX.Element {
+  const details = usePolled((signal) => getNotification(nkey, signal), POLL_INTERVAL_MS)
   const known = details.value
   const entry = known?.notification
   return (
@@ -42,7 +42,7 @@ export function MessageDetail({ nkey, onChanged }: { nkey: string } & ChangeProp
       back="alerting/notifications"
     >
       {known ? (
-        <Known
+        <LoadedNotification
           {...known}
           onChanged={() => {
             details.again()
@@ -58,7 +58,7 @@ export function MessageDetail({ nkey, onChanged }: { nkey: string } & ChangeProp
   )
 }
 
-function Known({
+function LoadedNotification({
   notification,
   attempts,
   explanation,
@@ -66,14 +66,14 @@ function Known({
   retryRefusal,
   payload,
   onChanged,
-}: MessageDetails & ChangeProps): JSX.Element {
-  const result = messageResult(notification)
+}: NotificationDetail & ChangeProps): JSX.Element {
+  const result = notificationResult(notification)
   return (
     <>
       {(hasFailed(notification) || notification.problem) && (
         <div class="card-body notified-actions">
           <Banner state={result.state} word={`${result.word}.`}>
-            {readable(notification.error) || (notification.state === 'unknown' && t('alerting.unsureAbout'))}
+            {notification.error || (notification.state === 'unknown' && t('alerting.unsureAbout'))}
           </Banner>
           {hasFailed(notification) && notification.kind !== 'test' && may('alert.notifications:write') && (
             <FailureActions {...{ notification, retryRefusal, onChanged }} />
@@ -82,14 +82,14 @@ function Known({
       )}
       <h3 class="alert-heading">{t('alerting.why')}</h3>
       <ul class="alert-reasons">
-        {explanation.map((sentence) => (
-          <li key={sentence}>{readable(sentence)}</li>
+        {explanation.map((line) => (
+          <li key={line}>{line}</li>
         ))}
       </ul>
       <h3 class="alert-heading">{t('alerting.triesOf')}</h3>
       {attempts.length === 0 ? <p class="card-body soft">{t('alerting.noTries')}</p> : <Attempts attempts={attempts} />}
       {alerts.length > 0 && <Alerts alerts={alerts} total={notification.firing + notification.resolved} />}
-      <MessageFacts notification={notification} />
+      <NotificationFacts notification={notification} />
       {payload !== undefined && payload !== null && (
         <details class="details alert-payload">
           <summary>{t('alerting.payload')}</summary>
@@ -104,17 +104,17 @@ function FailureActions({
   notification,
   retryRefusal,
   onChanged,
-}: Pick<MessageDetails, 'notification' | 'retryRefusal'> & ChangeProps): JSX.Element {
+}: Pick<NotificationDetail, 'notification' | 'retryRefusal'> & ChangeProps): JSX.Element {
   const [busy, setBusy] = useState(false)
   const run = async (action: (nkey: string) => Promise<Result<null>>, done: string): Promise<void> => {
     setBusy(true)
-    const answer = await action(notification.nkey)
+    const response = await action(notification.nkey)
     setBusy(false)
-    toast(answer.ok ? done : errorSentence(answer.error), answer.ok ? {} : { state: 'warning' })
+    toast(response.ok ? done : errorSentence(response.error), response.ok ? {} : { state: 'warning' })
     onChanged()
   }
   const isUnknown = notification.state === 'unknown'
-  const refusal = retryRefusal ? t('alerting.retryRefused', readable(retryRefusal)) : undefined
+  const retryBlockedReason = retryRefusal ? t('alerting.retryRefused', retryRefusal) : undefined
   return (
     <>
       <p class="row wrap">
@@ -122,22 +122,22 @@ function FailureActions({
           kind="primary"
           label={t('alerting.sendAgain')}
           busy={busy}
-          disabledReason={refusal}
-          onClick={() => void run(retryMessage, t('alerting.settledResend'))}
+          disabledReason={retryBlockedReason}
+          onClick={() => void run(retryNotification, t('alerting.settledResend'))}
         />
         {notification.problem === 'failed' && (
-          <Button label={t('alerting.dismiss')} busy={busy} onClick={() => void run(dismissMessage, t('alerting.dismissDone'))} />
+          <Button label={t('alerting.dismiss')} busy={busy} onClick={() => void run(dismissNotification, t('alerting.dismissDone'))} />
         )}
         {isUnknown && (
           <Button label={t('alerting.itArrived')} busy={busy} onClick={() => void run(markDelivered, t('alerting.settledSent'))} />
         )}
       </p>
-      {(refusal || isUnknown) && <p class="soft caption">{refusal ?? t('alerting.retryMayDuplicate')}</p>}
+      {(retryBlockedReason || isUnknown) && <p class="soft caption">{retryBlockedReason ?? t('alerting.retryMayDuplicate')}</p>}
     </>
   )
 }
 
-function Attempts({ attempts }: Pick<MessageDetails, 'attempts'>): JSX.Element {
+function Attempts({ attempts }: Pick<NotificationDetail, 'attempts'>): JSX.Element {
   const [showsAll, setShowsAll] = useState(false)
   const shown = showsAll ? attempts : attempts.slice(-LAST_ATTEMPTS)
   return (
@@ -167,7 +167,7 @@ function AttemptLine({ attempt }: { attempt: Attempt }): JSX.Element {
   return (
     <li>
       <span class="muted">
-        <Moment at={attempt.armedAt ?? attempt.endedAt} />
+        <Timestamp at={attempt.armedAt ?? attempt.endedAt} />
       </span>
       <b class="strong">{attempt.node}</b>
       <span class="row tight">
@@ -179,23 +179,23 @@ function AttemptLine({ attempt }: { attempt: Attempt }): JSX.Element {
           ) : (
             ''
           )}
-          {attempt.detail && <span class="soft">: {readable(attempt.detail)}</span>}
+          {attempt.detail && <span class="soft">: {attempt.detail}</span>}
         </span>
       </span>
     </li>
   )
 }
 
-function Alerts({ alerts, total }: Pick<MessageDetails, 'alerts'> & { total: number }): JSX.Element {
+function Alerts({ alerts, total }: Pick<NotificationDetail, 'alerts'> & { total: number }): JSX.Element {
   return (
     <>
       <h3 class="alert-heading">{t('alerting.notifiedAlerts')}</h3>
       <ul class="notified-alerts">
         {alerts.map((alert, index) => (
           <li key={index} class="row wrap">
-            <StateWord {...messageKind({ kind: alert.resolvedAt ? 'resolved' : 'firing' })} />
+            <StateWord {...notificationKind({ kind: alert.resolvedAt ? 'resolved' : 'firing' })} />
             <span class="muted">
-              <Moment at={alert.resolvedAt ?? alert.startsAt} />
+              <Timestamp at={alert.resolvedAt ?? alert.startsAt} />
             </span>
             <span>{alert.labels['alertname']}</span>
             <Labels of={alert.labels} without={RULE_LABELS} />
@@ -207,13 +207,13 @@ function Alerts({ alerts, total }: Pick<MessageDetails, 'alerts'> & { total: num
   )
 }
 
-function RuleLinks({ rules, ruleCount }: Pick<Message, 'rules' | 'ruleCount'>): JSX.Element {
+function RuleLinks({ rules, ruleCount }: Pick<LoggedNotification, 'rules' | 'ruleCount'>): JSX.Element {
   return (
     <span>
       {rules.map(({ uid, title }, index) => (
         <span key={uid}>
           {index > 0 && ', '}
-          {uid.startsWith('(') ? title || uid : title ? <a href={ruleAddress(uid)}>{title}</a> : t('alerting.deletedRule')}
+          {uid.startsWith('(') ? title || uid : title ? <a href={ruleUrl(uid)}>{title}</a> : t('alerting.deletedRule')}
         </span>
       ))}
       {ruleCount > rules.length && ` ${t('alerting.notifiedMore', ruleCount - rules.length)}`}
@@ -221,12 +221,12 @@ function RuleLinks({ rules, ruleCount }: Pick<Message, 'rules' | 'ruleCount'>): 
   )
 }
 
-function MessageFacts({ notification }: Pick<MessageDetails, 'notification'>): JSX.Element {
+function NotificationFacts({ notification }: Pick<NotificationDetail, 'notification'>): JSX.Element {
   return (
     <dl class="kv">
       <dt>{t('alerting.result')}</dt>
       <dd>
-        <StateWord {...messageResult(notification)} />
+        <StateWord {...notificationResult(notification)} />
       </dd>
       <dt>{t('alerting.notifiedTo')}</dt>
       <dd>{notification.receiver}</dd>
@@ -234,7 +234,7 @@ function MessageFacts({ notification }: Pick<MessageDetails, 'notification'>): J
       <dd>{integrationText(notification)}</dd>
       <dt>{t('alerting.decided')}</dt>
       <dd>
-        <Moment at={notification.decidedAt} />
+        <Timestamp at={notification.decidedAt} />
       </dd>
       <dt>{t('alerting.instances')}</dt>
       <dd>{t('alerting.firingResolved', notification.firing, notification.resolved)}</dd>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { listAlertGroups, listMessages, type AlertGroup, type Message, type Messages } from '../../api/alerting'
+import { listAlertGroups, listNotifications, type AlertGroup, type LoggedNotification, type NotificationPage } from '../../api/alerting'
 import { withQuery } from '../../api/client'
 import { dismissFailures, problemsIn, type DeliveryCounts } from '../../api/deliverystatus'
 import { navigate, place, url } from '../../app/router'
@@ -9,49 +9,49 @@ import { Button } from '../../ui/button'
 import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
 import { countText } from '../../ui/format'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { FormDialog } from '../../ui/saving'
 import { Blank } from '../../ui/states'
 import { Table } from '../../ui/table'
 import { toast } from '../../ui/toast'
-import { MessageDetail } from './explain'
-import { integrationText, messageColumns, subjectText } from './notificationcolumns'
+import { NotificationPanel } from './notificationpanel'
+import { integrationText, notificationColumns, subjectText } from './notificationcolumns'
 import { usePolled } from './loading'
-import type { PartProps } from './page'
-import { Filter, finds, Labels, Moment, Split, NoneFits, NotYet, useList } from './parts'
+import type { SubpageProps } from './subpageprops'
+import { Filter, matchesSearch, Labels, Timestamp, MasterDetail, NoMatches, ListPlaceholder, useList } from './parts'
 import { deliveryTotals, reloadDeliveryTotals } from './undelivered'
-import { messageResult } from './words'
+import { notificationResult } from './statelabels'
 import sendIcon from 'icon:send'
 
-const EVERY_MS = 5000
+const POLL_INTERVAL_MS = 5000
 const STATES = ['', 'sent', 'pending', 'problem']
 const NONE: DeliveryCounts = { pending: 0, overdue: 0, failed: 0 }
 
-/** Decisions that leave a receiver without something new. Others say that he knows it, or that it is on its way. */
-const WITHHELD = new Set(['muted', 'inactive', 'suppressed', 'notWanted', 'failed'])
+/** The decisions that keep an update from a receiver. The others mean that it was already notified or that a notification is pending. */
+const NOT_SENT_REASONS = new Set(['muted', 'inactive', 'suppressed', 'notWanted', 'failed'])
 
-/** What the server filters by. */
-type Only = { state: string; rule: string; receiver: string }
+/** Server-side filters. */
+type ServerFilter = { state: string; rule: string; receiver: string }
 
-/** The newest page, which is polled, and the loaded rows that lie behind it. */
-function joined(newest: Messages | undefined, older: Message[]): Message[] {
+/** Joins the polled newest page with the older rows that were already loaded. */
+function joinPages(newest: NotificationPage | undefined, older: LoggedNotification[]): LoggedNotification[] {
   const last = newest?.notifications.at(-1)
   if (!newest?.next || !last) return newest?.notifications ?? []
   const known = new Set(newest.notifications.map((one) => one.nkey))
   return [...newest.notifications, ...older.filter((one) => one.decidedAt <= last.decidedAt && !known.has(one.nkey))]
 }
 
-/** The server's totals for what `only` selects; it has none by rule. */
-function countsOf(only: Only): DeliveryCounts | undefined {
+/** The server's totals for the filter. There are no totals per rule. */
+function countsOf(filter: ServerFilter): DeliveryCounts | undefined {
   const totals = deliveryTotals.value
-  if (!totals || only.rule) return undefined
-  return only.receiver ? (totals.receivers.find((one) => one.name === only.receiver) ?? NONE) : totals
+  if (!totals || filter.rule) return undefined
+  return filter.receiver ? (totals.receivers.find((one) => one.name === filter.receiver) ?? NONE) : totals
 }
 
-/** The notification log, and the details of the chosen row. */
-export function Notifications({ onReady }: PartProps): JSX.Element {
+/** The notification log and the details of the selected row. */
+export function Notifications({ onReady }: SubpageProps): JSX.Element {
   const { query } = place.value
-  const only = { state: query.get('state') ?? '', rule: query.get('rule') ?? '', receiver: query.get('receiver') ?? '' }
+  const filter = { state: query.get('state') ?? '', rule: query.get('rule') ?? '', receiver: query.get('receiver') ?? '' }
   const nkey = query.get('message') ?? undefined
   const [text, setText] = useState('')
   const [changes, setChanges] = useState(0)
@@ -60,43 +60,43 @@ export function Notifications({ onReady }: PartProps): JSX.Element {
     reloadDeliveryTotals()
   }
   return (
-    <Split detail={nkey !== undefined && <MessageDetail key={nkey} nkey={nkey} onChanged={onChanged} />}>
-      <Narrowing only={only} />
-      <Toolbar only={only} text={text} onText={setText} onChanged={onChanged} />
-      <Ledger key={JSON.stringify(only)} {...{ only, text, nkey, changes, onReady }} onClear={() => setText('')} />
-      <Untold />
-    </Split>
+    <MasterDetail detail={nkey !== undefined && <NotificationPanel key={nkey} nkey={nkey} onChanged={onChanged} />}>
+      <ActiveFilters filter={filter} />
+      <Toolbar filter={filter} text={text} onText={setText} onChanged={onChanged} />
+      <NotificationLog key={JSON.stringify(filter)} {...{ filter, text, nkey, changes, onReady }} onClear={() => setText('')} />
+      <NotNotified />
+    </MasterDetail>
   )
 }
 
-/** Names the filters of the address that the toolbar does not show. */
-function Narrowing({ only }: { only: Only }): JSX.Element | null {
-  const sentences = [
-    only.rule && t('alerting.onlyOfRule'),
-    only.receiver && t('alerting.onlyOfPoint', only.receiver),
-    !STATES.includes(only.state) && t('alerting.onlyResult', messageResult({ state: only.state }).word),
+/** Shows the URL filters that the toolbar has no control for. */
+function ActiveFilters({ filter }: { filter: ServerFilter }): JSX.Element | null {
+  const descriptions = [
+    filter.rule && t('alerting.onlyOfRule'),
+    filter.receiver && t('alerting.onlyOfPoint', filter.receiver),
+    !STATES.includes(filter.state) && t('alerting.onlyResult', notificationResult({ state: filter.state }).word),
   ].filter(Boolean)
-  return sentences.length === 0 ? null : (
+  return descriptions.length === 0 ? null : (
     <p class="soft">
-      {sentences.join(' ')} <a href={url('alerting/notifications')}>{t('alerting.showAll')}</a>
+      {descriptions.join(' ')} <a href={url('alerting/notifications')}>{t('alerting.showAll')}</a>
     </p>
   )
 }
 
-type ToolbarProps = { only: Only; text: string; onText: (text: string) => void; onChanged: () => void }
+type ToolbarProps = { filter: ServerFilter; text: string; onText: (text: string) => void; onChanged: () => void }
 
-function Toolbar({ only, text, onText, onChanged }: ToolbarProps): JSX.Element {
-  const counts = countsOf(only)
-  const [asked, setAsked] = useState<{ failed: number; until: number }>()
+function Toolbar({ filter, text, onText, onChanged }: ToolbarProps): JSX.Element {
+  const counts = countsOf(filter)
+  const [dismissal, setDismissal] = useState<{ failed: number; until: number }>()
   const counted = (label: string, count: number | undefined): string => (count === undefined ? label : `${label} ${countText(count)}`)
   const show = (state: string): void =>
     navigate(withQuery('alerting/notifications', { ...Object.fromEntries(place.value.query), state: state || undefined }), {
       replace: true,
     })
   const dismissAll = async (until: number): ReturnType<typeof dismissFailures> => {
-    const answer = await dismissFailures({ until, receiver: only.receiver })
-    if (answer.ok) toast(t('alerting.dismissedCount', countText(answer.value.dismissed)))
-    return answer
+    const response = await dismissFailures({ until, receiver: filter.receiver })
+    if (response.ok) toast(t('alerting.dismissedCount', countText(response.value.dismissed)))
+    return response
   }
   return (
     <div class="row wrap">
@@ -104,7 +104,7 @@ function Toolbar({ only, text, onText, onChanged }: ToolbarProps): JSX.Element {
         <Filter
           label={t('alerting.searchMessages')}
           {...{ text, onText }}
-          choice={only.state}
+          choice={filter.state}
           onChoice={show}
           choices={[
             { id: '', label: t('alerting.all') },
@@ -114,37 +114,51 @@ function Toolbar({ only, text, onText, onChanged }: ToolbarProps): JSX.Element {
           ]}
         />
       </div>
-      {only.state === 'problem' && counts && counts.failed > 0 && may('alert.notifications:write') && (
+      {filter.state === 'problem' && counts && counts.failed > 0 && may('alert.notifications:write') && (
         <Button
           label={t('alerting.dismissAll')}
-          onClick={() => setAsked({ failed: counts.failed, until: deliveryTotals.value?.now ?? 0 })}
+          onClick={() => setDismissal({ failed: counts.failed, until: deliveryTotals.value?.now ?? 0 })}
         />
       )}
-      {asked && (
+      {dismissal && (
         <FormDialog
           narrow
           title={t('alerting.dismissAll')}
-          act={t('alerting.dismiss')}
-          save={() => dismissAll(asked.until)}
+          submitLabel={t('alerting.dismiss')}
+          save={() => dismissAll(dismissal.until)}
           onSaved={onChanged}
-          onClose={() => setAsked(undefined)}
+          onClose={() => setDismissal(undefined)}
         >
-          <p>{t('alerting.dismissAllAbout', countText(asked.failed))}</p>
+          <p>{t('alerting.dismissAllAbout', countText(dismissal.failed))}</p>
         </FormDialog>
       )}
     </div>
   )
 }
 
-type LedgerProps = PartProps & { only: Only; text: string; nkey: string | undefined; changes: number; onClear: () => void }
+type NotificationLogProps = SubpageProps & {
+  filter: ServerFilter
+  text: string
+  nkey: string | undefined
+  changes: number
+  onClear: () => void
+}
 
-function Ledger({ only, text, nkey, changes, onReady, onClear }: LedgerProps): JSX.Element {
-  const newest = useList((signal) => listMessages(only, signal), EVERY_MS, onReady, String(changes))
-  const { all, next, loading, more } = useOlder(newest.value, only, changes)
-  if (!newest.value) return <NotYet list={newest} />
-  const isFiltered = Object.values(only).some(Boolean)
+function NotificationLog({ filter, text, nkey, changes, onReady, onClear }: NotificationLogProps): JSX.Element {
+  const newest = useList((signal) => listNotifications(filter, signal), POLL_INTERVAL_MS, onReady, String(changes))
+  const { all, next, loading, more } = useOlder(newest.value, filter, changes)
+  if (!newest.value) return <ListPlaceholder list={newest} />
+  const isFiltered = Object.values(filter).some(Boolean)
   const found = all.filter((one) =>
-    finds(text, [subjectText(one), one.title, one.receiver, integrationText(one), one.node, one.error, messageResult(one).word]),
+    matchesSearch(text, [
+      subjectText(one),
+      one.title,
+      one.receiver,
+      integrationText(one),
+      one.node,
+      one.error,
+      notificationResult(one).word,
+    ]),
   )
   return (
     <>
@@ -154,9 +168,15 @@ function Ledger({ only, text, nkey, changes, onReady, onClear }: LedgerProps): J
             {isFiltered ? t('alerting.noneInStateAbout') : t('alerting.noMessagesDo')}
           </Blank>
         ) : found.length === 0 ? (
-          <NoneFits title={t('alerting.noMessageFits')} onClear={onClear} />
+          <NoMatches title={t('alerting.noMessageFits')} onClear={onClear} />
         ) : (
-          <Table label={t('alerting.notifications')} columns={messageColumns(nkey)} rows={found} keyOf={(one) => one.nkey} current={nkey} />
+          <Table
+            label={t('alerting.notifications')}
+            columns={notificationColumns(nkey)}
+            rows={found}
+            keyOf={(one) => one.nkey}
+            current={nkey}
+          />
         )}
       </section>
       {next && (
@@ -168,11 +188,11 @@ function Ledger({ only, text, nkey, changes, onReady, onClear }: LedgerProps): J
   )
 }
 
-/** Groups of alerts of which somebody was not told, and why not. */
-function Untold(): JSX.Element | null {
-  const groups = usePolled(listAlertGroups, EVERY_MS)
+/** Alert groups for which a notification was not sent, with the reason. */
+function NotNotified(): JSX.Element | null {
+  const groups = usePolled(listAlertGroups, POLL_INTERVAL_MS)
   const rows = (groups.value ?? []).flatMap((group) => {
-    const suppressed = group.integrations.filter((one) => WITHHELD.has(one.reason))
+    const suppressed = group.integrations.filter((one) => NOT_SENT_REASONS.has(one.reason))
     // One row for all integrations with the same reason.
     return [...new Map(suppressed.map((one) => [one.sentence, { group, ...one }])).values()]
   })
@@ -194,8 +214,14 @@ function Untold(): JSX.Element | null {
               </>
             ),
           },
-          { id: 'why', title: t('alerting.whyNot'), cell: (row) => <span class="alert-why">{readable(row.sentence) || row.reason}</span> },
-          { id: 'next', title: t('alerting.nextLook'), number: true, hide: 'phone', cell: ({ group }) => <Moment at={group.nextLookAt} /> },
+          { id: 'why', title: t('alerting.whyNot'), cell: (row) => <span class="alert-why">{row.sentence || row.reason}</span> },
+          {
+            id: 'next',
+            title: t('alerting.nextLook'),
+            number: true,
+            hide: 'phone',
+            cell: ({ group }) => <Timestamp at={group.nextLookAt} />,
+          },
         ]}
       />
       <p class="card-body caption muted">
@@ -205,23 +231,23 @@ function Untold(): JSX.Element | null {
   )
 }
 
-/** The newest notifications, and the older ones that were loaded since the last of the user's `changes`. */
+/** The newest notifications, plus the older ones loaded since `changes` last increased. */
 function useOlder(
-  newest: Messages | undefined,
-  only: Only,
+  newest: NotificationPage | undefined,
+  filter: ServerFilter,
   changes: number,
-): { all: Message[]; next: string | undefined; loading: boolean; more: () => Promise<void> } {
-  const [loaded, setLoaded] = useState<{ messages: Message[]; next: string | undefined; changes: number }>()
+): { all: LoggedNotification[]; next: string | undefined; loading: boolean; more: () => Promise<void> } {
+  const [loaded, setLoaded] = useState<{ messages: LoggedNotification[]; next: string | undefined; changes: number }>()
   const [loading, setLoading] = useState(false)
   const older = loaded?.changes === changes ? loaded : undefined
   const next = newest?.next && (older ? older.next : newest.next)
-  const all = joined(newest, older?.messages ?? [])
+  const all = joinPages(newest, older?.messages ?? [])
   const more = async (): Promise<void> => {
     setLoading(true)
-    const answer = await listMessages({ ...only, cursor: next })
+    const response = await listNotifications({ ...filter, cursor: next })
     setLoading(false)
-    if (answer.ok) setLoaded({ messages: [...all, ...answer.value.notifications], next: answer.value.next, changes })
-    else toast(errorSentence(answer.error), { state: 'warning' })
+    if (response.ok) setLoaded({ messages: [...all, ...response.value.notifications], next: response.value.next, changes })
+    else toast(errorSentence(response.error), { state: 'warning' })
   }
   return { all, next, loading, more }
 }

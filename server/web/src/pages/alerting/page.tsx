@@ -16,66 +16,66 @@ import { Notifications } from './notifications'
 import { ContactPoints } from './routing/contactpoints'
 import { Policies } from './routing/policies'
 import { Templates } from './routing/templates'
-import { Bin } from './rules/bin'
+import { DeletedRules } from './rules/deleted'
 import { RuleList } from './rules/list'
 import { RulePage } from './rules/rulepage'
 import { Silences } from './silences'
-import { ImportPart } from './takeover/import'
-import { Trial } from './takeover/trial'
+import { ImportPage } from './import/importpage'
+import { ShadowMode } from './import/shadowmode'
 import { DeliveryBadge, Undelivered } from './undelivered'
+import type { SubpageProps } from './subpageprops'
 import './alerting.css'
 
-/** Part of a page that says when it can be used. */
-export type PartProps = { onReady: () => void }
-type Part = ComponentType<PartProps & { uid: string }>
+type Subpage = ComponentType<SubpageProps & { uid: string }>
 
-const TABS: { id: string; name: PlainId; part: Part; needs?: string }[] = [
-  { id: 'list', name: msg('alerting.rules'), part: RuleList },
-  { id: 'groups', name: msg('alerting.activeAlerts'), part: ActiveAlerts },
-  { id: 'history', name: msg('alerting.history'), part: History },
-  { id: 'notifications', name: msg('alerting.notifications'), part: Notifications },
-  { id: 'silences', name: msg('alerting.silences'), part: Silences },
-  { id: 'contact-points', name: msg('alerting.contactPoints'), part: ContactPoints },
-  { id: 'routes', name: msg('alerting.policies'), part: Policies },
-  { id: 'templates', name: msg('alerting.templates'), part: Templates },
-  { id: 'import', name: msg('alerting.import'), part: ImportPart, needs: 'alert.provisioning:write' },
-  { id: 'trial', name: msg('alerting.trial'), part: Trial, needs: 'alert.provisioning:write' },
-  { id: 'compatibility', name: msg('alerting.compatibility'), part: Compatibility, needs: 'orgs:delete' }, // of server administrators
+const TABS: { id: string; name: PlainId; component: Subpage; needs?: string }[] = [
+  { id: 'list', name: msg('alerting.rules'), component: RuleList },
+  { id: 'groups', name: msg('alerting.activeAlerts'), component: ActiveAlerts },
+  { id: 'history', name: msg('alerting.history'), component: History },
+  { id: 'notifications', name: msg('alerting.notifications'), component: Notifications },
+  { id: 'silences', name: msg('alerting.silences'), component: Silences },
+  { id: 'contact-points', name: msg('alerting.contactPoints'), component: ContactPoints },
+  { id: 'routes', name: msg('alerting.policies'), component: Policies },
+  { id: 'templates', name: msg('alerting.templates'), component: Templates },
+  { id: 'import', name: msg('alerting.import'), component: ImportPage, needs: 'alert.provisioning:write' },
+  { id: 'trial', name: msg('alerting.trial'), component: ShadowMode, needs: 'alert.provisioning:write' },
+  // Only server administrators have this permission.
+  { id: 'compatibility', name: msg('alerting.compatibility'), component: Compatibility, needs: 'orgs:delete' },
 ]
 
-type Spot = { pattern: string; tab: string; part: Part; needs?: string }
-const SPOTS: Spot[] = [
-  { pattern: 'grafana/:uid/view', tab: 'list', part: RulePage },
-  { pattern: 'new/:kind?', tab: 'list', part: NewRule, needs: 'alert.rules:create' },
-  { pattern: ':uid/edit', tab: 'list', part: EditRule, needs: 'alert.rules:write' },
-  { pattern: 'bin', tab: 'list', part: Bin, needs: 'alert.rules:write' },
-  { pattern: 'as-of', tab: 'history', part: AsOf },
-  { pattern: 'silence/*', tab: 'silences', part: Silences },
+type SubpageRoute = { pattern: string; tab: string; component: Subpage; needs?: string }
+const ROUTES: SubpageRoute[] = [
+  { pattern: 'grafana/:uid/view', tab: 'list', component: RulePage },
+  { pattern: 'new/:kind?', tab: 'list', component: NewRule, needs: 'alert.rules:create' },
+  { pattern: ':uid/edit', tab: 'list', component: EditRule, needs: 'alert.rules:write' },
+  { pattern: 'bin', tab: 'list', component: DeletedRules, needs: 'alert.rules:write' },
+  { pattern: 'as-of', tab: 'history', component: AsOf },
+  { pattern: 'silence/*', tab: 'silences', component: Silences },
   ...TABS.map((tab) => ({ ...tab, pattern: tab.id, tab: tab.id })),
 ]
 
-function spotOf({ path, query }: Place): Omit<Spot, 'pattern'> & { uid: string } {
+function resolveRoute({ path, query }: Place): Omit<SubpageRoute, 'pattern'> & { uid: string } {
   const uid = query.get('rule')
-  if (uid && path === 'alerting/list') return { tab: 'list', part: RulePage, uid }
-  for (const spot of SPOTS) {
-    const params = match(`alerting/${spot.pattern}`, path)
-    if (params) return { ...spot, uid: params['uid'] ?? '' }
+  if (uid && path === 'alerting/list') return { tab: 'list', component: RulePage, uid }
+  for (const route of ROUTES) {
+    const params = match(`alerting/${route.pattern}`, path)
+    if (params) return { ...route, uid: params['uid'] ?? '' }
   }
-  return { tab: 'list', part: RuleList, uid: '' }
+  return { tab: 'list', component: RuleList, uid: '' }
 }
 
 /** Rules, their alerts and history, routing, and the notifications that were sent. */
 export default function AlertingPage(): JSX.Element {
-  // While the code of another page is on its way, this one stays as it is.
+  // Keep showing this page while the next page's code is loading.
   const here = useRef(place.value)
   if (place.value.path.startsWith('alerting')) here.current = place.value
-  const { tab, part: Shown, needs, uid } = spotOf(here.current)
-  const [ready, setReady] = useState<{ part: Part; uid: string }>()
+  const { tab, component: Current, needs, uid } = resolveRoute(here.current)
+  const [ready, setReady] = useState<{ component: Subpage; uid: string }>()
   useLayoutEffect(() => {
     scrollTo(0, 0)
     document.querySelector('.alert-page > .tabs [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
     if (ready && document.activeElement === document.body) document.getElementById('main')?.focus({ preventScroll: true })
-  }, [Shown, uid])
+  }, [Current, uid])
   const isKnown = sessionKnown.value
   const isDenied = isKnown && (isVisitor.value || !may(needs ?? 'alert.rules:read'))
   const tabs = TABS.filter((one) => !one.needs || may(one.needs)).map(({ id, name }) => ({
@@ -87,7 +87,7 @@ export default function AlertingPage(): JSX.Element {
   return (
     <Page
       name="alerting"
-      state={isDenied || (ready?.part === Shown && ready.uid === uid) ? 'ready' : 'loading'}
+      state={isDenied || (ready?.component === Current && ready.uid === uid) ? 'ready' : 'loading'}
       title={tabs.find((one) => one.id === tab && tab !== 'list')?.label ?? t('nav.alerting')}
     >
       <div class="page alert-page">
@@ -98,8 +98,10 @@ export default function AlertingPage(): JSX.Element {
         {isDenied && <NotPermitted>{isVisitor.value ? t('alerting.notPermitted') : t('error.forbiddenDo')}</NotPermitted>}
         {isKnown && !isDenied && (
           <Freshness>
-            <Undelivered shown={Shown === RuleList || Shown === ActiveAlerts || Shown === Notifications || Shown === ContactPoints} />
-            <Shown key={uid} uid={uid} onReady={() => setReady({ part: Shown, uid })} />
+            <Undelivered
+              shown={Current === RuleList || Current === ActiveAlerts || Current === Notifications || Current === ContactPoints}
+            />
+            <Current key={uid} uid={uid} onReady={() => setReady({ component: Current, uid })} />
           </Freshness>
         )}
       </div>

@@ -1,4 +1,4 @@
-// What the parts of the alerting page share.
+// Components shared by the alerting pages.
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import { withQuery } from '../../api/client'
@@ -14,25 +14,25 @@ import { Icon } from '../../ui/icon'
 import { Blank, Failed, Loading } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
 import type { Live } from '../../ui/uselive'
-import { ruleAddress } from './addresses'
+import { ruleUrl } from './urls'
 import { hasRule, shownLabels } from './labelsets'
-import { useReported, useWatched, type Load } from './loading'
+import { useFailureReport, useLiveWithTimeout, type Load } from './loading'
 import search from 'icon:search'
 import x from 'icon:x'
 
-/** A list, and beside it what is known of the chosen entry. Below 1100 px the entry stands above. */
-export const Split = ({ children, detail }: { children: ComponentChildren; detail: ComponentChildren }): JSX.Element => (
+/** A list with the details of the selected entry next to it. Below 1100 px, the details are above the list. */
+export const MasterDetail = ({ children, detail }: { children: ComponentChildren; detail: ComponentChildren }): JSX.Element => (
   <div class={detail ? 'alert-split open' : 'alert-split'}>
     <div class="stack">{children}</div>
     {detail}
   </div>
 )
 
-/** Before the entry closes, the focus goes back to its row. */
+/** Returns the focus to the entry's row before the details close. */
 const focusRow = (): void =>
   (document.querySelector<HTMLElement>('.alert-split a[aria-current="true"]') ?? document.getElementById('main'))?.focus()
 
-/** The entry that was chosen. It takes the focus; Esc or its cross goes back to the list. */
+/** The details of the selected entry. They take the focus; Esc or the close button returns to the list. */
 export function Detail({ title, back, children }: { title: string; back: string; children: ComponentChildren }): JSX.Element {
   const id = useId()
   const heading = useRef<HTMLHeadingElement>(null)
@@ -65,12 +65,12 @@ export function Detail({ title, back, children }: { title: string; back: string;
   )
 }
 
-/** Address of this list with an entry chosen, or none. */
-export const chosen = (path: string, name: string, value: string | undefined): string =>
+/** The URL of the list with the given entry selected, or with no selection. */
+export const selectionUrl = (path: string, name: string, value: string | undefined): string =>
   url(withQuery(path, { ...Object.fromEntries(place.value.query), [name]: value }))
 
-/** A moment of the cluster: the time today, with the date on other days; the whole of it as title. */
-export function Moment({ at }: { at: number | undefined }): JSX.Element {
+/** A timestamp: only the time for today, with the date for other days. The tooltip has the full timestamp. */
+export function Timestamp({ at }: { at: number | undefined }): JSX.Element {
   if (!at || at < 0) return <span class="muted">–</span>
   const zone = timeZone.value
   return (
@@ -80,7 +80,7 @@ export function Moment({ at }: { at: number | undefined }): JSX.Element {
   )
 }
 
-/** Labels as small marks; `without` are shown elsewhere. */
+/** Shows labels as chips, except those in `without`. */
 export function Labels({ of, without = [] }: { of: Record<string, string>; without?: string[] }): JSX.Element | null {
   const shown = shownLabels(of, without)
   return shown.length === 0 ? null : (
@@ -95,14 +95,14 @@ export function Labels({ of, without = [] }: { of: Record<string, string>; witho
   )
 }
 
-/** The name of an alert and its folder; a link if a rule created it. */
+/** The name and folder of an alert, as a link if a rule created the alert. */
 export function AlertName({ of }: { of: { ruleUid: string; labels: Record<string, string> } }): JSX.Element {
   const { alertname = t('alerting.alert'), grafana_folder: folder } = of.labels
   return (
     <span>
       {folder && <span class="muted">{folder} › </span>}
       {hasRule(of) ? (
-        <a class="strong" href={ruleAddress(of.ruleUid)}>
+        <a class="strong" href={ruleUrl(of.ruleUid)}>
           {alertname}
         </a>
       ) : (
@@ -121,7 +121,7 @@ type FilterProps<Choice extends string> = {
   onChoice: (choice: Choice) => void
 }
 
-/** Words to look for, and a few states to choose from. */
+/** A search field with a state filter. */
 export function Filter<Choice extends string>({ label, text, onText, choices, choice, onChoice }: FilterProps<Choice>): JSX.Element {
   const field = useRef<HTMLInputElement>(null)
   useShortcuts(t('nav.alerting'), [{ keys: '/', label, run: () => field.current?.focus() }])
@@ -140,25 +140,25 @@ export function Filter<Choice extends string>({ label, text, onText, choices, ch
           onInput={(event) => onText(event.currentTarget.value)}
         />
       </label>
-      {choices.length > 0 && <Switch label={t('alerting.show')} choices={choices} choice={choice} onChoice={onChoice} />}
+      {choices.length > 0 && <SegmentedControl label={t('alerting.show')} choices={choices} choice={choice} onChoice={onChoice} />}
     </div>
   )
 }
 
-/** Whether all words of a search are in one of the texts. */
-export function finds(wanted: string, texts: string[]): boolean {
+/** Whether every search word occurs in at least one of the texts. */
+export function matchesSearch(searchText: string, texts: string[]): boolean {
   const all = texts.join('\n').toLocaleLowerCase()
-  return wanted
+  return searchText
     .toLocaleLowerCase()
     .split(/\s+/)
     .every((word) => all.includes(word))
 }
 
-/** The main data of a page; `onReady` is called when the first response or error has come. Without a value, show `NotYet`. */
+/** Loads the main data of a page and calls `onReady` after the first response or error. Show `ListPlaceholder` while there is no value. */
 export function useList<T>(load: Load<T>, period: number, onReady: () => void, key = ''): Live<T> {
-  const list = useWatched(load, period, key)
+  const list = useLiveWithTimeout(load, period, key)
   const isStale = list.value !== undefined && list.error?.kind !== 'refused' && list.error?.kind !== 'missing'
-  useReported(isStale ? list.error : undefined, list.at, list.again)
+  useFailureReport(isStale ? list.error : undefined, list.at, list.again)
   const known = list.value !== undefined || list.error !== undefined
   useEffect(() => {
     if (known) onReady()
@@ -166,7 +166,7 @@ export function useList<T>(load: Load<T>, period: number, onReady: () => void, k
   return list
 }
 
-export function NotYet({ list }: { list: Live<unknown> }): JSX.Element {
+export function ListPlaceholder({ list }: { list: Live<unknown> }): JSX.Element {
   return (
     <section class="card">
       {list.error ? <Failed error={list.error} acts={<Button label={t('states.retry')} onClick={list.again} />} /> : <Loading />}
@@ -192,12 +192,12 @@ export function useFilter<Choice>(all: Choice): FilterState<Choice> {
   return { text, onText, choice, onChoice, clear }
 }
 
-export function NoneFits({ title, onClear }: { title: string; onClear: () => void }): JSX.Element {
+export function NoMatches({ title, onClear }: { title: string; onClear: () => void }): JSX.Element {
   return <Blank state="unknown" icon={search} title={title} acts={<Button label={t('alerting.showAll')} onClick={onClear} />} />
 }
 
-/** One of a few, as buttons side by side. */
-export function Switch<Choice extends string>({
+/** A single choice shown as a row of buttons. */
+export function SegmentedControl<Choice extends string>({
   label,
   choices,
   choice,
@@ -222,31 +222,31 @@ export const Chips = ({ of }: { of: string[] }): JSX.Element => (
   </span>
 )
 
-/** Says that a thing is changed elsewhere. */
+/** Marks an item as provisioned. */
 export function Provisioned({ by }: { by: string | undefined }): JSX.Element | null {
   if (!by) return null
   const words: Record<string, string> = { file: t('alerting.byFile'), api: t('alerting.byApi'), dashboard: t('alerting.byDashboard') }
   return <span class="badge">{words[by] ?? t('alerting.provisioned')}</span>
 }
 
-const AT_ONCE = 50
+const BATCH_SIZE = 50
 
-/** The first of many, and a button that brings more. */
-export function Some<T>({ of, children }: { of: T[]; children: (shown: T[]) => ComponentChildren }): JSX.Element {
-  const [most, setMost] = useState(AT_ONCE)
+/** Shows the first items and a button that shows more. */
+export function ShowMore<T>({ of, children }: { of: T[]; children: (shown: T[]) => ComponentChildren }): JSX.Element {
+  const [limit, setLimit] = useState(BATCH_SIZE)
   return (
     <>
-      {children(of.slice(0, most))}
-      {of.length > most && (
+      {children(of.slice(0, limit))}
+      {of.length > limit && (
         <p class="card-body">
-          <Button small label={t('alerting.showMore', of.length - most)} onClick={() => setMost(most * 4)} />
+          <Button small label={t('alerting.showMore', of.length - limit)} onClick={() => setLimit(limit * 4)} />
         </p>
       )}
     </>
   )
 }
 
-/** A table of any length, or the sentence that says why it is empty. */
+/** A table of any length, or a message if it is empty. */
 export function Rows<Row>({
   label,
   rows,
@@ -260,19 +260,23 @@ export function Rows<Row>({
 }): JSX.Element {
   if (rows.length === 0) return <p class="card-body soft">{none}</p>
   const places = new Map(rows.map((row, index) => [row, index]))
-  return <Some of={rows}>{(shown) => <Table label={label} columns={columns} rows={shown} keyOf={(row) => String(places.get(row))} />}</Some>
+  return (
+    <ShowMore of={rows}>
+      {(shown) => <Table label={label} columns={columns} rows={shown} keyOf={(row) => String(places.get(row))} />}
+    </ShowMore>
+  )
 }
 
-export const actsColumn = <Row,>(acts: (row: Row) => ComponentChildren): Column<Row> => ({
+export const actionsColumn = <Row,>(actions: (row: Row) => ComponentChildren): Column<Row> => ({
   id: 'acts',
   title: t('node.acts'),
   quiet: true,
   number: true,
-  cell: (row) => <span class="row tight alert-acts">{acts(row)}</span>,
+  cell: (row) => <span class="row tight alert-actions">{actions(row)}</span>,
 })
 
-/** An answer within a card: on its way, refused, or here. */
-export function Answered<T>({
+/** Shows a request inside a card: loading, failed or loaded. */
+export function RequestState<T>({
   to,
   children,
 }: {

@@ -1,45 +1,49 @@
 import type { JSX } from 'preact'
-import { explainRule, type Explained } from '../../api/alerthistory'
+import { explainRule, type AlertExplanation } from '../../api/alerthistory'
 import { withQuery } from '../../api/client'
 import { url } from '../../app/router'
 import { Card } from '../../ui/card'
 import { StateWord } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
-import { messageAddress } from './addresses'
-import { MomentField, type Edits } from './forms/fields'
-import { useSettled } from '../../ui/typing'
+import { t } from '../../ui/i18n'
+import { notificationUrl } from './urls'
+import { PastTimeField, type ValueProps } from './forms/fields'
+import { useDebounced } from '../../ui/typing'
 import { RULE_LABELS } from './labelsets'
 import { usePolled } from './loading'
-import { AlertName, Answered, Labels, Moment, Some } from './parts'
-import { instanceState } from './words'
+import { AlertName, RequestState, Labels, Timestamp, ShowMore } from './parts'
+import { instanceState } from './statelabels'
 
-const EVERY_MS = 5000
+const POLL_INTERVAL_MS = 5000
 
-/** For each alert of a rule and each receiver, the sentence why it was told or was not: now, or at a moment of the past. */
-export function WhoWasTold({ uid, common, ...moment }: Edits<number | undefined> & { uid: string; common: string[] }): JSX.Element {
-  const at = moment.value
-  const alerts = usePolled((signal) => explainRule(uid, at, signal), at ? 0 : EVERY_MS, useSettled(String(at)))
+/** Explains, for each alert of a rule and each receiver, why a notification was or was not sent, either now or at a past time. */
+export function RuleNotifications({
+  uid,
+  common,
+  ...timeField
+}: ValueProps<number | undefined> & { uid: string; common: string[] }): JSX.Element {
+  const at = timeField.value
+  const alerts = usePolled((signal) => explainRule(uid, at, signal), at ? 0 : POLL_INTERVAL_MS, useDebounced(String(at)))
   return (
     <Card
       title={t('alerting.whoWasTold')}
       aside={<a href={url(withQuery('alerting/notifications', { rule: uid }))}>{t('alerting.allMessages')}</a>}
     >
       <div class="card-body alert-fields alert-filters">
-        <MomentField {...moment} />
+        <PastTimeField {...timeField} />
       </div>
-      <Answered to={alerts}>{(rows) => <ExplainedAlerts alerts={rows} common={common} />}</Answered>
+      <RequestState to={alerts}>{(rows) => <ExplainedAlerts alerts={rows} common={common} />}</RequestState>
     </Card>
   )
 }
 
-type ListProps = { alerts: Explained[]; common?: string[] }
+type ListProps = { alerts: AlertExplanation[]; common?: string[] }
 
-/** Without `common`, the labels of one rule, each alert names its own. */
+/** `common` holds the labels of one rule. Without it, each alert shows its rule's name. */
 export function ExplainedAlerts({ alerts, common }: ListProps): JSX.Element {
   return (
     <>
       {alerts.length === 0 && <p class="card-body soft">{t('alerting.nothingFired')}</p>}
-      <Some of={alerts}>
+      <ShowMore of={alerts}>
         {(shown) => (
           <ul class="alert-entries">
             {shown.map((alert) => (
@@ -49,22 +53,21 @@ export function ExplainedAlerts({ alerts, common }: ListProps): JSX.Element {
                   {!common && <AlertName of={alert} />}
                   <Labels of={alert.labels} without={common ?? RULE_LABELS} />
                   <span class="soft grow">
-                    <Moment at={alert.since} />
+                    <Timestamp at={alert.since} />
                   </span>
                 </div>
                 {alert.receivers.map((one, index) => (
                   <p key={index}>
                     <span class={one.told ? 'badge ok' : 'badge'}>{one.told ? t('alerting.told') : t('alerting.notTold')}</span>{' '}
                     <b class="strong">{[one.receiver, one.integrationName].filter(Boolean).join(' · ')}</b>{' '}
-                    <span class="soft">{readable(one.sentence)}</span>{' '}
-                    {one.nkey && <a href={messageAddress(one.nkey)}>{t('alerting.message')}</a>}
+                    <span class="soft">{one.sentence}</span> {one.nkey && <a href={notificationUrl(one.nkey)}>{t('alerting.message')}</a>}
                   </p>
                 ))}
               </li>
             ))}
           </ul>
         )}
-      </Some>
+      </ShowMore>
     </>
   )
 }

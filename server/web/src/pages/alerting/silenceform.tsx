@@ -13,27 +13,27 @@ import { useData } from '../../ui/usedata'
 import { useLive } from '../../ui/uselive'
 import { SecondsField } from './forms/fields'
 import { MatcherFields } from './forms/repeated'
-import { FormDialog, refusal } from '../../ui/saving'
-import { isRuleMatcher, isTooWide, matcherOf, matcherText, namedMatchers } from './matchers'
+import { FormDialog, validationFailure } from '../../ui/saving'
+import { isRuleMatcher, matchesEverything, matcherOf, matcherText, namedMatchers } from './matchers'
 import { Labels } from './parts'
 
 const HOUR = 3_600_000
-const LENGTHS = [0.5, 1, 2, 4, 8, 24, 72, 168].map((hours) => hours * HOUR)
-const USUAL = 2 * HOUR
+const DURATIONS = [0.5, 1, 2, 4, 8, 24, 72, 168].map((hours) => hours * HOUR)
+const DEFAULT_DURATION_MS = 2 * HOUR
 const UNCHANGED = 'unchanged'
 const OTHER = 'other'
 const EXAMPLES = 5
 
 type Props = { silence: Silence | undefined; matchers: Matcher[]; onClose: () => void; onSaved: () => void }
 
-/** Which alerts, for how long, and why. What was typed stays when the server refuses it. */
+/** Edits a silence's matchers, duration and comment. The input is kept if the server rejects it. */
 export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Props): JSX.Element {
   const ofRule = start.find(isRuleMatcher)
   const [matchers, setMatchers] = useState(start.length > 0 ? start.filter((one) => one !== ofRule) : [matcherOf([])])
-  const [length, setLength] = useState(silence ? UNCHANGED : String(USUAL))
+  const [length, setLength] = useState(silence ? UNCHANGED : String(DEFAULT_DURATION_MS))
   const [comment, setComment] = useState(silence?.comment ?? '')
-  const [seconds, setSeconds] = useState(USUAL / 1000)
-  // The order stays, or the node would replace the silence with a new one.
+  const [seconds, setSeconds] = useState(DEFAULT_DURATION_MS / 1000)
+  // Keep the order of the matchers, or the server would replace the silence with a new one.
   const named = ofRule ? namedMatchers(matchers).toSpliced(start.indexOf(ofRule), 0, ofRule) : namedMatchers(matchers)
   const begin = silence && Date.parse(silence.startsAt) > Date.now() ? Date.parse(silence.startsAt) : Date.now()
   const end =
@@ -43,7 +43,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
 
   const save = async (): Promise<Result<unknown>> => {
     const problem = problemOf(named, comment)
-    if (problem) return refusal(problem)
+    if (problem) return validationFailure(problem)
     return saveSilence({
       ...(silence ? { id: silence.id } : {}),
       matchers: named,
@@ -54,13 +54,13 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
     })
   }
   const lengths = [
-    ...LENGTHS.map((one) => ({ value: String(one), text: lengthText(one) })),
+    ...DURATIONS.map((one) => ({ value: String(one), text: lengthText(one) })),
     { value: OTHER, text: t('alerting.otherLength') },
   ]
   return (
     <FormDialog
       title={silence ? t('alerting.changeSilence') : t('alerting.newSilence')}
-      act={silence ? t('alerting.save') : t('alerting.silence')}
+      submitLabel={silence ? t('alerting.save') : t('alerting.silence')}
       save={save}
       onClose={onClose}
       onSaved={() => {
@@ -70,7 +70,7 @@ export function SilenceForm({ silence, matchers: start, onClose, onSaved }: Prop
     >
       {ofRule && <SilencedRule uid={ofRule.value} />}
       <MatcherFields legend={t('alerting.silenceWhich')} value={matchers} onValue={setMatchers} />
-      <Affected matchers={named} />
+      <AffectedAlerts matchers={named} />
       <SelectField
         label={t('alerting.howLong')}
         value={length}
@@ -94,17 +94,17 @@ function SilencedRule({ uid }: { uid: string }): JSX.Element {
   )
 }
 
-/** How many alerts would be silenced now: a typing error shows before it is saved. */
-function Affected({ matchers }: { matchers: Matcher[] }): JSX.Element {
+/** Shows how many alerts the silence would match now, which reveals typos before saving. */
+function AffectedAlerts({ matchers }: { matchers: Matcher[] }): JSX.Element {
   const filter = matchers.map(matcherText)
   const firing = useLive((signal) => listFiring(signal, filter), 10_000, filter.join())
-  const held = filter.length > 0 && !firing.error ? firing.value : undefined
+  const matched = filter.length > 0 && !firing.error ? firing.value : undefined
   return (
     <div>
       <p class="soft" aria-live="polite">
-        {held ? t('alerting.affects', held.length) : firing.error ? errorSentence(firing.error) : t('alerting.affectsLater')}
+        {matched ? t('alerting.affects', matched.length) : firing.error ? errorSentence(firing.error) : t('alerting.affectsLater')}
       </p>
-      {held?.slice(0, EXAMPLES).map((alert, index) => (
+      {matched?.slice(0, EXAMPLES).map((alert, index) => (
         <p key={index}>
           <Labels of={alert.labels} />
         </p>
@@ -115,6 +115,6 @@ function Affected({ matchers }: { matchers: Matcher[] }): JSX.Element {
 
 function problemOf(matchers: Matcher[], comment: string): string | undefined {
   if (matchers.length === 0) return t('alerting.matcherMissing')
-  if (isTooWide(matchers)) return t('alerting.matcherTooWide')
+  if (matchesEverything(matchers)) return t('alerting.matcherTooWide')
   return comment.trim() === '' ? t('alerting.commentMissing') : undefined
 }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { endSilence, listFiring, listSilences, type Silence } from '../../api/alerting'
+import { expireSilence, listFiring, listSilences, type Silence } from '../../api/alerting'
 import { navigate, place, url } from '../../app/router'
 import { may } from '../../app/session'
 import { ask } from '../../ui/ask'
@@ -8,28 +8,28 @@ import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { countText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
-import { told } from '../../ui/saving'
-import { ruleAddress } from './addresses'
+import { reportResult } from '../../ui/saving'
+import { ruleUrl } from './urls'
 import { usePolled } from './loading'
 import { isRuleMatcher, matcherText, parseMatcher } from './matchers'
-import type { PartProps } from './page'
-import { Chips, Moment, NotYet, Some, useList } from './parts'
+import type { SubpageProps } from './subpageprops'
+import { Chips, Timestamp, ListPlaceholder, ShowMore, useList } from './parts'
 import { SilenceForm } from './silenceform'
-import { silenceState } from './words'
+import { silenceState } from './statelabels'
 import plus from 'icon:plus'
 import silenceIcon from 'icon:bell-off'
 
-const EVERY_MS = 10_000
+const POLL_INTERVAL_MS = 10_000
 const ORDER = ['active', 'pending', 'expired']
 
-/** What is told to nobody for a while, and the end of it. */
-export function Silences({ onReady }: PartProps): JSX.Element {
-  const silences = useList(listSilences, EVERY_MS, onReady)
-  const held = useHeld(silences.value?.map((one) => one.id + one.status.state).join() ?? '')
+/** Lists, creates and expires silences. */
+export function Silences({ onReady }: SubpageProps): JSX.Element {
+  const silences = useList(listSilences, POLL_INTERVAL_MS, onReady)
+  const silencedCounts = useSilencedCounts(silences.value?.map((one) => one.id + one.status.state).join() ?? '')
   const [changed, setChanged] = useState<Silence | undefined>(undefined)
   const isNew = place.value.path === 'alerting/silence/new'
   const close = (): void => {
@@ -50,10 +50,10 @@ export function Silences({ onReady }: PartProps): JSX.Element {
   )
   return (
     <div class="stack">
-      <LinkNotices isDenied={isNew && !mayCreate} isNarrowed={ids.length > 0} />
+      <LinkNotices isDenied={isNew && !mayCreate} isFiltered={ids.length > 0} />
       {sorted && sorted.length > 0 && add && <div class="row">{add}</div>}
       {!sorted ? (
-        <NotYet list={silences} />
+        <ListPlaceholder list={silences} />
       ) : (
         <section class="card alert-stacked">
           {sorted.length === 0 ? (
@@ -61,16 +61,16 @@ export function Silences({ onReady }: PartProps): JSX.Element {
               {t('alerting.noSilencesDo')}
             </Blank>
           ) : (
-            <Some of={sorted}>
+            <ShowMore of={sorted}>
               {(shown) => (
                 <Table
                   label={t('alerting.silences')}
-                  columns={columns(held, setChanged, silences.again)}
+                  columns={columns(silencedCounts, setChanged, silences.again)}
                   rows={shown}
                   keyOf={(silence) => silence.id}
                 />
               )}
-            </Some>
+            </ShowMore>
           )}
         </section>
       )}
@@ -87,14 +87,14 @@ export function Silences({ onReady }: PartProps): JSX.Element {
   )
 }
 
-const LinkNotices = ({ isDenied, isNarrowed }: { isDenied: boolean; isNarrowed: boolean }): JSX.Element => (
+const LinkNotices = ({ isDenied, isFiltered }: { isDenied: boolean; isFiltered: boolean }): JSX.Element => (
   <>
     {isDenied && (
       <Banner state="warning" word={t('alerting.notPermittedWord')}>
         {t('alerting.silenceDenied')}
       </Banner>
     )}
-    {isNarrowed && (
+    {isFiltered && (
       <p class="soft">
         {t('alerting.onlyOfAlert')} <a href={url('alerting/silences')}>{t('alerting.showAll')}</a>
       </p>
@@ -102,7 +102,7 @@ const LinkNotices = ({ isDenied, isNarrowed }: { isDenied: boolean; isNarrowed: 
   </>
 )
 
-async function end(silence: Silence, onEnded: () => void): Promise<void> {
+async function expire(silence: Silence, onEnded: () => void): Promise<void> {
   if (
     !(await ask({
       title: t('alerting.endTitle'),
@@ -112,18 +112,18 @@ async function end(silence: Silence, onEnded: () => void): Promise<void> {
     }))
   )
     return
-  await told(endSilence(silence.id), t('alerting.endDone'), onEnded)
+  await reportResult(expireSilence(silence.id), t('alerting.endDone'), onEnded)
 }
 
-/** How many firing alerts each silence covers; undefined while that is not known. */
-function useHeld(key: string): Map<string, number> | undefined {
-  const firing = usePolled(listFiring, EVERY_MS, key).value
-  const held = new Map<string, number>()
-  for (const id of firing?.flatMap((alert) => alert.status.silencedBy) ?? []) held.set(id, (held.get(id) ?? 0) + 1)
-  return firing && held
+/** The number of firing alerts that each silence matches, or undefined while it is unknown. */
+function useSilencedCounts(key: string): Map<string, number> | undefined {
+  const firing = usePolled(listFiring, POLL_INTERVAL_MS, key).value
+  const silencedCounts = new Map<string, number>()
+  for (const id of firing?.flatMap((alert) => alert.status.silencedBy) ?? []) silencedCounts.set(id, (silencedCounts.get(id) ?? 0) + 1)
+  return firing && silencedCounts
 }
 
-/** The matchers beside the one for the rule, if its name is shown. */
+/** Omits the rule matcher if the rule's name is shown. */
 const matcherTexts = ({ matchers, metadata }: Silence): string[] =>
   matchers.filter((one) => !metadata || !isRuleMatcher(one)).map(matcherText)
 
@@ -131,21 +131,38 @@ function SilenceMatchers({ silence }: { silence: Silence }): JSX.Element {
   return (
     <>
       {silence.metadata && (
-        <a class="strong alert-why" href={ruleAddress(silence.metadata.rule_uid)}>
+        <a class="strong alert-why" href={ruleUrl(silence.metadata.rule_uid)}>
           {silence.metadata.rule_title}
         </a>
       )}
       <Chips of={matcherTexts(silence)} />
       {[silence.error, ...silence.warnings].filter(Boolean).map((text) => (
         <p key={text} class="soft">
-          {readable(text)}
+          {text}
         </p>
       ))}
     </>
   )
 }
 
-const columns = (held: Map<string, number> | undefined, onChange: (silence: Silence) => void, onEnded: () => void): Column<Silence>[] => [
+const silenceActionsColumn = (onChange: (silence: Silence) => void, onEnded: () => void): Column<Silence> => ({
+  id: 'acts',
+  title: t('node.acts'),
+  quiet: true,
+  number: true,
+  cell: (silence) =>
+    (silence.accessControl?.write ?? may('alert.instances:create')) &&
+    silence.status.state !== 'expired' && (
+      <span class="row tight alert-actions">
+        <Button small label={t('alerting.change')} onClick={() => onChange(silence)} />
+        <Button small label={t('alerting.end')} onClick={() => void expire(silence, onEnded)} />
+      </span>
+    ),
+})
+
+type SilenceCounts = Map<string, number> | undefined
+
+const columns = (silencedCounts: SilenceCounts, onChange: (silence: Silence) => void, onEnded: () => void): Column<Silence>[] => [
   {
     id: 'state',
     title: t('alerting.state'),
@@ -162,7 +179,8 @@ const columns = (held: Map<string, number> | undefined, onChange: (silence: Sile
     title: t('alerting.heldNow'),
     number: true,
     hide: 'phone',
-    cell: (silence) => (silence.status.state !== 'active' ? '–' : held ? countText(held.get(silence.id) ?? 0) : t('alerting.unsure')),
+    cell: (silence) =>
+      silence.status.state !== 'active' ? '–' : silencedCounts ? countText(silencedCounts.get(silence.id) ?? 0) : t('alerting.unsure'),
   },
   {
     id: 'comment',
@@ -175,7 +193,13 @@ const columns = (held: Map<string, number> | undefined, onChange: (silence: Sile
       </span>
     ),
   },
-  { id: 'begin', title: t('alerting.from'), number: true, hide: 'narrow', cell: (silence) => <Moment at={Date.parse(silence.startsAt)} /> },
+  {
+    id: 'begin',
+    title: t('alerting.from'),
+    number: true,
+    hide: 'narrow',
+    cell: (silence) => <Timestamp at={Date.parse(silence.startsAt)} />,
+  },
   {
     id: 'end',
     title: t('alerting.until'),
@@ -185,22 +209,9 @@ const columns = (held: Map<string, number> | undefined, onChange: (silence: Sile
         t('alerting.endsItself')
       ) : (
         <span data-caption={t('alerting.until')}>
-          <Moment at={Date.parse(silence.endsAt)} />
+          <Timestamp at={Date.parse(silence.endsAt)} />
         </span>
       ),
   },
-  {
-    id: 'acts',
-    title: t('node.acts'),
-    quiet: true,
-    number: true,
-    cell: (silence) =>
-      (silence.accessControl?.write ?? may('alert.instances:create')) &&
-      silence.status.state !== 'expired' && (
-        <span class="row tight alert-acts">
-          <Button small label={t('alerting.change')} onClick={() => onChange(silence)} />
-          <Button small label={t('alerting.end')} onClick={() => void end(silence, onEnded)} />
-        </span>
-      ),
-  },
+  silenceActionsColumn(onChange, onEnded),
 ]

@@ -9,28 +9,28 @@ import { Banner } from '../../ui/banner'
 import { errorSentence } from '../../ui/errors'
 import { countText, lengthText } from '../../ui/format'
 import { Glyph, StateWord, type State } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
-import { useWatched } from './loading'
+import { t } from '../../ui/i18n'
+import { useLiveWithTimeout } from './loading'
 import './notifications.css'
 
-const EVERY_MS = 5000
-const MOST_NAMED = 5
+const POLL_INTERVAL_MS = 5000
+const MAX_NAMED = 5
 
-/** Undefined while the totals are loading or their last request has failed. */
+/** Undefined while the totals are loading or after the last request failed. */
 export const deliveryTotals = signal<DeliveryTotals | undefined>(undefined)
 const isUnavailable = signal(false)
-const round = signal(0)
+const reloadCount = signal(0)
 export const reloadDeliveryTotals = (): void => {
-  round.value += 1
+  reloadCount.value += 1
 }
 
 const stateOf = (counts: DeliveryCounts): State => (counts.failed > 0 ? 'down' : 'warning')
 const problemsText = (counts: DeliveryCounts): string => t('alerting.undeliveredWord', countText(counts.overdue), countText(counts.failed))
-const problemsAddress = (receiver?: string): string => url(withQuery('alerting/notifications', { state: 'problem', receiver }))
+const problemsUrl = (receiver?: string): string => url(withQuery('alerting/notifications', { state: 'problem', receiver }))
 
-/** Keeps `deliveryTotals` current while it is mounted. With `shown` it is also the banner. */
+/** Keeps `deliveryTotals` current while mounted. With `shown`, it also renders the banner. */
 export function Undelivered({ shown }: { shown: boolean }): JSX.Element | null {
-  const { value, error } = useWatched(getDeliveryTotals, EVERY_MS, String(round.value))
+  const { value, error } = useLiveWithTimeout(getDeliveryTotals, POLL_INTERVAL_MS, String(reloadCount.value))
   useEffect(() => {
     deliveryTotals.value = error ? undefined : value
     isUnavailable.value = error !== undefined
@@ -38,7 +38,7 @@ export function Undelivered({ shown }: { shown: boolean }): JSX.Element | null {
       deliveryTotals.value = undefined
     }
   }, [value, error])
-  if (!shown || error?.kind === 'unreachable' || error?.kind === 'busy') return null // the page's notice names an outage
+  if (!shown || error?.kind === 'unreachable' || error?.kind === 'busy') return null // the page's notice already reports an outage
   if (error)
     return (
       <Banner state="unknown" word={t('alerting.deliveryUnknown')}>
@@ -47,18 +47,18 @@ export function Undelivered({ shown }: { shown: boolean }): JSX.Element | null {
     )
   if (!value || problemsIn(value) === 0) return null
   const names = value.receivers.filter(problemsIn).map((one) => one.name)
-  const more = names.length > MOST_NAMED ? ` ${t('alerting.notifiedMore', names.length - MOST_NAMED)}` : ''
+  const more = names.length > MAX_NAMED ? ` ${t('alerting.notifiedMore', names.length - MAX_NAMED)}` : ''
   return (
     <Banner
       state={stateOf(value)}
       word={problemsText(value)}
       act={
-        <a class="btn small" href={problemsAddress()}>
+        <a class="btn small" href={problemsUrl()}>
           {t('alerting.showProblems')}
         </a>
       }
     >
-      {t('alerting.undelivered', names.slice(0, MOST_NAMED).join(', ') + more)}{' '}
+      {t('alerting.undelivered', names.slice(0, MAX_NAMED).join(', ') + more)}{' '}
       {value.overdue > 0 && t('alerting.oldestPending', lengthText(value.oldestPendingSeconds * 1000))}
     </Banner>
   )
@@ -79,8 +79,8 @@ export function DeliveryBadge(): JSX.Element | null {
   ) : null
 }
 
-/** A line of a contact point's card, while it has overdue or failed notifications. */
-export function PointDelivery({ name }: { name: string }): JSX.Element | null {
+/** Shown on a contact point's card while it has overdue or failed notifications. */
+export function ContactPointDelivery({ name }: { name: string }): JSX.Element | null {
   const point = deliveryTotals.value?.receivers.find((one) => one.name === name)
   if (!point || problemsIn(point) === 0) return null
   return (
@@ -89,9 +89,9 @@ export function PointDelivery({ name }: { name: string }): JSX.Element | null {
         <span class="grow">
           <StateWord state={stateOf(point)} word={problemsText(point)} />
         </span>
-        <a href={problemsAddress(name)}>{t('alerting.showProblems')}</a>
+        <a href={problemsUrl(name)}>{t('alerting.showProblems')}</a>
       </p>
-      <p class="caption soft">{readable(point.lastError)}</p>
+      <p class="caption soft">{point.lastError}</p>
     </li>
   )
 }

@@ -44,7 +44,7 @@ export type ApiDocument = Decoded<typeof apiDocument>
 
 export const readDocument = (signal: AbortSignal): Promise<Result<ApiDocument>> => request('api/openapi.json', apiDocument, { signal })
 
-/** The operations that have every word of `search`, by group. */
+/** The operations that contain every word of `search`, by group. */
 export function groupsOf({ paths }: ApiDocument, search: string): [string, Operation[]][] {
   const words = search.toLowerCase().split(/\s+/)
   const groups = new Map<string, Operation[]>()
@@ -59,7 +59,7 @@ export function groupsOf({ paths }: ApiDocument, search: string): [string, Opera
   return [...groups].toSorted(([a], [b]) => a.localeCompare(b))
 }
 
-/** In the notation of TypeScript. A named type is written out where it first stands. */
+/** Formats a schema in TypeScript notation. A named type is expanded where it first occurs. */
 export function schemaText(root: Schema, named: Record<string, Schema>): string {
   const seen = new Set<string>()
   function text(one: Schema, indent: string): string {
@@ -74,10 +74,10 @@ export function schemaText(root: Schema, named: Record<string, Schema>): string 
     if (one.enum.length > 0) return one.enum.map((choice) => `"${choice}"`).join(' | ')
     if (one.items) return `Array<${text(one.items, indent)}>`
     if (one.additionalProperties) return `Record<string, ${text(one.additionalProperties, indent)}>`
-    const members = Object.entries(one.properties).map(
+    const fields = Object.entries(one.properties).map(
       ([key, value]) => `${indent}  ${key}${one.required.includes(key) ? '' : '?'}: ${text(value, `${indent}  `)}\n`,
     )
-    return members.length > 0 ? `{\n${members.join('')}${indent}}` : (one.type ?? 'any')
+    return fields.length > 0 ? `{\n${fields.join('')}${indent}}` : (one.type ?? 'any')
   }
   return text(root, '')
 }

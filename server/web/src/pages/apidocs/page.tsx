@@ -56,7 +56,7 @@ function ApiRoute({ operation, named }: RouteProps): JSX.Element {
   )
 }
 
-/** The OpenAPI document of the node, to read. */
+/** A viewer for the server's OpenAPI document. */
 export default function ApiDocsPage(): JSX.Element {
   const { value, error, loading, again } = useData('openapi', readDocument)
   const [search, setSearch] = useState('')

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { deleteDashboard, moveDashboard } from '../../api/dashboards'
 import { deleteFolder, moveFolder } from '../../api/folders'
-import { mapped } from '../../api/lists'
+import { mapResult } from '../../api/lists'
 import type { ApiError, Result } from '../../api/result'
 import { forgetVisit } from '../../app/recent'
 import { Button } from '../../ui/button'
@@ -10,8 +10,8 @@ import { errorSentence } from '../../ui/errors'
 import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 import type { TreeNode } from '../../ui/tree'
-import { askKnowing, namedUse } from '../admin/deletion'
-import { concernedBy, reportDeleted } from './contents'
+import { confirmWithUsages, namedUsage } from '../admin/deletion'
+import { affectedByDeletion, reportDeleted } from './contents'
 import { below, without } from './foldertree'
 import { MoveDialog } from './movedialog'
 import type { Row } from './listing'
@@ -44,11 +44,11 @@ export function BulkBar({ rows, tree, onClear, onChanged }: BulkBarProps): JSX.E
     const folders = rows.filter((row) => row.kind === 'folder')
     const effect = folders.length > 0 ? t('browse.deleteEffectFolders') : t('browse.deleteEffect')
     setBusy(true)
-    const concerned = concernedBy(folders.map((row) => row.uid), rows.filter((row) => row.kind !== 'folder').map((row) => row.uid)).finally(() => setBusy(false))
+    const concerned = affectedByDeletion(folders.map((row) => row.uid), rows.filter((row) => row.kind !== 'folder').map((row) => row.uid)).finally(() => setBusy(false))
     const only = rows.length === 1 ? rows[0] : undefined
     const title = !only ? t('browse.deleteTitle', rows.length) : only.kind === 'folder' ? t('browse.deleteFolderTitle', only.title) : t('browse.deleteDashboardTitle', only.title)
-    const named = concerned.then((uses) => mapped(uses, (found) => (only ? found : [namedUse('selected', rows.map((row) => row.title)), ...found])))
-    if (!await askKnowing({ title, effect, act: t('browse.delete'), ...(folders[0] ? { typed: folders[0].title } : {}) }, named)) return
+    const named = concerned.then((uses) => mapResult(uses, (found) => (only ? found : [namedUsage('selected', rows.map((row) => row.title)), ...found])))
+    if (!await confirmWithUsages({ title, effect, act: t('browse.delete'), ...(folders[0] ? { typed: folders[0].title } : {}) }, named)) return
     setBusy(true)
     const { done, failed } = await each(rows, async (row) => {
       if (row.kind === 'folder') return deleteFolder(row.uid)

@@ -10,8 +10,8 @@ import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 import type { TreeNode } from '../../ui/tree'
-import { askKnowing } from '../admin/deletion'
-import { concernedBy, reportDeleted } from './contents'
+import { confirmWithUsages } from '../admin/deletion'
+import { affectedByDeletion, reportDeleted } from './contents'
 import { below, without } from './foldertree'
 import { MoveDialog } from './movedialog'
 
@@ -87,7 +87,7 @@ function DeleteFolder({ folder, onClose, onChanged }: { folder: TreeNode; onClos
   useEffect(() => {
     const run = async (): Promise<void> => {
       const question = { title: t('browse.deleteFolderTitle', folder.label), effect: t('browse.deleteEffectFolder'), act: t('browse.delete'), typed: folder.label }
-      const yes = await askKnowing(question, concernedBy([folder.id], []))
+      const yes = await confirmWithUsages(question, affectedByDeletion([folder.id], []))
       onClose()
       if (!yes) return
       const answer = await deleteFolder(folder.id)

@@ -12,7 +12,7 @@ import { Failed } from '../../ui/states'
 import type { TreeNode } from '../../ui/tree'
 import { useData } from '../../ui/usedata'
 import { LinkTabs } from '../../ui/tabs'
-import { DASHBOARD_PLACES, tabsOf } from '../admin/places'
+import { DASHBOARD_TABS, tabsOf } from '../admin/tabs'
 import { BulkBar } from './bulkbar'
 import { FilterBar } from './filterbar'
 import { FolderDialog, type FolderAct } from './folderdialogs'
@@ -24,7 +24,7 @@ import fileText from 'icon:file-text'
 import folderIcon from 'icon:folder'
 import dots from 'icon:ellipsis-vertical'
 import plus from 'icon:plus'
-import { inThisFolder } from './thisfolder'
+import { withCurrentFolder } from './currentfolder'
 import './browse.css'
 
 /** Folders and dashboards: a tree, a list, a search over all. */
@@ -53,7 +53,7 @@ export default function BrowsePage({ params }: PageProps): JSX.Element {
     <Page name="dashboards" state={listing.loading && !listing.value ? 'loading' : 'ready'} title={title} said={listing.value ? t('browse.said', listing.value.rows.length, title) : ''}>
       <div class="page">
         <Head folderUid={folderUid} listing={listing.value} title={title} onAct={setAct} />
-        <LinkTabs label={t('nav.dashboards')} current="dashboards" tabs={tabsOf(DASHBOARD_PLACES)} />
+        <LinkTabs label={t('nav.dashboards')} current="dashboards" tabs={tabsOf(DASHBOARD_TABS)} />
         <div class="browse-columns">
           <FolderTree tree={tree} selected={folderUid} />
           <div class="stack">
@@ -86,8 +86,8 @@ function Head({ folderUid, listing, title, onAct }: { folderUid: string | undefi
       <span class="grow" />
       {folder?.canAdmin && <a class="btn" href={url(`${folder.url}/permissions`)}>{t('permission.title')}</a>}
       {mayCreate && listing?.canSave && <Button icon={folderIcon} label={t('browse.newFolder')} onClick={() => onAct({ kind: 'create', parent: folder?.uid })} />}
-      {mayCreate && <a class="btn" href={url(inThisFolder('dashboards/import'))}><Icon of={fileText} />{t('browse.import')}</a>}
-      {mayCreate && <a class="btn primary" href={url(inThisFolder('dashboards/new'))}><Icon of={plus} />{t('newDashboard.title')}</a>}
+      {mayCreate && <a class="btn" href={url(withCurrentFolder('dashboards/import'))}><Icon of={fileText} />{t('browse.import')}</a>}
+      {mayCreate && <a class="btn primary" href={url(withCurrentFolder('dashboards/new'))}><Icon of={plus} />{t('newDashboard.title')}</a>}
       {acts.length > 0 && <Menu label={t('browse.folderMenu')} items={acts} trigger={(button) => <Button {...button} kind="ghost" icon={dots} name={t('browse.folderMenu')} />} />}
     </div>
   )

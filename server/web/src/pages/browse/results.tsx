@@ -6,7 +6,7 @@ import { Icon } from '../../ui/icon'
 import { t } from '../../ui/i18n'
 import { countText } from '../../ui/format'
 import { Pager } from '../../ui/pager'
-import { inThisFolder } from './thisfolder'
+import { withCurrentFolder } from './currentfolder'
 import { Blank, Loading } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
 import { Star } from '../star'
@@ -52,7 +52,7 @@ function Nothing({ searching, folder }: { searching: boolean; folder: boolean })
     return <Blank state="unknown" icon={searchIcon} title={t('browse.noneFound')} acts={<Button label={t('browse.clearFilter')} onClick={() => navigate(place.peek().path)} />}>{t('browse.noneFoundDo')}</Blank>
   }
   return (
-    <Blank state="unknown" icon={folderIcon} title={folder ? t('browse.emptyFolder') : t('home.none')} acts={mayOpen('import') ? <a class="btn" href={url(inThisFolder('dashboards/import'))}>{t('browse.import')}</a> : undefined}>
+    <Blank state="unknown" icon={folderIcon} title={folder ? t('browse.emptyFolder') : t('home.none')} acts={mayOpen('import') ? <a class="btn" href={url(withCurrentFolder('dashboards/import'))}>{t('browse.import')}</a> : undefined}>
       {mayOpen('import') ? t('home.noneEditor') : t('home.noneViewer')}
     </Blank>
   )

@@ -3,7 +3,7 @@ import type { Finding } from '../../api/cluster'
 import { Card } from '../../ui/card'
 import { lengthText } from '../../ui/format'
 import { Glyph } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 
 const WORST_FIRST = ['red', 'yellow']
 const rank = (finding: Finding): number => { const at = WORST_FIRST.indexOf(finding.level); return at < 0 ? WORST_FIRST.length : at }
@@ -19,8 +19,8 @@ export function Findings({ findings, clock, isCurrent }: { findings: Finding[]; 
             <li key={finding.id}>
               <Glyph state={finding.level === 'red' ? 'down' : 'warning'} />
               <div>
-                <b class="strong"><span class="visually-hidden">{finding.level === 'red' ? t('cluster.severe') : t('cluster.mild')}</span>{readable(finding.text)}</b>
-                {finding.advice && <p>{readable(finding.advice)}</p>}
+                <b class="strong"><span class="visually-hidden">{finding.level === 'red' ? t('cluster.severe') : t('cluster.mild')}</span>{finding.text}</b>
+                {finding.advice && <p>{finding.advice}</p>}
                 <p class="caption muted">{[finding.key && `[${finding.key}]`, finding.nodes.join(', '), finding.since > 0 && t('cluster.sinceFor', lengthText(clock - finding.since))].filter(Boolean).join(' · ')}</p>
               </div>
             </li>

@@ -6,7 +6,7 @@ import { Card } from '../../ui/card'
 import { errorSentence } from '../../ui/errors'
 import { lengthText } from '../../ui/format'
 import { StateWord, type State } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Table, type Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
 
@@ -36,7 +36,7 @@ export function Jobs({ jobs, clock, onChanged }: { jobs: Job[]; clock: number; o
     onChanged()
   }
   const columns: Column<Job>[] = [
-    { id: 'name', title: t('job.job'), cell: (job) => <span class="job"><b class="strong">{job.name}</b><span class="caption muted">{lastText(job, clock)}</span>{job.message && stateOf(job).state === 'down' && <span class="caption down">{readable(job.message)}</span>}</span> },
+    { id: 'name', title: t('job.job'), cell: (job) => <span class="job"><b class="strong">{job.name}</b><span class="caption muted">{lastText(job, clock)}</span>{job.message && stateOf(job).state === 'down' && <span class="caption down">{job.message}</span>}</span> },
     { id: 'state', title: t('node.state'), cell: (job) => <StateWord {...stateOf(job)} /> },
     { id: 'due', title: t('job.due'), number: true, hide: 'phone', cell: (job) => (isRunning(job) ? '' : job.dueAt <= clock ? t('job.dueNow') : t('job.dueIn', lengthText(job.dueAt - clock))) },
     { id: 'run', title: t('job.run'), quiet: true, number: true, cell: (job) => <Button small label={t('job.run')} name={t('job.runNamed', job.name)} busy={asked === job.name} disabledReason={isRunning(job) ? t('job.runsAlready', job.name) : undefined} onClick={() => void run(job)} /> },

@@ -10,7 +10,7 @@ import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { errorText } from '../../ui/errors'
 import { lengthText, numberText } from '../../ui/format'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Menu } from '../../ui/menu'
 import { Failed, Loading } from '../../ui/states'
 import { useLive, type Live } from '../../ui/uselive'
@@ -19,7 +19,7 @@ import { Events } from './events'
 import { Findings } from './findings'
 import { Jobs } from './jobs'
 import { NodesTable } from './nodestable'
-import { databaseState, isOverdue, outdated } from './status'
+import { databaseState, isOverdue, markStale } from './status'
 import { Topology } from './topology'
 import { databaseNow, health } from './words'
 import chevron from 'icon:chevron-down'
@@ -51,7 +51,7 @@ function LiveCluster(): JSX.Element {
   const title = name ? t('cluster.titleOf', name) : t('cluster.title')
   useEffect(startAge, [])
   return (
-    <Page name="cluster" state={ready ? 'ready' : 'loading'} title={title} said={data.value && isCurrent ? readable(data.value.sentence.text) : ''}>
+    <Page name="cluster" state={ready ? 'ready' : 'loading'} title={title} said={data.value && isCurrent ? data.value.sentence.text : ''}>
       <div class="page">
         <div class="page-head">
           <h1>{title}</h1>
@@ -80,7 +80,7 @@ type KnownProps = { report: Cluster; data: Live<Cluster>; isCurrent: boolean; li
 
 /** The health as a sentence, or why it is unknown. An outage is left to the banner above all pages. */
 function Health({ report, data, isCurrent, live }: KnownProps): JSX.Element | null {
-  if (isCurrent) return <Banner {...health(report.health)}>{readable(report.sentence.text)}</Banner>
+  if (isCurrent) return <Banner {...health(report.health)}>{report.sentence.text}</Banner>
   if (away.value) return null
   if (!live) return <Banner state="unknown" word={t('cluster.pausedWord')}>{t('cluster.paused')}</Banner>
   return (
@@ -94,7 +94,7 @@ function Known(props: KnownProps): JSX.Element {
   const { report, data, isCurrent, live } = props
   const isFailing = live && data.error !== undefined
   const { value: readiness } = useLive(async (signal) => ok(isFailing ? await getReadiness(signal) : undefined), isFailing ? READINESS_MS : 0)
-  const cluster = isCurrent ? report : outdated(report, readiness)
+  const cluster = isCurrent ? report : markStale(report, readiness)
   const clock = databaseNow(cluster, data.at, now.value)
   return (
     <>

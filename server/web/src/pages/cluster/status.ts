@@ -1,4 +1,4 @@
-// What the cluster page may claim: a report counts only while it is current.
+// Staleness rules for the cluster page. A report is trusted only while it is current.
 import type { Cluster, Readiness } from '../../api/cluster'
 import type { ApiError } from '../../api/result'
 import type { State } from '../../ui/glyph'
@@ -11,7 +11,7 @@ const DATABASE_FAULTS: Record<string, PlainId> = {
 
 const isDatabaseError = (error: ApiError | undefined): boolean => error?.messageId?.startsWith('database.') ?? false
 
-/** Whether a report of `ageMs` is overdue for a page that asks every `periodMs`, as when a request hangs. */
+/** Whether a report of age `ageMs` is overdue for a page that polls every `periodMs`, for example because a request hangs. */
 export const isOverdue = (ageMs: number, periodMs: number): boolean => ageMs > 2 * periodMs + 3000
 
 export function databaseState(
@@ -24,8 +24,8 @@ export function databaseState(
   return { state: 'down', word: t(DATABASE_FAULTS[readiness?.reason ?? ''] ?? msg('cluster.databaseUnavailable')) }
 }
 
-/** An old report: its nodes are unknown, except one that has just reported a failing database. */
-export function outdated(cluster: Cluster, readiness: Readiness | undefined): Cluster {
+/** Marks the nodes of a stale report as unknown, except a node that has just reported a database failure. */
+export function markStale(cluster: Cluster, readiness: Readiness | undefined): Cluster {
   const unready = readiness?.reason.startsWith('database-') ? readiness.node : undefined
   return { ...cluster, nodes: cluster.nodes.map((node) => ({ ...node, state: node.name === unready ? 'unready' : 'unknown' })) }
 }

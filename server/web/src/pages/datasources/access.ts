@@ -1,7 +1,7 @@
-// What a data source needs to let us in, besides a password: headers and certificates.
+// Data source authentication other than passwords: HTTP headers and TLS certificates.
 import type { DataSource } from '../../api/datasources'
 
-/** Stored as httpHeaderName<slot> and the secret httpHeaderValue<slot>. An empty value leaves the stored one. */
+/** Stored as httpHeaderName<slot> and the secret httpHeaderValue<slot>. An empty value keeps the stored secret. */
 export type Header = { slot: number; name: string; value: string; isBearer?: boolean }
 export type Access = {
   headers: Header[]
@@ -33,14 +33,14 @@ export function accessOf(jsonData: Record<string, unknown>): Access {
   }
 }
 
-/** One that no stored value belongs to. */
+/** Returns a header slot that has no stored value. */
 export function freeSlot(access: Access, stored: DataSource | undefined): number {
   let slot = 1
   while (access.headers.some((header) => header.slot === slot) || stored?.secureJsonFields[`httpHeaderValue${slot}`]) slot += 1
   return slot
 }
 
-/** By name, those that are in use; empty where nothing was typed. */
+/** The secrets in use, by name. A value is empty if the user entered nothing. */
 export function accessSecrets({ headers, withCa, withClient, tlsCACert, tlsClientCert, tlsClientKey }: Access): Record<string, string> {
   const valueOf = ({ value, isBearer }: Header): string =>
     isBearer && value.trim() ? `Bearer ${value.trim().replace(/^Bearer\s+/i, '')}` : value.trim()

@@ -10,7 +10,7 @@ type Props = {
   access: Access
   stored: DataSource | undefined
   disabled: boolean
-  /** What stands under the field of a stored name */
+  /** The help or error text shown below the field of a secret. */
   noteOf: (name: string) => { help: string | undefined; error: string | undefined }
   onAccess: (change: Partial<Access>) => void
 }

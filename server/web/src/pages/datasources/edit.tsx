@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { checkSource, deleteSource, getSource, saveSource, sourceUsage, type DataSource } from '../../api/datasources'
-import { mapped } from '../../api/lists'
-import type { Use } from '../../api/permissions'
+import { mapResult } from '../../api/lists'
+import type { Usage } from '../../api/permissions'
 import { ok, type Result } from '../../api/result'
 import { Page } from '../../app/page'
 import { navigate, url, type PageProps } from '../../app/router'
@@ -11,16 +11,16 @@ import { announce } from '../../ui/announce'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { errorSentence } from '../../ui/errors'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Failed, Loading } from '../../ui/states'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
-import { askKnowing, namedUse } from '../admin/deletion'
+import { confirmWithUsages, namedUsage } from '../admin/deletion'
 import { NotPermitted } from '../notpermitted'
 import { draftOf, emptyDraft, errorsOf, toSend, type Draft, type DraftErrors } from './draft'
 import { KindChoice, SourceForm } from './form'
 import { kindName, kindOf } from './kinds'
-import { NodeReach } from './nodes'
+import { NodeConnectivity } from './nodes'
 import '../../ui/records.css'
 import './datasources.css'
 
@@ -45,8 +45,8 @@ export default function DataSourceEditPage({ params }: PageProps): JSX.Element {
 type Acts = { verdict: Verdict | undefined; busy: Busy | undefined; test: (uid: string) => Promise<void>; save: (draft: Draft) => Promise<void>; remove: () => Promise<void> }
 type Busy = 'save' | 'test' | 'delete'
 
-const usersOf = async (uid: string): Promise<Result<Use[]>> => mapped(await sourceUsage(uid), ({ dashboards, libraryPanels, rules, more }) =>
-  [namedUse('dashboards', dashboards.map((one) => one.title)), namedUse('libraryPanels', libraryPanels.map((one) => one.title)), namedUse('rules', rules.map((one) => one.title)), namedUse('others', more ? [t('uses.unsearched')] : [])])
+const usersOf = async (uid: string): Promise<Result<Usage[]>> => mapResult(await sourceUsage(uid), ({ dashboards, libraryPanels, rules, more }) =>
+  [namedUsage('dashboards', dashboards.map((one) => one.title)), namedUsage('libraryPanels', libraryPanels.map((one) => one.title)), namedUsage('rules', rules.map((one) => one.title)), namedUsage('others', more ? [t('uses.unsearched')] : [])])
 
 /** What can be done with the source, and what came of it. */
 function useActs(stored: DataSource | undefined): Acts {
@@ -63,7 +63,7 @@ function useActs(stored: DataSource | undefined): Acts {
   const test = async (uid: string): Promise<void> => {
     setVerdict(undefined)
     const answer = await during('test', checkSource(uid))
-    if (answer.ok) setVerdict({ good: answer.value.status === 'OK', isTested: true, sentence: readable(answer.value.message) || t('datasources.works') })
+    if (answer.ok) setVerdict({ good: answer.value.status === 'OK', isTested: true, sentence: answer.value.message || t('datasources.works') })
   }
   const save = async (draft: Draft): Promise<void> => {
     setVerdict(undefined)
@@ -75,7 +75,7 @@ function useActs(stored: DataSource | undefined): Acts {
     else navigate(`datasources/edit/${encodeURIComponent(answer.value.uid)}?test`, { replace: true })
   }
   const remove = async (): Promise<void> => {
-    if (!stored || !await askKnowing({ title: t('datasources.deleteTitle', stored.name), effect: t('datasources.deleteEffect'), act: t('browse.delete'), typed: stored.name }, usersOf(stored.uid))) return
+    if (!stored || !await confirmWithUsages({ title: t('datasources.deleteTitle', stored.name), effect: t('datasources.deleteEffect'), act: t('browse.delete'), typed: stored.name }, usersOf(stored.uid))) return
     const answer = await during('delete', deleteSource(stored.uid))
     if (!answer.ok) return
     void loadSettings()
@@ -117,11 +117,11 @@ function Editor({ stored, onSaved }: { stored: DataSource | undefined; onSaved: 
       {stored?.readOnly && <Banner state="info" word={t('datasources.readOnlyWord')}>{t('datasources.readOnly')}</Banner>}
       {!stored && <KindChoice type={draft.type} onType={(type) => setDraft({ ...emptyDraft(type), name: draft.name, isDefault: draft.isDefault })} />}
       {stored && !kind && <Banner state="unknown" word={kindName(draft.type)}>{t('datasources.unknownKind')}</Banner>}
-      {stored?.warnings.map((warning) => <Banner key={warning} state="warning" word={t('datasources.warningWord')}>{readable(warning)}</Banner>)}
+      {stored?.warnings.map((warning) => <Banner key={warning} state="warning" word={t('datasources.warningWord')}>{warning}</Banner>)}
       <SourceForm draft={draft} errors={errors} kind={kind} stored={stored} disabled={fixed} onDraft={(change) => setDraft({ ...draft, ...change })} />
       {verdict && Object.keys(errors).length === 0 && <div ref={reveal}><Banner state={verdict.good ? 'ok' : 'down'} word={verdict.good ? t('datasources.worksWord') : t('datasources.failsWord')}>{verdict.sentence}</Banner></div>}
       {stored && verdict?.good && <NextSteps uid={stored.uid} />}
-      {stored && verdict?.isTested && may('datasources:write') && <NodeReach uid={stored.uid} />}
+      {stored && verdict?.isTested && may('datasources:write') && <NodeConnectivity uid={stored.uid} />}
       <div class="row wrap">
         {!fixed && <Button type="submit" kind="primary" label={stored ? t('datasources.saveTest') : t('datasources.addTest')} busy={busy === 'save'} />}
         {stored && may('datasources:query') && <Button label={t('datasources.test')} busy={busy === 'test'} onClick={() => void test(stored.uid)} />}

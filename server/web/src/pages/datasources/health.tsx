@@ -1,4 +1,4 @@
-// Whether the listed data sources work. Green is a test that has just passed; anything older or untested is unknown.
+// The health of the listed data sources. Green means a recent successful test; stale or untested data sources are unknown.
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { probeSource, type ListedSource } from '../../api/datasources'
@@ -6,23 +6,23 @@ import { may, settings } from '../../app/session'
 import { errorSentence } from '../../ui/errors'
 import { sinceText } from '../../ui/format'
 import { StateWord } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 
-/** `last` is the newest finished test; `failure` says why a later one could not be made. */
-export type Tested = { last?: { works: boolean; message: string; at: number }; failure?: string }
+/** `last` is the latest completed test. `failure` is the reason why a later test could not run. */
+export type HealthState = { last?: { works: boolean; message: string; at: number }; failure?: string }
 
 const PERIOD_MS = 60_000
 const FRESH_MS = 2.5 * PERIOD_MS
 const TICK_MS = 5000
-/** A browser has few connections to a node. */
-const AT_ONCE = 3
+/** Browsers allow only a few connections per host. */
+const MAX_CONCURRENT_TESTS = 3
 
 const isTestable = ({ type }: ListedSource): boolean =>
   may('datasources:query') && (settings.value?.dashboardCapabilities?.datasources.includes(type) ?? false)
 
-/** Tests each source once a minute while the page is in view. */
-export function useHealth(sources: ListedSource[]): Record<string, Tested> {
-  const [tested, setTested] = useState<Record<string, Tested>>({})
+/** Tests each data source once a minute while the page is visible. */
+export function useHealth(sources: ListedSource[]): Record<string, HealthState> {
+  const [tested, setTested] = useState<Record<string, HealthState>>({})
   const uids = sources.filter(isTestable).map(({ uid }) => uid)
   useEffect(() => {
     const control = new AbortController()
@@ -32,24 +32,24 @@ export function useHealth(sources: ListedSource[]): Record<string, Tested> {
     const test = async (uid: string): Promise<void> => {
       due.set(uid, Infinity)
       running += 1
-      const answer = await probeSource(uid, signal)
+      const response = await probeSource(uid, signal)
       if (signal.aborted) return
       running -= 1
-      due.set(uid, Date.now() + (answer.ok ? PERIOD_MS : TICK_MS))
-      const result: Tested = answer.ok
-        ? { last: { works: answer.value.status === 'OK', message: answer.value.message, at: Date.now() } }
-        : { failure: errorSentence(answer.error) }
-      setTested((before) => ({ ...before, [uid]: answer.ok ? result : { ...before[uid], ...result } }))
+      due.set(uid, Date.now() + (response.ok ? PERIOD_MS : TICK_MS))
+      const result: HealthState = response.ok
+        ? { last: { works: response.value.status === 'OK', message: response.value.message, at: Date.now() } }
+        : { failure: errorSentence(response.error) }
+      setTested((before) => ({ ...before, [uid]: response.ok ? result : { ...before[uid], ...result } }))
       testDue()
     }
     const testDue = (): void => {
       const waiting = [...due].filter(([, at]) => at <= Date.now() && !document.hidden).toSorted(([, a], [, b]) => a - b)
-      for (const [uid] of waiting.slice(0, AT_ONCE - running)) void test(uid)
+      for (const [uid] of waiting.slice(0, MAX_CONCURRENT_TESTS - running)) void test(uid)
     }
     testDue()
     const timer = setInterval(() => {
       testDue()
-      setTested((before) => ({ ...before })) // the ages move on
+      setTested((before) => ({ ...before })) // re-render to update the ages
     }, TICK_MS)
     return () => {
       clearInterval(timer)
@@ -59,10 +59,16 @@ export function useHealth(sources: ListedSource[]): Record<string, Tested> {
   return tested
 }
 
-export function HealthCell({ source, tested: { last, failure } = {} }: { source: ListedSource; tested: Tested | undefined }): JSX.Element {
+export function HealthCell({
+  source,
+  tested: { last, failure } = {},
+}: {
+  source: ListedSource
+  tested: HealthState | undefined
+}): JSX.Element {
   const isFresh = last !== undefined && !failure && Date.now() - last.at < FRESH_MS
   const unknown = !isTestable(source) ? t('source.notTested') : last || failure ? t('source.unknown') : t('source.testing')
-  const detail = failure ?? (last && !last.works ? readable(last.message) : '')
+  const detail = failure ?? (last && !last.works ? last.message : '')
   return (
     <div class="source-health">
       <span class="row wrap">

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { checkFromNodes, type NodeHealth } from '../../api/datasources'
 import { Card } from '../../ui/card'
 import { StateWord } from '../../ui/glyph'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { Table, type Column } from '../../ui/table'
 import { useData } from '../../ui/usedata'
@@ -16,13 +16,13 @@ function stateOf({ status }: NodeHealth): JSX.Element {
   )
 }
 
-/** Which nodes reach a data source: one behind another firewall fails only some of the requests. */
-export function NodeReach({ uid }: { uid: string }): JSX.Element {
+/** Shows which nodes can reach a data source. If a firewall blocks only some nodes, only some requests fail. */
+export function NodeConnectivity({ uid }: { uid: string }): JSX.Element {
   const health = useData(uid, (signal) => checkFromNodes(uid, signal))
   const columns: Column<NodeHealth>[] = [
     { id: 'name', title: t('source.node'), cell: (node) => <b class="strong nowrap">{node.name}</b> },
     { id: 'state', title: t('datasources.test'), cell: stateOf },
-    { id: 'message', title: t('states.answer'), cell: (node) => readable(node.message) },
+    { id: 'message', title: t('states.answer'), cell: (node) => node.message },
   ]
   return (
     <Card title={t('source.fromNodes')} class="records">

@@ -7,12 +7,12 @@ import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import type { Column } from '../../ui/table'
-import { HealthCell, useHealth, type Tested } from './health'
+import { HealthCell, useHealth, type HealthState } from './health'
 import { kindName } from './kinds'
 import plus from 'icon:plus'
 import './datasources.css'
 
-const columns = (health: Record<string, Tested>): Column<ListedSource>[] => [
+const columns = (health: Record<string, HealthState>): Column<ListedSource>[] => [
   { id: 'name', title: t('table.name'), cell: (source) => <span class="row"><a class="strong" href={url(`datasources/edit/${encodeURIComponent(source.uid)}`)}>{source.name}</a>{source.isDefault && <span class="badge">{t('datasources.default')}</span>}</span> },
   { id: 'health', title: t('source.health'), cell: (source) => <HealthCell source={source} tested={health[source.uid]} /> },
   { id: 'kind', title: t('datasources.kind'), hide: 'phone', cell: (source) => kindName(source.type) },

@@ -4,9 +4,9 @@ import { commentEntry, deleteEntry, searchHistory, starEntry, type HistoryEntry 
 import type { Result } from '../../api/result'
 import { timeZone } from '../../app/session'
 import { objectsAt, type Json, type JsonObject } from '../../editor/json'
-import { writtenText } from '../../queries/languages'
+import { queryTextOf } from '../../queries/languages'
 import { NO_SCOPE } from '../../queries/scope'
-import { refOf, sourceBehind } from '../../queries/sources'
+import { refOf, resolveSource } from '../../queries/sources'
 import { Button } from '../../ui/button'
 import { Dialog } from '../../ui/dialog'
 import { errorSentence } from '../../ui/errors'
@@ -15,7 +15,7 @@ import { momentText } from '../../ui/format'
 import { t } from '../../ui/i18n'
 import { Blank, Failed, Loading } from '../../ui/states'
 import { toast } from '../../ui/toast'
-import { useAnswer } from '../../ui/typing'
+import { useDebouncedRequest } from '../../ui/typing'
 import { queriesOf } from './panelof'
 import starIcon from 'icon:star'
 import trashIcon from 'icon:trash-2'
@@ -35,11 +35,11 @@ function Entry({
   const [comment, setComment] = useState(entry.comment)
   const queries = queriesOf({ datasource: entry.datasourceUid, queries: objectsAt(entry.queries as Json) })
   const change = (sent: Promise<Result<null>>): void =>
-    void sent.then((answer) => (answer.ok ? onChanged() : toast(errorSentence(answer.error), { state: 'down' })))
+    void sent.then((response) => (response.ok ? onChanged() : toast(errorSentence(response.error), { state: 'down' })))
   return (
     <li class="card step-body">
       <div class="row wrap">
-        <b>{sourceBehind(refOf(entry.datasourceUid), NO_SCOPE).name}</b>
+        <b>{resolveSource(refOf(entry.datasourceUid), NO_SCOPE).name}</b>
         <span class="grow soft caption">{momentText(entry.createdAt * 1000, Date.now(), timeZone.value)}</span>
         <Button
           kind="ghost"
@@ -54,7 +54,7 @@ function Entry({
         <Button small label={t('explore.run')} onClick={() => onRun(queries)} />
       </div>
       <pre class="query-text mono">
-        {queries.map((query) => writtenText(query) || JSON.stringify({ ...query, datasource: undefined })).join('\n')}
+        {queries.map((query) => queryTextOf(query) || JSON.stringify({ ...query, datasource: undefined })).join('\n')}
       </pre>
       <input
         class="input small"
@@ -70,7 +70,7 @@ function Entry({
 
 export function HistoryDialog({ onRun, onClose }: { onRun: (queries: JsonObject[]) => void; onClose: () => void }): JSX.Element {
   const [question, setQuestion] = useState({ searchString: '', onlyStarred: false, page: 1, limit: PAGE })
-  const { value, error, again } = useAnswer(question, searchHistory)
+  const { value, error, again } = useDebouncedRequest(question, searchHistory)
   const { page } = question
   return (
     <Dialog wide title={t('explore.history')} onClose={onClose}>

@@ -4,7 +4,7 @@ import type { LogLine, LogsBody, PanelView, TimeSeriesBody } from '../../api/pan
 import { absoluteText, type Instants, type RangeText } from '../../dashboards/time/range'
 import { PanelBody } from '../../panels/body'
 import { Drawing } from '../../queries/drawing'
-import { SearchedField } from '../../queries/form/controls'
+import { SearchableSelect } from '../../queries/form/controls'
 import { graphOfLines } from '../../queries/frameviews'
 import { Button } from '../../ui/button'
 import { TextField } from '../../ui/field'
@@ -15,7 +15,7 @@ import { plainChoices } from '../alerting/forms/fields'
 const BARS = 60
 const LEVEL_COLOURS: Record<string, string> = { critical: 'purple', error: 'red', warning: 'orange', info: 'green', debug: 'blue' }
 
-/** How the lines are spread over the range, by level. */
+/** The log volume over the time range, by level. */
 function volumeOf(lines: LogLine[], range: Instants): TimeSeriesBody | undefined {
   const step = (range.to - range.from) / BARS
   const counts = new Map<string, number[]>()
@@ -50,7 +50,7 @@ function volumeOf(lines: LogLine[], range: Instants): TimeSeriesBody | undefined
 const pairsOf = (line: LogLine): string[] =>
   Object.entries({ ...line.labels, level: line.level }).map(([name, value]) => `${name}=${value}`)
 
-/** The lines that came, to be narrowed by text and by labels without asking again. */
+/** The loaded log lines. The text and label filters run in the browser, without a new query. */
 export function LogLines({
   view,
   logs,
@@ -62,26 +62,32 @@ export function LogLines({
   range: Instants
   onRange: (range: RangeText) => void
 }): JSX.Element {
-  const [sought, setSought] = useState('')
+  const [search, setSearch] = useState('')
   const [chosen, setChosen] = useState<string[]>([])
   const pairs = useMemo(() => plainChoices([...new Set(logs.lines.flatMap(pairsOf))].toSorted()), [logs])
   const lines = useMemo(() => {
-    // Values of one label are alternatives.
+    // Values of the same label are combined with OR.
     const labelCount = new Set(chosen.map((pair) => pair.split('=')[0])).size
     return logs.lines.filter(
       (line) =>
-        line.text.toLowerCase().includes(sought.toLowerCase()) &&
+        line.text.toLowerCase().includes(search.toLowerCase()) &&
         pairsOf(line).filter((pair) => chosen.includes(pair)).length === labelCount,
     )
-  }, [logs, sought, chosen])
+  }, [logs, search, chosen])
   const timeseries = useMemo(() => volumeOf(lines, range), [lines])
-  // Lines of the same millisecond may have been cut off, so that one is asked for again.
-  const oldest = logs.lines.reduce((least, line) => Math.min(least, line.time + 1), range.to)
+  // Lines in the oldest millisecond may have been cut off, so the next query includes that millisecond.
+  const oldest = logs.lines.reduce((earliest, line) => Math.min(earliest, line.time + 1), range.to)
   return (
     <>
       <div class="explore-row">
-        <TextField label={t('explore.findInLines')} value={sought} onValue={setSought} />
-        <SearchedField multi label={t('explore.levelAndLabels')} options={pairs} selected={chosen} onSelect={(next) => setChosen(next)} />
+        <TextField label={t('explore.findInLines')} value={search} onValue={setSearch} />
+        <SearchableSelect
+          multi
+          label={t('explore.levelAndLabels')}
+          options={pairs}
+          selected={chosen}
+          onSelect={(next) => setChosen(next)}
+        />
         <Button
           label={t('explore.olderLines')}
           onClick={() => onRange(absoluteText({ from: oldest - (range.to - range.from), to: oldest }))}

@@ -4,7 +4,7 @@ import { Page } from '../../app/page'
 import { navigate, place } from '../../app/router'
 import { mayOpen, sessionKnown, settings } from '../../app/session'
 import type { RangeText } from '../../dashboards/time/range'
-import { isSame } from '../../editor/json'
+import { isDeepEqual } from '../../editor/json'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { Check } from '../../ui/field'
@@ -41,7 +41,7 @@ function Explorer(): JSX.Element {
   const broken = brokenParameter(place.value.query)
   const [wantsSync, setSync] = useState(true)
   const isSplit = panes.length > 1
-  const isSynced = wantsSync && isSame(panes[0]?.range, panes[1]?.range)
+  const isSynced = wantsSync && isDeepEqual(panes[0]?.range, panes[1]?.range)
   const go = (next: Pane[], range?: RangeText): void => navigate(addressOf(next.map((pane) => ({ ...pane, range: range ?? pane.range }))))
   const names = isSplit ? [t('explore.leftPane'), t('explore.rightPane')] : [t('explore.queries')]
   return (

@@ -5,9 +5,9 @@ import { may, user } from '../../app/session'
 import { keyName, useShortcuts } from '../../app/shortcuts'
 import { rangeProblem, resolveRange } from '../../dashboards/time/range'
 import { refreshMs } from '../../dashboards/urlstate'
-import { isSame, objectsAt, textAt, type JsonObject } from '../../editor/json'
+import { isDeepEqual, objectsAt, textAt, type JsonObject } from '../../editor/json'
 import { reportInvalidField } from '../../queries/form/invalid'
-import { isBlank, newQuery, writtenText } from '../../queries/languages'
+import { isBlank, newQuery, queryTextOf } from '../../queries/languages'
 import { usePreview, type Preview } from '../../queries/preview'
 import { QueryList } from '../../queries/querylist'
 import { NO_SCOPE, QueryScope } from '../../queries/scope'
@@ -18,7 +18,7 @@ import { t } from '../../ui/i18n'
 import { plainChoices } from '../alerting/forms/fields'
 import { Answer } from './answer'
 import { HistoryDialog } from './history'
-import { fittingView, panelOf, queriesOf } from './panelof'
+import { suggestedView, panelOf, queriesOf } from './panelof'
 import type { Pane, ViewKind } from './place'
 import { presentTime, RangeFields } from './rangefields'
 import { ToDashboardDialog } from './todashboard'
@@ -27,7 +27,7 @@ import playIcon from 'icon:play'
 
 const PERIODS = ['5s', '10s', '30s', '1m', '5m']
 
-const titleOf = (all: JsonObject[]): string => all.map(writtenText).find(Boolean)?.replace(/\s+/g, ' ').slice(0, 80) ?? t('explore.answer')
+const titleOf = (all: JsonObject[]): string => all.map(queryTextOf).find(Boolean)?.replace(/\s+/g, ' ').slice(0, 80) ?? t('explore.answer')
 
 const sourceOfAll = (all: JsonObject[]): string => textAt(withTargets({}, all), 'datasource.uid')
 
@@ -35,28 +35,28 @@ const draftOf = (pane: Pane): JsonObject => ({
   targets: pane.queries.length > 0 ? queriesOf(pane) : [newQuery(sourceOfTarget({ datasource: pane.datasource }, {}), 'A')],
 })
 
-/** Runs what the address says, as the view that it names or that fits the data. */
-function useExplored(
+/** Runs the queries in the URL. Uses the view that the URL names, or else one that suits the data. */
+function useExploreResult(
   pane: Pane,
   queries: JsonObject[],
-  look: JsonObject,
+  style: JsonObject,
   box: { current: HTMLElement | null },
 ): { preview: Preview; kind: ViewKind; again: () => void } {
-  const [round, setRound] = useState(0)
+  const [reloadKey, setReloadKey] = useState(0)
   const [fitting, setFitting] = useState<{ to: JsonObject[]; kind: ViewKind }>()
-  const kind = pane.view ?? (fitting?.to === queries ? fitting.kind : fittingView(queries))
+  const kind = pane.view ?? (fitting?.to === queries ? fitting.kind : suggestedView(queries))
   const canRun = !queries.every(isBlank) && !rangeProblem(pane.range, presentTime())
   const preview = usePreview(
-    canRun ? { panel: panelOf(queries, kind, look), dashboard: {}, range: pane.range, variables: {}, round } : undefined,
+    canRun ? { panel: panelOf(queries, kind, style), dashboard: {}, range: pane.range, variables: {}, reloadKey } : undefined,
     box,
   )
   useLayoutEffect(() => {
-    if (!pane.view && preview.stages[0]?.length) setFitting({ to: queries, kind: fittingView(queries, preview.stages[0]) })
+    if (!pane.view && preview.stages[0]?.length) setFitting({ to: queries, kind: suggestedView(queries, preview.stages[0]) })
   }, [preview.stages])
-  return { preview, kind, again: () => setRound((before) => before + 1) }
+  return { preview, kind, again: () => setReloadKey((before) => before + 1) }
 }
 
-/** The period begins when the last answer has come. */
+/** The interval starts when the previous response arrives. */
 function RefreshField({ isBusy, onRefresh }: { isBusy: boolean; onRefresh: () => void }): JSX.Element {
   const [period, setPeriod] = useState('')
   useEffect(() => {
@@ -75,27 +75,27 @@ function RefreshField({ isBusy, onRefresh }: { isBusy: boolean; onRefresh: () =>
 
 type PaneProps = { pane: Pane; name: string; onPane: (pane: Pane) => void; children: ComponentChildren }
 
-/** Queries and their answer. What is typed reaches the address, the history and the sources when it is run. */
+/** Queries and their results. Edits reach the URL, the query history and the data sources only when the queries are run. */
 export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.Element {
   const queries = useMemo(() => queriesOf(pane), [JSON.stringify([pane.datasource, pane.queries])])
   const [draft, setDraft] = useState(() => draftOf(pane))
   useLayoutEffect(() => setDraft(draftOf(pane)), [queries])
-  const [look, setLook] = useState<JsonObject>({})
+  const [style, setStyle] = useState<JsonObject>({})
   const [dialog, setDialog] = useState<'history' | 'dashboard'>()
   const box = useRef<HTMLDivElement | null>(null)
-  const { preview, kind, again } = useExplored(pane, queries, look, box)
+  const { preview, kind, again } = useExploreResult(pane, queries, style, box)
   const written = objectsAt(draft, 'targets')
   const run = (change: Partial<Pane> = {}): void => {
     if (!change.queries && reportInvalidField(box.current?.closest('section')?.querySelector('.step-list'))) return
     const [next, datasource] = [change.queries ?? written, sourceOfAll(change.queries ?? written)]
-    if (!isSame(next, queries) && !next.every(isBlank) && user.value) void addToHistory(datasource, next)
+    if (!isDeepEqual(next, queries) && !next.every(isBlank) && user.value) void addToHistory(datasource, next)
     setDraft({ targets: next })
     setDialog(undefined)
     onPane({ ...pane, datasource, queries: next, ...(datasource !== sourceOfAll(queries) && { view: undefined }), ...change })
     if (!change.view) again()
   }
   useShortcuts(t('nav.explore'), [{ keys: 'Ctrl+enter', label: t('explore.run'), run }])
-  // Of two panes, the one with the focus.
+  // In split view, only the focused pane handles the key.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || keyName(event) !== 'Ctrl+enter') return
     event.preventDefault()
@@ -125,14 +125,14 @@ export function ExplorePane({ pane, name, onPane, children }: PaneProps): JSX.El
         preview={preview}
         kind={kind}
         title={titleOf(queries)}
-        look={{ value: look, onValue: (next) => setLook(next) }}
+        look={{ value: style, onValue: (next) => setStyle(next) }}
         onKind={(view) => run({ view })}
         onRun={again}
         onRange={(range) => onPane({ ...pane, range })}
       />
       {dialog === 'history' && <HistoryDialog onRun={(next) => run({ queries: next })} onClose={() => setDialog(undefined)} />}
       {dialog === 'dashboard' && (
-        <ToDashboardDialog panel={{ ...panelOf(written, kind, look), title: titleOf(written) }} onClose={() => setDialog(undefined)} />
+        <ToDashboardDialog panel={{ ...panelOf(written, kind, style), title: titleOf(written) }} onClose={() => setDialog(undefined)} />
       )}
     </section>
   )

@@ -1,4 +1,4 @@
-// A pane of Explore is drawn as a panel, the same that "Add to dashboard" hands on.
+// An Explore pane is rendered as a panel. "Add to dashboard" uses the same panel.
 import type { Frame } from '../../api/queries'
 import { objectAt, textAt, withValue, type JsonObject } from '../../editor/json'
 import { languageOfQuery, newQuery } from '../../queries/languages'
@@ -8,7 +8,7 @@ import { sourceOfTarget, withTargets } from '../../queries/targets'
 import { nextRefId } from '../alerting/editor/steps'
 import type { Pane, ViewKind } from './place'
 
-/** Each with a name and a source. Links may give the text of any language as `expr`. */
+/** Gives each query a refId and a data source. Links may pass the text of any language as `expr`. */
 export function queriesOf({ datasource, queries }: Pick<Pane, 'datasource' | 'queries'>): JsonObject[] {
   const names = queries.map((query) => ({ refId: textAt(query, 'refId') }))
   return queries.map((query) => {
@@ -25,12 +25,12 @@ export function queriesOf({ datasource, queries }: Pick<Pane, 'datasource' | 'qu
 
 const isSeries = ({ schema: { fields, meta } }: Frame): boolean =>
   meta?.preferredVisualisationType !== 'table' && ['time', 'number'].every((type) => fields.some((field) => field.type === type))
-const isOfMoment = (query: JsonObject): boolean =>
+const isInstant = (query: JsonObject): boolean =>
   (query['instant'] === true && !query['range']) || query['queryType'] === 'instant' || query['format'] === 'table'
 
-export function fittingView(queries: JsonObject[], frames: Frame[] = []): ViewKind {
+export function suggestedView(queries: JsonObject[], frames: Frame[] = []): ViewKind {
   if (frames.some((frame) => frame.schema.meta?.preferredVisualisationType === 'logs')) return 'logs'
-  if (queries.length > 0 && queries.every(isOfMoment)) return 'table'
+  if (queries.length > 0 && queries.every(isInstant)) return 'table'
   return frames.some(isSeries) || frames.every((frame) => !frame.data.values[0]?.length) ? 'graph' : 'table'
 }
 
@@ -43,7 +43,7 @@ const STYLES: Record<string, JsonObject> = {
   stacked: { fillOpacity: 50, ...STACKED },
 }
 
-/** A table of PromQL has the newest value of each series, with its labels as columns. */
+/** A PromQL table shows the latest value of each series, with its labels as columns. */
 function forTable(query: JsonObject): JsonObject {
   const language = languageOfQuery(query)
   if (language === SQL) return { ...query, format: 'table' }
@@ -53,11 +53,11 @@ function forTable(query: JsonObject): JsonObject {
 const forGraph = (query: JsonObject): JsonObject =>
   languageOfQuery(query) === PROMQL ? { ...query, instant: false, range: true, format: 'time_series' } : query
 
-export function panelOf(queries: JsonObject[], view: ViewKind, look: JsonObject): JsonObject {
+export function panelOf(queries: JsonObject[], view: ViewKind, style: JsonObject): JsonObject {
   const own: Record<ViewKind, JsonObject> = {
     graph: {
       options: { tooltip: { mode: 'multi', sort: 'desc' } },
-      fieldConfig: { defaults: { unit: 'short', custom: STYLES[textAt(look, 'style')] }, overrides: [] },
+      fieldConfig: { defaults: { unit: 'short', custom: STYLES[textAt(style, 'style')] }, overrides: [] },
     },
     table: {
       transformations: [
@@ -66,10 +66,10 @@ export function panelOf(queries: JsonObject[], view: ViewKind, look: JsonObject)
       ],
       fieldConfig: { defaults: { custom: { filterable: true } }, overrides: [] },
     },
-    logs: { options: { showTime: true, ...objectAt(look, 'logs') } },
+    logs: { options: { showTime: true, ...objectAt(style, 'logs') } },
   }
   return withTargets(
     { type: PANEL_TYPES[view], ...own[view] },
-    view === 'table' ? queries.map(forTable) : queries.every(isOfMoment) ? queries.map(forGraph) : queries,
+    view === 'table' ? queries.map(forTable) : queries.every(isInstant) ? queries.map(forGraph) : queries,
   )
 }

@@ -1,6 +1,6 @@
 // The state of Explore in its address. It writes `panes`, and reads `left` and `right` and `source`, `query`, `view` as well.
 import type { RangeText } from '../../dashboards/time/range'
-import { objectAt, objectsAt, parsedJson, textAt, valueAt, type Json, type JsonObject } from '../../editor/json'
+import { objectAt, objectsAt, parseJson, textAt, valueAt, type Json, type JsonObject } from '../../editor/json'
 
 const VIEWS = ['graph', 'table', 'logs'] as const
 export type ViewKind = (typeof VIEWS)[number]
@@ -21,7 +21,7 @@ function paneOf(written: Json | undefined): Pane {
   }
 }
 
-const jsonIn = (query: URLSearchParams, name: string): Json | undefined => parsedJson(query.get(name) ?? '')
+const jsonIn = (query: URLSearchParams, name: string): Json | undefined => parseJson(query.get(name) ?? '')
 
 /** One or two. */
 export function panesOf(query: URLSearchParams): Pane[] {

@@ -15,7 +15,7 @@ export const presentTime = (): TimeContext => ({
   weekStart: WEEK_STARTS[reader.value.weekStart ?? ''],
 })
 
-/** The range as it is at this moment. */
+/** Resolves the range to absolute times. */
 export function fixedRange(range: RangeText, change = (instants: Instants): Instants => instants): RangeText {
   const instants = resolveRange(range, presentTime())
   return instants ? absoluteText(change(instants)) : range

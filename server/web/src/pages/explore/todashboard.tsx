@@ -2,24 +2,27 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { search } from '../../api/search'
 import { may } from '../../app/session'
-import { openInEditor } from '../../editor/handover'
+import { openInEditor } from '../../editor/pendingpanel'
 import { textAt, type JsonObject } from '../../editor/json'
-import { SearchedField } from '../../queries/form/controls'
+import { SearchableSelect } from '../../queries/form/controls'
 import { Button } from '../../ui/button'
 import { Dialog } from '../../ui/dialog'
 import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { Failed } from '../../ui/states'
-import { useAnswer } from '../../ui/typing'
+import { useDebouncedRequest } from '../../ui/typing'
 
-/** Hands the panel to the editor of a new or a chosen dashboard; nothing is saved here. */
+/** Opens the panel in the editor of a new or existing dashboard. Nothing is saved here. */
 export function ToDashboardDialog({ panel, onClose }: { panel: JsonObject; onClose: () => void }): JSX.Element {
   const [title, setTitle] = useState(textAt(panel, 'title'))
   const [query, setQuery] = useState('')
-  const fresh = may('dashboards:create') ? [{ value: '', text: t('explore.newDashboard') }] : []
-  const [chosen, setChosen] = useState(fresh[0])
-  const found = useAnswer({ query, type: 'dash-db' as const, limit: 100, permission: 'Edit' }, search)
-  const hits = [...fresh, ...(found.value ?? []).map((hit) => ({ value: hit.uid, text: hit.title, hint: hit.folderTitle ?? '' }))]
+  const newDashboardOption = may('dashboards:create') ? [{ value: '', text: t('explore.newDashboard') }] : []
+  const [chosen, setChosen] = useState(newDashboardOption[0])
+  const found = useDebouncedRequest({ query, type: 'dash-db' as const, limit: 100, permission: 'Edit' }, search)
+  const hits = [
+    ...newDashboardOption,
+    ...(found.value ?? []).map((hit) => ({ value: hit.uid, text: hit.title, hint: hit.folderTitle ?? '' })),
+  ]
   const all = chosen && !hits.some((one) => one.value === chosen.value) ? [chosen, ...hits] : hits
   const open = (
     <Button
@@ -41,7 +44,7 @@ export function ToDashboardDialog({ panel, onClose }: { panel: JsonObject; onClo
       }
     >
       <TextField label={t('explore.title')} value={title} onValue={setTitle} />
-      <SearchedField
+      <SearchableSelect
         asks
         label={t('explore.dashboard')}
         options={all}

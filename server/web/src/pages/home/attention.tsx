@@ -7,7 +7,7 @@ import { url } from '../../app/router'
 import { addedSources, may, mayOpen, settings } from '../../app/session'
 import { Card } from '../../ui/card'
 import { Glyph, type State } from '../../ui/glyph'
-import { t, translated } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Loading } from '../../ui/states'
 import { useData } from '../../ui/usedata'
 
@@ -24,7 +24,7 @@ async function failingSources(signal: AbortSignal): Promise<Result<Matter[]>> {
   await Promise.all(Array.from({ length: SOURCES_AT_ONCE }, async () => {
     for (let source = waiting.shift(); source?.uid && !signal.aborted; source = waiting.shift()) {
       const answer = await probeSource(source.uid, signal)
-      if (answer.ok && answer.value.status !== 'OK') matters.push({ state: 'down', title: t('home.sourceDown', source.name), sentence: await translated(answer.value.message), path: `datasources/edit/${encodeURIComponent(source.uid)}` })
+      if (answer.ok && answer.value.status !== 'OK') matters.push({ state: 'down', title: t('home.sourceDown', source.name), sentence: answer.value.message, path: `datasources/edit/${encodeURIComponent(source.uid)}` })
     }
   }))
   return ok(matters)

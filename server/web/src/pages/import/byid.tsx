@@ -7,10 +7,10 @@ import { errorSentence } from '../../ui/errors'
 import { TextField } from '../../ui/field'
 import { t, translated } from '../../ui/i18n'
 
-/** The ID by itself, or in the URL of the dashboard's page. */
+/** Accepts a plain ID or the URL of the dashboard's page. */
 const idIn = (text: string): string | undefined => /(?:^|\/dashboards\/)([1-9]\d{0,9})(?:$|[-/?#])/.exec(text.trim())?.[1]
 
-/** Has the node fetch a dashboard from grafana.com, and passes on its JSON. */
+/** Fetches a dashboard from grafana.com through the server and passes on its JSON. */
 export function ImportById({ onLoaded }: { onLoaded: (json: string) => void }): JSX.Element {
   const [typed, setTyped] = useState('')
   const [{ busy, error }, setState] = useState<{ busy?: boolean; error?: string }>({})
@@ -19,14 +19,16 @@ export function ImportById({ onLoaded }: { onLoaded: (json: string) => void }): 
     const id = idIn(typed)
     if (!id) return setState({ error: t('import.idExpected') })
     setState({ busy: true })
-    const answer = await request(`api/gnet/dashboards/${id}`, object({ json: record(unknown) }), { patient: false })
-    if (answer.ok) {
-      onLoaded(JSON.stringify(answer.value.json, null, 2))
+    const response = await request(`api/gnet/dashboards/${id}`, object({ json: record(unknown) }), { patient: false })
+    if (response.ok) {
+      onLoaded(JSON.stringify(response.value.json, null, 2))
       return setState({})
     }
-    // The node's own message says what grafana.com did.
-    const isExplained = answer.error.traceId !== undefined && [404, 413, 502, 504].includes(answer.error.status)
-    return setState({ error: isExplained ? await translated(answer.error.message) : errorSentence(answer.error) })
+    // The server's own message describes the response from grafana.com.
+    const isExplained = response.error.traceId !== undefined && [404, 413, 502, 504].includes(response.error.status)
+    return setState({
+      error: isExplained ? await translated(response.error.message, response.error.translation) : errorSentence(response.error),
+    })
   }
   return (
     <form class="import-by-id" onSubmit={(event) => void load(event)} noValidate>

@@ -1,6 +1,6 @@
-// The same rules as the node has for files: shared/base/textfile.h.
+// Detects text encodings with the same rules as the server (shared/base/textfile.h).
 
-/** What the Western and the Central European code page of Windows do not agree on, and words of other scripts. */
+/** Matches characters that differ between the Western and Central European Windows code pages, and words in other scripts. */
 const AMBIGUOUS = /[^\p{ASCII}\u00a0§©«®°±µ·»ÁÂÄÇÉËÍÎÓÔÖ×ÚÜßáâäçéëíîóôö÷úü€„…‘’“”•–—]|\P{ASCII}{3}/u
 
 function utf32(bytes: Uint8Array, isLittle: boolean): string {
@@ -16,7 +16,7 @@ function unicodeText(bytes: Uint8Array): string {
   return new TextDecoder(encoding, { fatal: true }).decode(bytes)
 }
 
-/** The text of a file as an editor saved it; undefined if its encoding cannot be told. */
+/** Decodes a text file. Returns undefined if its encoding cannot be determined. */
 export function fileText(bytes: Uint8Array): string | undefined {
   try {
     return unicodeText(bytes)

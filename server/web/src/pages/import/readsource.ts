@@ -3,14 +3,14 @@ import { isRecord } from '../../api/decode'
 import { errorSentence } from '../../ui/errors'
 import { isReadError, reportOn, type Capabilities, type ReadError, type Report } from './capability'
 
-/** The node knows all forms: it unwraps the text, and its classic view is what the report counts. */
-async function readByNode(source: unknown, claims: Capabilities | undefined): Promise<Report | ReadError> {
+/** The server supports all formats. It unwraps the text and returns the classic schema, on which the report is based. */
+async function readOnServer(source: unknown, capabilities: Capabilities | undefined): Promise<Report | ReadError> {
   const stored = await convertDashboard(source, 'stored')
   if (!stored.ok) return { problem: 'unreadable', detail: errorSentence(stored.error) }
   const { dashboard } = stored.value
   const classic = await convertDashboard(dashboard, 'classic')
   if (!classic.ok) return { problem: 'unreadable', detail: errorSentence(classic.error) }
-  const report = reportOn(classic.value.dashboard, claims)
+  const report = reportOn(classic.value.dashboard, capabilities)
   const open = classic.value.inputs.map(({ name, label, pluginId }) => ({
     name,
     label,
@@ -24,15 +24,15 @@ async function readByNode(source: unknown, claims: Capabilities | undefined): Pr
 }
 
 /** Reads pasted or uploaded text. Plain classic JSON needs no request. */
-export async function readSource(source: string, claims: Capabilities | undefined): Promise<Report | ReadError> {
+export async function readSource(source: string, capabilities: Capabilities | undefined): Promise<Report | ReadError> {
   let parsed: unknown
   try {
     parsed = JSON.parse(source.trim())
   } catch (problem) {
     return /^\s*[{[]/.test(source)
       ? { problem: 'notJson', detail: problem instanceof Error ? problem.message : String(problem) }
-      : readByNode(source, claims)
+      : readOnServer(source, capabilities)
   }
   const isOtherForm = isRecord(parsed) && ['dashboard', 'spec', 'elements', 'layout'].some((name) => name in parsed)
-  return isOtherForm ? readByNode(parsed, claims) : reportOn(parsed, claims)
+  return isOtherForm ? readOnServer(parsed, capabilities) : reportOn(parsed, capabilities)
 }

@@ -6,7 +6,7 @@ import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { useData } from '../../ui/usedata'
 
-/** The dashboards that show a library panel. */
+/** The dashboards that use a library panel. */
 export function Connections({ panel: { uid, meta } }: { panel: LibraryPanel }): JSX.Element {
   const connections = useData(uid, () => connectionsOf(uid))
   return (

@@ -6,7 +6,7 @@ import { getLibraryPanel, saveLibraryPanel, type LibraryPanel } from '../../api/
 import { ok, type Result } from '../../api/result'
 import { navigate } from '../../app/router'
 import { may } from '../../app/session'
-import type { Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
 import { FormCard, useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
 import { later } from '../../ui/later'
@@ -14,10 +14,10 @@ import { Loaded } from '../../ui/loaded'
 import { SearchPicker } from '../../ui/picker'
 import { Loading } from '../../ui/states'
 import { useData } from '../../ui/usedata'
-import { EntryHead, NameField } from '../admin/cells'
+import { EntryHeader, NameField } from '../admin/cells'
 import { contentFinder } from '../admin/finders'
 import { JsonField } from '../alerting/forms/fields'
-import type { SpotProps } from '../area'
+import type { SubpageParams } from '../area'
 import { NotPermitted } from '../notpermitted'
 import { Connections } from './connections'
 import './library.css'
@@ -36,14 +36,14 @@ const VIEW = { from: 'now-6h', to: 'now', variables: {} }
 
 const usePanelEditor = later(async () => ({ default: (await import('../../editor/panel/paneleditor')).PanelEditor }))
 
-export function LibraryPanelPage({ params: { uid } }: SpotProps): JSX.Element {
+export function LibraryPanelPage({ params: { uid } }: SubpageParams): JSX.Element {
   const stored = useData('panel', (signal) => (uid ? getLibraryPanel(uid, signal) : Promise.resolve(ok(EMPTY))))
   if (!uid && !may('library.panels:create')) return <NotPermitted>{t('error.forbiddenDo')}</NotPermitted>
   return (
     <Loaded data={stored}>
       {(panel) => (
         <>
-          <EntryHead name={panel.name || t('collections.newPanel')} />
+          <EntryHeader name={panel.name || t('collections.newPanel')} />
           {may('library.panels:write') ? <LibraryForm stored={panel} /> : <Connections panel={panel} />}
         </>
       )}
@@ -65,7 +65,7 @@ function LibraryForm({ stored }: { stored: LibraryPanel }): JSX.Element {
       <div class="record-columns">
         <FormCard
           title={t('collections.panel')}
-          act={used > 0 ? t('collections.saveFor', used) : t('preferences.save')}
+          submitLabel={used > 0 ? t('collections.saveFor', used) : t('preferences.save')}
           save={save}
           onSaved={() => navigate('library-panels')}
         >

@@ -8,8 +8,8 @@ import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import type { Column } from '../../ui/table'
-import { actsColumn, Named, RowAct } from '../admin/cells'
-import { askAndDelete } from '../admin/deletion'
+import { actionsColumn, NameCell, RowAction } from '../admin/cells'
+import { confirmAndDelete } from '../admin/deletion'
 import { Connections } from './connections'
 import plus from 'icon:plus'
 
@@ -19,7 +19,7 @@ export function LibraryList(): JSX.Element {
   const remove = (panel: LibraryPanel): unknown =>
     panel.meta.connectedDashboards > 0
       ? setUsed(panel)
-      : askAndDelete({
+      : confirmAndDelete({
           name: panel.name,
           effect: t('collections.unused'),
           remove: () => deleteLibraryPanel(panel.uid),
@@ -29,14 +29,14 @@ export function LibraryList(): JSX.Element {
     {
       id: 'name',
       title: t('table.name'),
-      cell: (one) => <Named name={one.name} path={`library-panels/edit/${encodeURIComponent(one.uid)}`} />,
+      cell: (one) => <NameCell name={one.name} path={`library-panels/edit/${encodeURIComponent(one.uid)}`} />,
     },
     { id: 'type', title: t('datasources.kind'), hide: 'phone', cell: (one) => one.type },
     { id: 'folder', title: t('table.folder'), hide: 'phone', cell: (one) => (one.folderUid ? one.meta.folderName : t('browse.root')) },
     { id: 'used', title: t('collections.usedBy'), number: true, cell: (one) => t('collections.dashboards', one.meta.connectedDashboards) },
-    actsColumn((one) => may('library.panels:delete') && <RowAct label={t('browse.delete')} of={one.name} run={() => remove(one)} />),
+    actionsColumn((one) => may('library.panels:delete') && <RowAction label={t('browse.delete')} of={one.name} run={() => remove(one)} />),
   ]
-  const acts = may('library.panels:create') && (
+  const actions = may('library.panels:create') && (
     <a class="btn primary" href={url('library-panels/new')}>
       <Icon of={plus} />
       {t('collections.newPanel')}
@@ -45,7 +45,14 @@ export function LibraryList(): JSX.Element {
   const about = t('collections.libraryAbout')
   return (
     <>
-      <PagedList label={t('collections.library')} pages={pages} columns={columns} keyOf={(one) => one.uid} acts={acts} about={about} />
+      <PagedList
+        label={t('collections.library')}
+        pages={pages}
+        columns={columns}
+        keyOf={(one) => one.uid}
+        actions={actions}
+        about={about}
+      />
       {used && (
         <Dialog title={t('collections.inUse', used.name)} onClose={() => setUsed(undefined)}>
           <p>{t('collections.inUseDo')}</p>

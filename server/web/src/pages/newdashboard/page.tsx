@@ -6,8 +6,8 @@ import { Page } from '../../app/page'
 import { navigate, place, url } from '../../app/router'
 import { mayOpen, sessionKnown } from '../../app/session'
 import { FolderField } from '../../editor/folderfield'
-import { takeHandedPanel } from '../../editor/handover'
-import { objectAt, parsedJson } from '../../editor/json'
+import { takePendingPanel } from '../../editor/pendingpanel'
+import { objectAt, parseJson } from '../../editor/json'
 import { useQuestion } from '../../editor/question/fields'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
@@ -17,7 +17,7 @@ import { TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { useSending } from '../../ui/saving'
 import { NotPermitted } from '../notpermitted'
-import { EMPTY, firstVersion, QUESTION, STARTS } from './starts'
+import { EMPTY, firstVersion, QUESTION, START_OPTIONS } from './starts'
 import '../datasources/datasources.css'
 
 /** A name, a folder and a beginning make a dashboard, which then opens in the editor. */
@@ -37,13 +37,13 @@ function Form(): JSX.Element {
   const [folder, setFolder] = useState(place.value.query.get('folder') ?? place.value.query.get('folderUid') ?? '')
   const [tried, setTried] = useState(false)
   const [start, setStart] = useState(EMPTY)
-  const [handed] = useState(() => takeHandedPanel())
+  const [handed] = useState(() => takePendingPanel())
   const { busy, error, send } = useSending()
   const question = useQuestion()
   const suggested = start === QUESTION ? question.text.trim() : start.template ? t(start.word) : ''
   const name = title.trim() || suggested
   const save = async (): Promise<Result<Saved>> => {
-    const panels = start === QUESTION ? await question.panels() : ok(handed ? [objectAt(parsedJson(handed))] : [])
+    const panels = start === QUESTION ? await question.panels() : ok(handed ? [objectAt(parseJson(handed))] : [])
     if (!panels.ok) return panels
     return firstVersion(start, name, panels.value).then((json) => saveDashboard(json, { folderUid: folder }), (problem) => fail({ kind: 'unreachable', status: 0, message: String(problem) }))
   }
@@ -61,7 +61,7 @@ function Form(): JSX.Element {
         {handed ? <p class="soft">{t('newDashboard.panels')}</p> : (
           <fieldset class="edit-options">
             <legend>{t('edit.startWith')}</legend>
-            {STARTS.map((one) => <label key={one.word}><input type="radio" name="start" checked={one === start} onChange={() => setStart(one)} /><b>{t(one.word)}</b> <span>{t(one.about)}</span></label>)}
+            {START_OPTIONS.map((one) => <label key={one.word}><input type="radio" name="start" checked={one === start} onChange={() => setStart(one)} /><b>{t(one.word)}</b> <span>{t(one.about)}</span></label>)}
           </fieldset>
         )}
         {start === QUESTION && question.fields}

@@ -1,11 +1,11 @@
-// What a new dashboard can begin with. The templates are the ready dashboards that the product ships.
+// Starting points for a new dashboard. The templates are the bundled dashboards.
 import { addPanel } from '../../editor/document/arranging'
-import { boardOf, jsonOf } from '../../editor/document/board'
-import { objectAt, parsedJson, type JsonObject } from '../../editor/json'
+import { toDraft, toDashboardJson } from '../../editor/document/dashboarddraft'
+import { objectAt, parseJson, type JsonObject } from '../../editor/json'
 import { withoutIdentity } from '../../editor/stored'
 import { msg, type PlainId } from '../../ui/i18n'
 
-export type Start = { word: PlainId; about: PlainId; template?: () => Promise<{ default: string }> }
+export type StartOption = { word: PlainId; about: PlainId; template?: () => Promise<{ default: string }> }
 
 const BLANK: JsonObject = {
   tags: [],
@@ -18,9 +18,9 @@ const BLANK: JsonObject = {
   annotations: { list: [] },
 }
 
-export const EMPTY: Start = { word: msg('edit.startEmpty'), about: msg('edit.startEmptyAbout') }
-export const QUESTION: Start = { word: msg('edit.startQuestion'), about: msg('edit.startQuestionAbout') }
-export const STARTS: Start[] = [
+export const EMPTY: StartOption = { word: msg('edit.startEmpty'), about: msg('edit.startEmptyAbout') }
+export const QUESTION: StartOption = { word: msg('edit.startQuestion'), about: msg('edit.startQuestionAbout') }
+export const START_OPTIONS: StartOption[] = [
   EMPTY,
   QUESTION,
   {
@@ -40,11 +40,11 @@ export const STARTS: Start[] = [
   },
 ]
 
-export async function firstVersion(start: Start, title: string, panels: JsonObject[]): Promise<JsonObject> {
+export async function firstVersion(start: StartOption, title: string, panels: JsonObject[]): Promise<JsonObject> {
   const json = start.template
-    ? { ...withoutIdentity(objectAt(parsedJson((await start.template()).default))), tags: [], editable: true }
+    ? { ...withoutIdentity(objectAt(parseJson((await start.template()).default))), tags: [], editable: true }
     : BLANK
-  let board = boardOf(json)
-  for (const panel of panels) board = addPanel(board, ['layout'], panel)
-  return { ...jsonOf(board, json), title }
+  let draft = toDraft(json)
+  for (const panel of panels) draft = addPanel(draft, ['layout'], panel)
+  return { ...toDashboardJson(draft, json), title }
 }

@@ -5,33 +5,33 @@ import { ok, type Result } from '../../api/result'
 import { search, tags } from '../../api/search'
 import { navigate } from '../../app/router'
 import { may } from '../../app/session'
-import type { Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
 import { TextField } from '../../ui/field'
 import { countText } from '../../ui/format'
 import { FormCard, useRecord } from '../../ui/formcard'
 import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { Picker, SearchPicker } from '../../ui/picker'
-import { refusal } from '../../ui/saving'
+import { validationFailure } from '../../ui/saving'
 import { Table, type Column } from '../../ui/table'
 import { useData } from '../../ui/usedata'
-import { actsColumn, NameField, RowAct } from '../admin/cells'
+import { actionsColumn, NameField, RowAction } from '../admin/cells'
 import { contentFinder } from '../admin/finders'
-import type { Edits } from '../alerting/forms/fields'
-import type { SpotProps } from '../area'
+import type { ValueProps } from '../alerting/forms/fields'
+import type { SubpageParams } from '../area'
 import { NotPermitted } from '../notpermitted'
 
 const EMPTY: Playlist = { uid: '', name: '', interval: '5m', version: undefined, items: [] }
-/** So many uids fit into an address. */
-const UIDS_A_SEARCH = 100
+/** The maximum number of uids that fit into one URL. */
+const MAX_UIDS_PER_SEARCH = 100
 
-export function PlaylistPage({ params: { uid } }: SpotProps): JSX.Element {
+export function PlaylistPage({ params: { uid } }: SubpageParams): JSX.Element {
   const stored = useData('playlist', (signal) => (uid ? getPlaylist(uid, signal) : Promise.resolve(ok(EMPTY))))
   if (!may('playlists:write')) return <NotPermitted>{t('error.forbiddenDo')}</NotPermitted>
   return <Loaded data={stored}>{(playlist) => <PlaylistForm stored={playlist} />}</Loaded>
 }
 
-/** `key` stays with an item that is moved, and so does the focus. */
+/** `key` stays with an item when it is moved, which preserves the focus. */
 type Item = PlaylistItem & { key: number; title?: string }
 
 function PlaylistForm({ stored }: { stored: Playlist }): JSX.Element {
@@ -44,7 +44,7 @@ function PlaylistForm({ stored }: { stored: Playlist }): JSX.Element {
       setItems([...items, { type, value, title: text, key: Math.max(0, ...items.map((one) => one.key)) + 1 }])
   const save = () =>
     items.length === 0
-      ? refusal(t('collections.noItems'))
+      ? validationFailure(t('collections.noItems'))
       : savePlaylist({ ...draft, items: items.map(({ type, value }) => ({ type, value })) })
   return (
     <FormCard title={stored.name || t('collections.newPlaylist')} save={save} onSaved={() => navigate('playlists')}>
@@ -74,15 +74,15 @@ function PlaylistForm({ stored }: { stored: Playlist }): JSX.Element {
 async function titlesOf(items: Item[], signal: AbortSignal): Promise<Result<Map<string, string>>> {
   const uids = items.filter((one) => one.type === 'dashboard_by_uid').map((one) => one.value)
   const titles = new Map<string, string>()
-  for (let first = 0; first < uids.length; first += UIDS_A_SEARCH) {
-    const answer = await search({ dashboardUIDs: uids.slice(first, first + UIDS_A_SEARCH) }, signal)
-    if (!answer.ok) return answer
-    for (const hit of answer.value) titles.set(hit.uid, hit.title)
+  for (let first = 0; first < uids.length; first += MAX_UIDS_PER_SEARCH) {
+    const response = await search({ dashboardUIDs: uids.slice(first, first + MAX_UIDS_PER_SEARCH) }, signal)
+    if (!response.ok) return response
+    for (const hit of response.value) titles.set(hit.uid, hit.title)
   }
   return ok(titles)
 }
 
-function Items({ value: items, onValue }: Edits<Item[]>): JSX.Element {
+function Items({ value: items, onValue }: ValueProps<Item[]>): JSX.Element {
   const titles = useData('titles', (signal) => titlesOf(items, signal)).value
   const nameOf = ({ type, value, title }: Item): string => {
     if (type === 'dashboard_by_tag') return t('collections.tagged', value)
@@ -96,11 +96,11 @@ function Items({ value: items, onValue }: Edits<Item[]>): JSX.Element {
   }
   const columns: Column<Item>[] = [
     { id: 'name', title: t('nav.dashboards'), cell: nameOf },
-    actsColumn((item) => (
+    actionsColumn((item) => (
       <>
-        <RowAct label={t('collections.up')} of={nameOf(item)} run={() => move(item, -1)} />
-        <RowAct label={t('collections.down')} of={nameOf(item)} run={() => move(item, 1)} />
-        <RowAct label={t('admin.remove')} of={nameOf(item)} run={() => onValue(items.filter((one) => one !== item))} />
+        <RowAction label={t('collections.up')} of={nameOf(item)} run={() => move(item, -1)} />
+        <RowAction label={t('collections.down')} of={nameOf(item)} run={() => move(item, 1)} />
+        <RowAction label={t('admin.remove')} of={nameOf(item)} run={() => onValue(items.filter((one) => one !== item))} />
       </>
     )),
   ]

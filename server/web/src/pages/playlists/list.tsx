@@ -6,11 +6,11 @@ import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import type { Column } from '../../ui/table'
-import { actsColumn, Named, RowAct } from '../admin/cells'
-import { askAndDelete } from '../admin/deletion'
+import { actionsColumn, NameCell, RowAction } from '../admin/cells'
+import { confirmAndDelete } from '../admin/deletion'
 import plus from 'icon:plus'
 
-function Start({ playlist: { uid, name } }: { playlist: Playlist }): JSX.Element {
+function StartButton({ playlist: { uid, name } }: { playlist: Playlist }): JSX.Element {
   const href = url(`playlists/play/${encodeURIComponent(uid)}`)
   const link = (label: string, query: string): JSX.Element => (
     <a class="btn small" href={href + query} aria-label={`${label}: ${name}`}>
@@ -29,27 +29,36 @@ export function PlaylistList(): JSX.Element {
   const pages = usePages(listPlaylists)
   const writes = may('playlists:write')
   const remove = ({ uid, name }: Playlist): Promise<void> =>
-    askAndDelete({ name, effect: t('collections.deletePlaylistEffect'), remove: () => deletePlaylist(uid), onDone: pages.again })
+    confirmAndDelete({ name, effect: t('collections.deletePlaylistEffect'), remove: () => deletePlaylist(uid), onDone: pages.again })
   const columns: Column<Playlist>[] = [
     {
       id: 'name',
       title: t('table.name'),
-      cell: (one) => <Named name={one.name} path={writes && `playlists/edit/${encodeURIComponent(one.uid)}`} />,
+      cell: (one) => <NameCell name={one.name} path={writes && `playlists/edit/${encodeURIComponent(one.uid)}`} />,
     },
     { id: 'interval', title: t('collections.interval'), hide: 'phone', cell: (one) => one.interval },
-    actsColumn((one) => (
+    actionsColumn((one) => (
       <>
-        <Start playlist={one} />
-        {writes && <RowAct label={t('browse.delete')} of={one.name} run={() => remove(one)} />}
+        <StartButton playlist={one} />
+        {writes && <RowAction label={t('browse.delete')} of={one.name} run={() => remove(one)} />}
       </>
     )),
   ]
-  const acts = writes && (
+  const actions = writes && (
     <a class="btn primary" href={url('playlists/new')}>
       <Icon of={plus} />
       {t('collections.newPlaylist')}
     </a>
   )
   const about = t('collections.playlistsAbout')
-  return <PagedList label={t('collections.playlists')} pages={pages} columns={columns} keyOf={(one) => one.uid} acts={acts} about={about} />
+  return (
+    <PagedList
+      label={t('collections.playlists')}
+      pages={pages}
+      columns={columns}
+      keyOf={(one) => one.uid}
+      actions={actions}
+      about={about}
+    />
+  )
 }

@@ -6,18 +6,18 @@ import { Card } from '../../ui/card'
 import { countText } from '../../ui/format'
 import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
-import { told } from '../../ui/saving'
+import { reportResult } from '../../ui/saving'
 import { Table, type Column } from '../../ui/table'
 import { useData } from '../../ui/usedata'
-import { actsColumn, Named, roleText, RowAct } from '../admin/cells'
+import { actionsColumn, NameCell, roleText, RowAction } from '../admin/cells'
 
 export const teamColumns = (): Column<Team>[] => [
-  { id: 'name', title: t('table.name'), cell: (one) => <Named name={one.name} path={`org/teams/edit/${one.id}`} /> },
+  { id: 'name', title: t('table.name'), cell: (one) => <NameCell name={one.name} path={`org/teams/edit/${one.id}`} /> },
   { id: 'email', title: t('admin.email'), hide: 'phone', cell: (one) => <span class="soft">{one.email}</span> },
   { id: 'members', title: t('admin.members'), number: true, cell: (one) => countText(one.memberCount) },
 ]
 
-/** In the current organisation. Without `userId`: of who is signed in. */
+/** Teams in the current organisation. Without `userId`, those of the signed-in user. */
 export function TeamsCard({ userId }: { userId?: number }): JSX.Element {
   const teams = useData('teams', (signal) => teamsOf(userId, signal))
   return (
@@ -35,8 +35,9 @@ export function TeamsCard({ userId }: { userId?: number }): JSX.Element {
   )
 }
 
-/** The page is loaded anew: nothing of the organisation before may stay in it. */
-const switchTo = ({ orgId, name }: Membership): Promise<void> => told(switchOrganisation(orgId), name, () => location.assign(url('')))
+/** Reloads the page, so that no data of the previous organisation remains. */
+const switchTo = ({ orgId, name }: Membership): Promise<void> =>
+  reportResult(switchOrganisation(orgId), name, () => location.assign(url('')))
 
 export function OwnMemberships(): JSX.Element {
   const memberships = useData('memberships', (signal) => membershipsOf(undefined, signal))
@@ -44,11 +45,11 @@ export function OwnMemberships(): JSX.Element {
     {
       id: 'name',
       title: t('table.name'),
-      cell: (one) => <Named name={one.name} badge={one.orgId === organisationId.value && t('admin.current')} />,
+      cell: (one) => <NameCell name={one.name} badge={one.orgId === organisationId.value && t('admin.current')} />,
     },
     { id: 'role', title: t('admin.role'), cell: (one) => roleText(one.role) },
-    actsColumn(
-      (one) => one.orgId !== organisationId.value && <RowAct label={t('account.switch')} of={one.name} run={() => switchTo(one)} />,
+    actionsColumn(
+      (one) => one.orgId !== organisationId.value && <RowAction label={t('account.switch')} of={one.name} run={() => switchTo(one)} />,
     ),
   ]
   return (

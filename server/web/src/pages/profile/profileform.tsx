@@ -12,11 +12,16 @@ export const PersonFields = ({ bind }: { bind: Bind<Person> }): JSX.Element => (
   </>
 )
 
-/** Without `userId`: of who is signed in. */
+/** Without `userId`, edits the signed-in user. */
 export function ProfileForm({ userId, person, onSaved }: { userId?: number; person: Person; onSaved: () => void }): JSX.Element {
   const [draft, bind] = useRecord(person)
   return (
-    <FormCard title={t('account.profile')} act={t('account.changeProfile')} save={() => changeProfile(userId, draft)} onSaved={onSaved}>
+    <FormCard
+      title={t('account.profile')}
+      submitLabel={t('account.changeProfile')}
+      save={() => changeProfile(userId, draft)}
+      onSaved={onSaved}
+    >
       <PersonFields bind={bind} />
     </FormCard>
   )

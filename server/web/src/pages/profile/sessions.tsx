@@ -10,7 +10,7 @@ import { Loaded } from '../../ui/loaded'
 import { Table, type Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
 import { useData } from '../../ui/usedata'
-import { Moment } from '../admin/cells'
+import { Timestamp } from '../admin/cells'
 
 const deviceOf = (session: LoginSession): string => {
   const known = [session.browser, session.os].filter((part) => part && part !== 'Other')
@@ -39,8 +39,8 @@ export function Sessions({ userId }: { userId?: number }): JSX.Element {
   const columns: Column<LoginSession>[] = [
     { id: 'device', title: t('sessions.device'), cell: (session) => <span class="row"><b class="strong">{deviceOf(session)}</b>{session.isActive && <span class="badge info">{t('sessions.this')}</span>}</span> },
     { id: 'ip', title: t('sessions.address'), hide: 'phone', cell: (session) => <span class="soft mono">{session.clientIp || '–'}</span> },
-    { id: 'seen', title: t('sessions.seen'), number: true, cell: (session) => <Moment at={session.seenAt} /> },
-    { id: 'created', title: t('sessions.created'), number: true, hide: 'phone', cell: (session) => <Moment at={session.createdAt} /> },
+    { id: 'seen', title: t('sessions.seen'), number: true, cell: (session) => <Timestamp at={session.seenAt} /> },
+    { id: 'created', title: t('sessions.created'), number: true, hide: 'phone', cell: (session) => <Timestamp at={session.createdAt} /> },
     { id: 'act', title: t('sessions.end'), quiet: true, number: true, cell: (session) => (session.isActive ? '' : <Button small label={t('sessions.end')} busy={ending === session.id} onClick={() => void end([session])} />) },
   ]
   return (

@@ -2,25 +2,26 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { send } from '../../api/client'
 import type { VariableLine } from '../../api/panelview'
-import type { ShownDashboard } from '../../api/reports'
+import type { ReportDashboard } from '../../api/reports'
 import { ok, type Result } from '../../api/result'
 import { readView } from '../../live/viewstream'
 import { Button } from '../../ui/button'
-import { Choice, type Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
+import { Choice } from '../../ui/choice'
 import { Field, SelectField, TextField } from '../../ui/field'
 import { msg, t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { SearchPicker } from '../../ui/picker'
-import { FormError, refusal } from '../../ui/saving'
+import { FormError, validationFailure } from '../../ui/saving'
 import { useData } from '../../ui/usedata'
 import { contentFinder } from '../admin/finders'
-import { wordedChoices, type Edits } from '../alerting/forms/fields'
+import { labelledChoices, type ValueProps } from '../alerting/forms/fields'
 import chevron from 'icon:chevron-down'
 import undo from 'icon:undo-2'
 
 const ALL = '$__all'
 const HIDDEN = 2
-/** By `from to`. */
+/** Keyed by `from to`. */
 const RANGES = {
   ' ': msg('reports.asSaved'),
   'now-24h now': msg('reports.last24Hours'),
@@ -34,8 +35,8 @@ const RANGES = {
 
 type Variable = Pick<VariableLine, 'name' | 'label' | 'multi' | 'includeAll' | 'options'>
 
-/** The dashboard's variables with the options that they have given the chosen values. No panel is queried. */
-async function variablesOf({ dashboard, reportVariables }: ShownDashboard, signal: AbortSignal): Promise<Result<Variable[]>> {
+/** Loads the dashboard's variables with their options for the selected values. No panel is queried. */
+async function variablesOf({ dashboard, reportVariables }: ReportDashboard, signal: AbortSignal): Promise<Result<Variable[]>> {
   if (!dashboard.uid) return ok([])
   const found = new Map<string, Variable>()
   const body = { panels: [], variables: reportVariables }
@@ -46,11 +47,11 @@ async function variablesOf({ dashboard, reportVariables }: ShownDashboard, signa
     },
     signal,
   )
-  return end.kind === 'end' ? ok([...found.values()]) : refusal(t('reports.noVariables'))
+  return end.kind === 'end' ? ok([...found.values()]) : validationFailure(t('reports.noVariables'))
 }
 
-/** What is typed into the search can be chosen too: a variable may have more options than were sent, or none. */
-function VariableField({ variable, value, onValue }: Edits<string[]> & { variable: Variable }): JSX.Element {
+/** The search text can be selected too, because the server may have sent only some of the variable's options, or none. */
+function VariableField({ variable, value, onValue }: ValueProps<string[]> & { variable: Variable }): JSX.Element {
   const [typed, setTyped] = useState('')
   const label = variable.label || variable.name
   const known: Option[] = [...(variable.includeAll ? [{ value: ALL, text: t('reports.all') }] : []), ...variable.options]
@@ -84,7 +85,7 @@ function VariableField({ variable, value, onValue }: Edits<string[]> & { variabl
   )
 }
 
-function VariableFields({ value, onValue }: Edits<ShownDashboard>): JSX.Element {
+function VariableFields({ value, onValue }: ValueProps<ReportDashboard>): JSX.Element {
   const chosen = value.reportVariables
   const loaded = useData(JSON.stringify([value.dashboard.uid, chosen]), (signal) => variablesOf(value, signal))
   const known = loaded.value ?? []
@@ -110,7 +111,7 @@ function VariableFields({ value, onValue }: Edits<ShownDashboard>): JSX.Element 
   )
 }
 
-function RangeFields({ value, onValue }: Edits<ShownDashboard['timeRange']>): JSX.Element {
+function RangeFields({ value, onValue }: ValueProps<ReportDashboard['timeRange']>): JSX.Element {
   const key = `${value.from} ${value.to}`
   const [isCustom, setCustom] = useState(!(key in RANGES))
   const choose = (chosen: string): void => {
@@ -120,7 +121,7 @@ function RangeFields({ value, onValue }: Edits<ShownDashboard['timeRange']>): JS
   }
   return (
     <>
-      <SelectField label={t('reports.timeRange')} options={wordedChoices(RANGES)} value={isCustom ? 'custom' : key} onValue={choose} />
+      <SelectField label={t('reports.timeRange')} options={labelledChoices(RANGES)} value={isCustom ? 'custom' : key} onValue={choose} />
       {isCustom && (
         <div class="form">
           <TextField
@@ -137,7 +138,7 @@ function RangeFields({ value, onValue }: Edits<ShownDashboard['timeRange']>): JS
   )
 }
 
-export function DashboardFields({ value, onValue }: Edits<ShownDashboard>): JSX.Element {
+export function DashboardFields({ value, onValue }: ValueProps<ReportDashboard>): JSX.Element {
   const { uid, name } = value.dashboard
   const choose = (option: Option): void =>
     onValue({ ...value, dashboard: { uid: option.value, name: option.text }, ...(option.value !== uid && { reportVariables: {} }) })

@@ -3,12 +3,12 @@ import { getHistory, getReport, type Report, type Run } from '../../api/reports'
 import { navigate, url } from '../../app/router'
 import { Banner } from '../../ui/banner'
 import { Card } from '../../ui/card'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Loaded } from '../../ui/loaded'
 import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
-import { EntryHead } from '../admin/cells'
-import type { SpotProps } from '../area'
+import { EntryHeader } from '../admin/cells'
+import type { SubpageParams } from '../area'
 import { frequencyText, ReportActions, ReportingNotice, ReportState, RunState, timeText, usePolledReports } from './parts'
 
 function Facts({ report }: { report: Report }): JSX.Element {
@@ -46,7 +46,7 @@ function Facts({ report }: { report: Report }): JSX.Element {
 }
 
 function detailsOf(run: Run): string {
-  const error = run.reason ? `${readable(run.error)} (${run.reason})` : readable(run.error)
+  const error = run.reason ? `${run.error} (${run.reason})` : run.error
   return [error, run.retryAt > 0 && t('reports.retryAt', timeText(run.retryAt)), run.mayBeDuplicate && t('reports.duplicate')]
     .filter(Boolean)
     .join(' · ')
@@ -62,7 +62,7 @@ const runColumns = (): Column<Run>[] => [
   { id: 'details', title: t('states.details'), cell: (run) => <span class="report-cell">{detailsOf(run)}</span> },
 ]
 
-export function ReportHistory({ params }: SpotProps): JSX.Element {
+export function ReportHistory({ params }: SubpageParams): JSX.Element {
   const id = Number(params['id'])
   const report = usePolledReports((signal) => getReport(id, signal))
   const history = usePolledReports((signal) => getHistory(id, signal))
@@ -80,13 +80,13 @@ export function ReportHistory({ params }: SpotProps): JSX.Element {
     <Loaded data={report}>
       {(one) => (
         <div class="stack">
-          <EntryHead name={one.name}>
+          <EntryHeader name={one.name}>
             <ReportActions report={one} onChanged={again} onDeleted={() => navigate('reports')} />
-          </EntryHead>
+          </EntryHeader>
           <ReportingNotice />
           {one.problem && (
             <Banner state="down" word={t('reports.willFail')}>
-              {readable(one.problem)}
+              {one.problem}
             </Banner>
           )}
           <Facts report={one} />

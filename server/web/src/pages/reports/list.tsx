@@ -3,12 +3,12 @@ import { useState } from 'preact/hooks'
 import { listReports, type Report } from '../../api/reports'
 import { url } from '../../app/router'
 import { may } from '../../app/session'
-import { readable, t } from '../../ui/i18n'
+import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
 import { Loaded } from '../../ui/loaded'
 import { Blank } from '../../ui/states'
 import { Table, type Column } from '../../ui/table'
-import { actsColumn, Named } from '../admin/cells'
+import { actionsColumn, NameCell } from '../admin/cells'
 import { frequencyText, ReportActions, ReportingNotice, ReportState, RunState, timeText, usePolledReports } from './parts'
 import plus from 'icon:plus'
 import searchIcon from 'icon:search'
@@ -29,18 +29,14 @@ const columnsOf = (again: () => void): Column<Report>[] => [
       <TwoLines
         first={
           <span class="report-name">
-            <Named name={one.name} path={`reports/${one.id}`} />
+            <NameCell name={one.name} path={`reports/${one.id}`} />
           </span>
         }
         second={one.dashboards[0]?.dashboard.name ?? ''}
       />
     ),
   },
-  {
-    id: 'state',
-    title: t('reports.state'),
-    cell: (one) => <TwoLines first={<ReportState report={one} />} second={readable(one.problem)} />,
-  },
+  { id: 'state', title: t('reports.state'), cell: (one) => <TwoLines first={<ReportState report={one} />} second={one.problem} /> },
   {
     id: 'schedule',
     title: t('reports.schedule'),
@@ -55,7 +51,7 @@ const columnsOf = (again: () => void): Column<Report>[] => [
     cell: ({ lastRun }) => (lastRun ? <TwoLines first={<RunState run={lastRun} />} second={timeText(lastRun.scheduledAt)} /> : '–'),
   },
   { id: 'owner', title: t('reports.owner'), hide: 'narrow', cell: (one) => one.ownerLogin || '–' },
-  { ...actsColumn<Report>((one) => <ReportActions small report={one} onChanged={again} onDeleted={again} />), hide: 'phone' },
+  { ...actionsColumn<Report>((one) => <ReportActions small report={one} onChanged={again} onDeleted={again} />), hide: 'phone' },
 ]
 
 export function ReportList(): JSX.Element {

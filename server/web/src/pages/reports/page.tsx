@@ -1,19 +1,19 @@
 import type { JSX } from 'preact'
 import { t } from '../../ui/i18n'
-import { DASHBOARD_PLACES } from '../admin/places'
-import { Area, type Spot } from '../area'
+import { DASHBOARD_TABS } from '../admin/tabs'
+import { Area, type SubpageRoute } from '../area'
 import { ReportFormPage } from './form'
 import { ReportHistory } from './history'
 import { ReportList } from './list'
 import './reports.css'
 
-const SPOTS: Spot[] = [
-  { pattern: 'reports', tab: 'reports', part: ReportList },
-  { pattern: 'reports/new', tab: 'reports', part: ReportFormPage },
-  { pattern: 'reports/edit/:id', tab: 'reports', part: ReportFormPage },
-  { pattern: 'reports/:id', tab: 'reports', part: ReportHistory },
+const ROUTES: SubpageRoute[] = [
+  { pattern: 'reports', tab: 'reports', component: ReportList },
+  { pattern: 'reports/new', tab: 'reports', component: ReportFormPage },
+  { pattern: 'reports/edit/:id', tab: 'reports', component: ReportFormPage },
+  { pattern: 'reports/:id', tab: 'reports', component: ReportHistory },
 ]
 
 export default function ReportsPage(): JSX.Element {
-  return <Area name="reports" title={t('nav.dashboards')} places={DASHBOARD_PLACES} spots={SPOTS} />
+  return <Area name="reports" title={t('nav.dashboards')} tabs={DASHBOARD_TABS} routes={ROUTES} />
 }

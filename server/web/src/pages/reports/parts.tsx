@@ -1,6 +1,6 @@
-// What the list of reports and the page of one show alike.
+// Components shared by the report list and the report page.
 import type { JSX } from 'preact'
-import { deleteReport, getReporting, sendReport, setReportState, type Report, type Run, type Schedule } from '../../api/reports'
+import { deleteReport, getReportingStatus, sendReport, setReportState, type Report, type Run, type Schedule } from '../../api/reports'
 import type { Result } from '../../api/result'
 import { url } from '../../app/router'
 import { may, timeZone } from '../../app/session'
@@ -8,12 +8,12 @@ import { ask } from '../../ui/ask'
 import { Banner } from '../../ui/banner'
 import { Button } from '../../ui/button'
 import { StateWord, type State } from '../../ui/glyph'
-import { locale, msg, readable, t, type PlainId } from '../../ui/i18n'
+import { locale, msg, t, type PlainId } from '../../ui/i18n'
 import { Menu, type MenuItem } from '../../ui/menu'
-import { told } from '../../ui/saving'
+import { reportResult } from '../../ui/saving'
 import type { Data } from '../../ui/usedata'
 import { useLive } from '../../ui/uselive'
-import { askAndDelete } from '../admin/deletion'
+import { confirmAndDelete } from '../admin/deletion'
 import more from 'icon:ellipsis-vertical'
 import send from 'icon:send'
 
@@ -39,7 +39,7 @@ const RUN_STATES: Record<string, [State, PlainId]> = {
   failed: ['down', msg('reports.failed')],
 }
 
-/** For `Loaded`, which shows a failure in place of the earlier value. */
+/** Adapts polling for `Loaded`, which shows an error instead of the previous value. */
 export function usePolledReports<T>(load: (signal: AbortSignal) => Promise<Result<T>>): Data<T> {
   const live = useLive(load, POLL_MS)
   return { ...live, loading: live.at === 0 }
@@ -69,20 +69,20 @@ export function ReportState({ report }: { report: Report }): JSX.Element {
   return <StateWord state="ok" word={t('reports.scheduled')} />
 }
 
-/** Says why no report is sent at present, if that is so. */
+/** Shows why reports are currently not sent, if that is the case. */
 export function ReportingNotice(): JSX.Element | null {
-  const status = usePolledReports(getReporting).value
+  const status = usePolledReports(getReportingStatus).value
   if (!status) return null
   return (
     <>
       {!status.isLicensed && (
         <Banner state="warning" word={t('reports.needLicence')}>
-          {readable(status.licenceMessage)} {t('reports.kept')}
+          {status.licenceMessage} {t('reports.kept')}
         </Banner>
       )}
       {status.problem && (
         <Banner state="warning" word={t('reports.cannotSend')}>
-          {readable(status.problem)}
+          {status.problem}
         </Banner>
       )}
     </>
@@ -95,16 +95,16 @@ export function ReportActions({ report, small = false, onChanged, onDeleted }: A
   const { id, name } = report
   const sendNow = async (): Promise<void> => {
     const question = { title: t('reports.sendTitle', name), effect: t('reports.sendEffect', report.recipients), act: t('reports.sendNow') }
-    if (await ask(question)) await told(sendReport(id), t('reports.queued', name), onChanged)
+    if (await ask(question)) await reportResult(sendReport(id), t('reports.queued', name), onChanged)
   }
   const pause: MenuItem = isPaused(report)
-    ? { label: t('reports.resume'), run: () => void told(setReportState(id, 'scheduled'), t('reports.resumed', name), onChanged) }
-    : { label: t('reports.pause'), run: () => void told(setReportState(id, 'paused'), t('reports.wasPaused', name), onChanged) }
+    ? { label: t('reports.resume'), run: () => void reportResult(setReportState(id, 'scheduled'), t('reports.resumed', name), onChanged) }
+    : { label: t('reports.pause'), run: () => void reportResult(setReportState(id, 'paused'), t('reports.wasPaused', name), onChanged) }
   const edit: MenuItem = { kind: 'link', label: t('reports.edit'), href: url(`reports/edit/${id}`) }
   const remove: MenuItem = {
     label: t('browse.delete'),
     danger: true,
-    run: () => void askAndDelete({ name, effect: t('reports.deleteEffect'), remove: () => deleteReport(id), onDone: onDeleted }),
+    run: () => void confirmAndDelete({ name, effect: t('reports.deleteEffect'), remove: () => deleteReport(id), onDone: onDeleted }),
   }
   const items = [...(may('reports:write') ? [edit, pause] : []), ...(may('reports:delete') ? [remove] : [])]
   return (

@@ -3,14 +3,14 @@ import type { Schedule } from '../../api/reports'
 import { Check, Field, SelectField, TextField } from '../../ui/field'
 import { msg, t } from '../../ui/i18n'
 import { Picker } from '../../ui/picker'
-import { plainChoices, wordedChoices, type Edits } from '../alerting/forms/fields'
+import { plainChoices, labelledChoices, type ValueProps } from '../alerting/forms/fields'
 import { FREQUENCIES } from './parts'
 
 const INTERVALS = { hours: msg('reports.hours'), days: msg('reports.days'), weeks: msg('reports.weeks'), months: msg('reports.months') }
 const hasWorkdays = ({ frequency, intervalFrequency }: Schedule): boolean =>
   ['hourly', 'daily', 'hours', 'days'].includes(frequency === 'custom' ? intervalFrequency : frequency)
 
-/** Without its offset, a date means that local time in whichever zone is chosen. */
+/** Without its offset, a date is a local time in the selected time zone. */
 const localTime = (date: string): string => date.slice(0, '2027-01-31T08:00'.length)
 
 export const scheduleToSave = (schedule: Schedule): Schedule => ({
@@ -25,7 +25,7 @@ function DateField({
   onValue,
   required,
   ...about
-}: Edits<string> & { label: string; help: string; required?: boolean }): JSX.Element {
+}: ValueProps<string> & { label: string; help: string; required?: boolean }): JSX.Element {
   return (
     <Field {...about}>
       {(ids) => (
@@ -42,8 +42,8 @@ function DateField({
   )
 }
 
-export function ScheduleFields({ value, onValue }: Edits<Schedule>): JSX.Element {
-  const bind = <Key extends keyof Schedule>(key: Key): Edits<Schedule[Key]> => ({
+export function ScheduleFields({ value, onValue }: ValueProps<Schedule>): JSX.Element {
+  const bind = <Key extends keyof Schedule>(key: Key): ValueProps<Schedule[Key]> => ({
     value: value[key],
     onValue: (next) => onValue({ ...value, [key]: next }),
   })
@@ -52,7 +52,7 @@ export function ScheduleFields({ value, onValue }: Edits<Schedule>): JSX.Element
   return (
     <>
       <div class="form">
-        <SelectField label={t('reports.frequency')} options={wordedChoices(FREQUENCIES)} value={value.frequency} onValue={setFrequency} />
+        <SelectField label={t('reports.frequency')} options={labelledChoices(FREQUENCIES)} value={value.frequency} onValue={setFrequency} />
         <Picker
           label={t('reports.timeZone')}
           options={plainChoices([...new Set(['UTC', ...Intl.supportedValuesOf('timeZone')])])}
@@ -70,7 +70,7 @@ export function ScheduleFields({ value, onValue }: Edits<Schedule>): JSX.Element
             value={value.intervalAmount ? String(value.intervalAmount) : ''}
             onValue={(text) => bind('intervalAmount').onValue(Number(text))}
           />
-          <SelectField {...bind('intervalFrequency')} label={t('reports.unit')} options={wordedChoices(INTERVALS)} />
+          <SelectField {...bind('intervalFrequency')} label={t('reports.unit')} options={labelledChoices(INTERVALS)} />
         </div>
       )}
       {value.frequency !== 'never' && (

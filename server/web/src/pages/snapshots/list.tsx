@@ -5,23 +5,23 @@ import { may } from '../../app/session'
 import { t } from '../../ui/i18n'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import type { Column } from '../../ui/table'
-import { actsColumn, CopyLink, Named, RowAct, timeColumn } from '../admin/cells'
-import { askAndDelete } from '../admin/deletion'
+import { actionsColumn, CopyLink, NameCell, RowAction, timeColumn } from '../admin/cells'
+import { confirmAndDelete } from '../admin/deletion'
 
 const pathOf = ({ key }: Snapshot): string => `dashboard/snapshot/${encodeURIComponent(key)}`
 
 export function SnapshotList(): JSX.Element {
   const pages = usePages(listSnapshots)
   const remove = ({ key, name }: Snapshot): Promise<void> =>
-    askAndDelete({ name, effect: t('admin.linkEnds'), remove: () => deleteSnapshot(key), onDone: pages.again })
+    confirmAndDelete({ name, effect: t('admin.linkEnds'), remove: () => deleteSnapshot(key), onDone: pages.again })
   const columns: Column<Snapshot>[] = [
-    { id: 'name', title: t('table.name'), cell: (one) => <Named name={one.name || one.key} path={pathOf(one)} /> },
+    { id: 'name', title: t('table.name'), cell: (one) => <NameCell name={one.name || one.key} path={pathOf(one)} /> },
     timeColumn(t('admin.created'), (one) => one.created),
     timeColumn(t('admin.expires'), (one) => one.expires),
-    actsColumn((one) => (
+    actionsColumn((one) => (
       <>
         <CopyLink of={one.name} href={url(pathOf(one))} />
-        {may('snapshots:delete') && <RowAct label={t('browse.delete')} of={one.name} run={() => remove(one)} />}
+        {may('snapshots:delete') && <RowAction label={t('browse.delete')} of={one.name} run={() => remove(one)} />}
       </>
     )),
   ]

@@ -10,7 +10,7 @@ import {
   type PublicOptions,
 } from '../../api/collections'
 import { url } from '../../app/router'
-import type { Option } from '../../ui/choice'
+import type { Option } from '../../ui/choiceprops'
 import { errorSentence } from '../../ui/errors'
 import { Check } from '../../ui/field'
 import { useRecord } from '../../ui/formcard'
@@ -20,9 +20,9 @@ import { SearchPicker } from '../../ui/picker'
 import { FormDialog } from '../../ui/saving'
 import type { Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
-import { actsColumn, Adder, CopyLink, Named, RowAct, type Closes } from '../admin/cells'
-import { askAndRemove } from '../admin/deletion'
-import { contentFinder, notChosen } from '../admin/finders'
+import { actionsColumn, AddButton, CopyLink, NameCell, RowAction, type CloseProps } from '../admin/cells'
+import { confirmAndRemove } from '../admin/deletion'
+import { contentFinder, nothingSelected } from '../admin/finders'
 
 type Opened = { link: PublicLink; options: PublicOptions }
 
@@ -30,27 +30,27 @@ export function PublicLinkList(): JSX.Element {
   const pages = usePages(listPublicLinks)
   const [opened, setOpened] = useState<Opened>()
   const open = async (link: PublicLink): Promise<void> => {
-    const answer = await publicOptionsOf(link)
-    if (answer.ok) setOpened({ link, options: answer.value })
-    else toast(errorSentence(answer.error), { state: 'warning' })
+    const response = await publicOptionsOf(link)
+    if (response.ok) setOpened({ link, options: response.value })
+    else toast(errorSentence(response.error), { state: 'warning' })
   }
   const remove = (link: PublicLink): Promise<void> =>
-    askAndRemove({ name: link.title, effect: t('collections.revokeEffect'), remove: () => deletePublicLink(link), onDone: pages.again })
+    confirmAndRemove({ name: link.title, effect: t('collections.revokeEffect'), remove: () => deletePublicLink(link), onDone: pages.again })
   const columns: Column<PublicLink>[] = [
     {
       id: 'title',
       title: t('collections.dashboard'),
-      cell: (one) => <Named name={one.title} path={`d/${one.dashboardUid}`} badge={!one.isEnabled && t('collections.paused')} />,
+      cell: (one) => <NameCell name={one.title} path={`d/${one.dashboardUid}`} badge={!one.isEnabled && t('collections.paused')} />,
     },
-    actsColumn((one) => (
+    actionsColumn((one) => (
       <>
         <CopyLink of={one.title} href={url(`public-dashboards/${one.accessToken}`)} />
-        <RowAct label={t('permission.edit')} of={one.title} run={() => open(one)} />
-        <RowAct label={t('admin.remove')} of={one.title} run={() => remove(one)} />
+        <RowAction label={t('permission.edit')} of={one.title} run={() => open(one)} />
+        <RowAction label={t('admin.remove')} of={one.title} run={() => remove(one)} />
       </>
     )),
   ]
-  const acts = <Adder label={t('collections.publish')}>{(close) => <LinkForm onSaved={pages.again} onClose={close} />}</Adder>
+  const actions = <AddButton label={t('collections.publish')}>{(close) => <LinkForm onSaved={pages.again} onClose={close} />}</AddButton>
   return (
     <>
       <PagedList
@@ -58,7 +58,7 @@ export function PublicLinkList(): JSX.Element {
         pages={pages}
         columns={columns}
         keyOf={(one) => one.uid}
-        acts={acts}
+        actions={actions}
         about={t('collections.publicAbout')}
       />
       {opened && <LinkForm {...opened} onSaved={pages.again} onClose={() => setOpened(undefined)} />}
@@ -66,10 +66,10 @@ export function PublicLinkList(): JSX.Element {
   )
 }
 
-function LinkForm({ link, options, ...dialog }: Closes & Partial<Opened> & { onSaved: () => void }): JSX.Element {
+function LinkForm({ link, options, ...dialog }: CloseProps & Partial<Opened> & { onSaved: () => void }): JSX.Element {
   const [draft, bind] = useRecord(options ?? { isEnabled: true, timeSelectionEnabled: false, annotationsEnabled: false })
   const [dashboard, setDashboard] = useState<Option>()
-  const create = () => (dashboard ? createPublicLink(dashboard.value, draft) : notChosen(t('collections.dashboard')))
+  const create = () => (dashboard ? createPublicLink(dashboard.value, draft) : nothingSelected(t('collections.dashboard')))
   const check = (name: keyof PublicOptions, label: string): JSX.Element => (
     <Check label={label} checked={draft[name]} onChecked={bind(name).onValue} />
   )

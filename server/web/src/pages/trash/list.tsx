@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
-import { listTrash, restoredWith, restoreItem, type TrashItem } from '../../api/trash'
+import { listTrash, previewRestore, restoreItem, type TrashItem } from '../../api/trash'
 import { ask } from '../../ui/ask'
 import { errorSentence } from '../../ui/errors'
 import { t } from '../../ui/i18n'
 import { PagedList, usePages } from '../../ui/pagedlist'
 import type { Column } from '../../ui/table'
 import { toast } from '../../ui/toast'
-import { actsColumn, Named, RowAct, timeColumn } from '../admin/cells'
+import { actionsColumn, NameCell, RowAction, timeColumn } from '../admin/cells'
 
 const DAY_MS = 86_400_000
 const KEPT_DAYS = 30
@@ -14,7 +14,7 @@ const KEPT_DAYS = 30
 const daysLeft = ({ deletedAt }: TrashItem): number =>
   Math.max(0, Math.min(KEPT_DAYS, Math.ceil(KEPT_DAYS - (Date.now() - deletedAt) / DAY_MS)))
 
-/** What comes back besides `chosen`, by name. */
+/** Lists the names of everything that is restored along with `chosen`. */
 function factsOf(chosen: TrashItem, items: TrashItem[]): string[] {
   const titles = (isWanted: (one: TrashItem) => boolean): string => items.flatMap((one) => (isWanted(one) ? [one.title] : [])).join(', ')
   const others = titles((one) => one.kind !== chosen.kind || one.id !== chosen.id)
@@ -29,8 +29,8 @@ function factsOf(chosen: TrashItem, items: TrashItem[]): string[] {
   ].filter(Boolean)
 }
 
-async function askAndRestore(chosen: TrashItem, onDone: () => void): Promise<void> {
-  const items = await restoredWith(chosen)
+async function confirmAndRestore(chosen: TrashItem, onDone: () => void): Promise<void> {
+  const items = await previewRestore(chosen)
   if (!items.ok) return toast(errorSentence(items.error), { state: 'warning' })
   const facts = factsOf(chosen, items.value)
   if (!(await ask({ title: t('trash.restoreTitle', chosen.title), effect: t('trash.effect'), facts, act: t('trash.restore') }))) return
@@ -45,12 +45,12 @@ async function askAndRestore(chosen: TrashItem, onDone: () => void): Promise<voi
 export function TrashList(): JSX.Element {
   const pages = usePages(listTrash)
   const columns: Column<TrashItem>[] = [
-    { id: 'name', title: t('table.name'), cell: (one) => <Named name={one.title} badge={one.kind === 'folder' && t('trash.folder')} /> },
+    { id: 'name', title: t('table.name'), cell: (one) => <NameCell name={one.title} badge={one.kind === 'folder' && t('trash.folder')} /> },
     { id: 'folder', title: t('table.folder'), hide: 'phone', cell: (one) => (one.folderUid ? (one.folderTitle ?? '–') : t('browse.root')) },
     timeColumn(t('trash.deletedAt'), (one) => new Date(one.deletedAt).toISOString()),
     { id: 'by', title: t('trash.deletedBy'), hide: 'phone', cell: (one) => one.deletedBy },
     { id: 'left', title: t('trash.keptFor'), number: true, cell: (one) => t('trash.days', daysLeft(one)) },
-    actsColumn((one) => <RowAct label={t('trash.restore')} of={one.title} run={() => askAndRestore(one, pages.again)} />),
+    actionsColumn((one) => <RowAction label={t('trash.restore')} of={one.title} run={() => confirmAndRestore(one, pages.again)} />),
   ]
   return (
     <PagedList label={t('trash.title')} pages={pages} columns={columns} keyOf={(one) => `${one.kind}/${one.id}`} about={t('trash.about')} />

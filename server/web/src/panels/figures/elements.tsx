@@ -4,11 +4,11 @@ import type { CanvasBody, CanvasConnection, CanvasElement, CanvasPoint } from '.
 import { usePanels } from '../environment'
 import type { Palette } from '../palette'
 import type { Size } from '../size'
-import { Figure, type Named, type Scene } from './figure'
-import { chained, through, type Lens, type Point } from './lens'
+import { Figure, type PanelIdentity, type Scene } from './figure'
+import { composeTransforms, applyTransform, type ViewTransform, type Point } from './viewtransform'
 import { Arrowhead, Shapes } from './shapes'
 
-/** In a square of 100. */
+/** Outlines in a 100 × 100 square. */
 const outlines: Record<string, string> = {
   ellipse: 'M0 50a50 50 0 0 0 100 0a50 50 0 0 0-100 0',
   triangle: 'M50 0L100 100H0Z',
@@ -29,18 +29,18 @@ function Element({
   index,
   element,
   room,
-  ground,
+  backdrop,
   palette,
 }: {
   index: number
   element: CanvasElement
   room: Size
-  ground: string
+  backdrop: string
   palette: Palette
 }): JSX.Element {
   const { x, y, width, height } = boxOf(element, room)
-  const look = { fill: palette.fill(element.background), stroke: palette.fill(element.border), 'stroke-width': element.borderWidth }
-  const behind = element.background === 'transparent' ? ground : element.background
+  const shapeStyle = { fill: palette.fill(element.background), stroke: palette.fill(element.border), 'stroke-width': element.borderWidth }
+  const behind = element.background === 'transparent' ? backdrop : element.background
   const color = !element.colour
     ? palette.on(behind)
     : behind === 'transparent'
@@ -50,9 +50,9 @@ function Element({
   return (
     <g data-element={index} transform={`translate(${x} ${y}) rotate(${element.rotation ?? 0} ${width / 2} ${height / 2})`}>
       {outline ? (
-        <path d={outline} transform={`scale(${width / 100} ${height / 100})`} vector-effect="non-scaling-stroke" {...look} />
+        <path d={outline} transform={`scale(${width / 100} ${height / 100})`} vector-effect="non-scaling-stroke" {...shapeStyle} />
       ) : (
-        <rect width={width} height={height} rx={element.radius} {...look} />
+        <rect width={width} height={height} rx={element.radius} {...shapeStyle} />
       )}
       {element.text && (
         <foreignObject width={width} height={height}>
@@ -89,30 +89,30 @@ function Connection({ connection, room, palette }: { connection: CanvasConnectio
   )
 }
 
-/** What was made for a larger panel is shrunk until all of it is in sight. */
-function sceneOf(body: CanvasBody, palette: Palette, size: Size, own: Lens): Scene {
+/** A scene designed for a larger panel is scaled down to fit. */
+function sceneOf(body: CanvasBody, palette: Palette, size: Size, own: ViewTransform): Scene {
   const scale =
-    1 / body.elements.reduce((most, { to }) => Math.max(most, placed(to, size).x / size.width, placed(to, size).y / size.height), 1)
+    1 / body.elements.reduce((highest, { to }) => Math.max(highest, placed(to, size).x / size.width, placed(to, size).y / size.height), 1)
   const room = { width: size.width / scale, height: size.height / scale }
-  const lens = chained({ x: 0, y: 0, scale }, own)
+  const transform = composeTransforms({ x: 0, y: 0, scale }, own)
   return {
     drawing: (
-      <Shapes lens={lens}>
+      <Shapes transform={transform}>
         <rect {...room} fill={palette.fill(body.background)} />
         {body.elements.map((element, i) => (
-          <Element key={i} index={i} element={element} room={room} ground={body.background} palette={palette} />
+          <Element key={i} index={i} element={element} room={room} backdrop={body.background} palette={palette} />
         ))}
         {body.connections.map((connection, i) => (
           <Connection key={i} connection={connection} room={room} palette={palette} />
         ))}
       </Shapes>
     ),
-    spots: body.elements.map((element, row) => {
+    hitTargets: body.elements.map((element, row) => {
       const { x, y, width, height } = boxOf(element, room)
       return {
-        ...through(lens, { x: x + width / 2, y: y + height / 2 }),
-        width: width * lens.scale,
-        height: height * lens.scale,
+        ...applyTransform(transform, { x: x + width / 2, y: y + height / 2 }),
+        width: width * transform.scale,
+        height: height * transform.scale,
         row,
         group: 0,
         title: body.data.rows[row]?.[0]?.t ?? '',
@@ -122,9 +122,9 @@ function sceneOf(body: CanvasBody, palette: Palette, size: Size, own: Lens): Sce
   }
 }
 
-/** Shapes and texts that the author has placed, coloured and filled by data. */
-export function CanvasPanel({ body, ...named }: Named & { body: CanvasBody }): JSX.Element {
+/** The canvas panel: manually placed shapes and text, with colours and content from data. */
+export function CanvasPanel({ body, ...named }: PanelIdentity & { body: CanvasBody }): JSX.Element {
   const palette = usePanels().palette.value
-  const scene = useCallback((size: Size, lens: Lens) => sceneOf(body, palette, size, lens), [body, palette])
+  const scene = useCallback((size: Size, transform: ViewTransform) => sceneOf(body, palette, size, transform), [body, palette])
   return <Figure {...named} data={body.data} scene={scene} />
 }

@@ -1,4 +1,4 @@
-// What XY charts, maps, node graphs and canvases share: tooltip, keyboard, zoom and legend around a scene.
+// Tooltip, keyboard handling, zoom and legend, shared by XY charts, maps, node graphs and canvases.
 import plus from 'icon:plus'
 import reset from 'icon:rotate-ccw'
 import zoomOut from 'icon:zoom-out'
@@ -12,53 +12,63 @@ import { setTip, usePanels, type TipRow } from '../environment'
 import { Swatch } from '../legend'
 import { useSize, type Size } from '../size'
 import { chartKey } from '../timeseries/keys'
-import { centreOf, isInside, moved, plainLens, spotAt, zoomed, type Lens, type Point, type Spot } from './lens'
+import {
+  centreOf,
+  isInside,
+  panBy,
+  IDENTITY_TRANSFORM,
+  hitTargetAt,
+  zoomAt,
+  type ViewTransform,
+  type Point,
+  type HitTarget,
+} from './viewtransform'
 import './figure.css'
 
-export type Scene = { drawing: ComponentChildren; spots: Spot[] }
-export type Named = { title: string; panelKey: string }
+export type Scene = { drawing: ComponentChildren; hitTargets: HitTarget[] }
+export type PanelIdentity = { title: string; panelKey: string }
 type Cursor = { row: number; pinned: boolean } | null
-type Stage = {
-  spots: Spot[]
+type InteractionState = {
+  hitTargets: HitTarget[]
   size: Size
   data: TableBody
-  spot: Spot | undefined
+  hit: HitTarget | undefined
   pinned: boolean
   setCursor(cursor: Cursor): void
-  setLens(change: (lens: Lens) => Lens): void
+  setTransform(change: (transform: ViewTransform) => ViewTransform): void
 }
 
-function factsOf(spot: Spot, data: TableBody): TipRow[] {
-  return (data.rows[spot.row] ?? [])
+function factsOf(hit: HitTarget, data: TableBody): TipRow[] {
+  return (data.rows[hit.row] ?? [])
     .map((cell, i) => ({ name: data.columns[i]!.name, text: cell.t ?? '' }))
-    .filter(({ text }, i) => text && (i > 0 || text !== spot.title))
-    .map((fact, i) => ({ ...fact, colour: i ? 'transparent' : spot.colour, dash: null, strong: false }))
+    .filter(({ text }, i) => text && (i > 0 || text !== hit.title))
+    .map((fact, i) => ({ ...fact, colour: i ? 'transparent' : hit.colour, dash: null, strong: false }))
 }
 
-function stepTo(spot: Spot, { size, data, setCursor, setLens }: Stage) {
-  if (!isInside(spot, size)) setLens((lens) => moved(lens, size.width / 2 - spot.x, size.height / 2 - spot.y))
-  setCursor({ row: spot.row, pinned: false })
-  announce([spot.title, ...factsOf(spot, data).map(({ name, text }) => `${name} ${text}`)].join(', '))
+function stepTo(hit: HitTarget, { size, data, setCursor, setTransform }: InteractionState) {
+  if (!isInside(hit, size)) setTransform((transform) => panBy(transform, size.width / 2 - hit.x, size.height / 2 - hit.y))
+  setCursor({ row: hit.row, pinned: false })
+  announce([hit.title, ...factsOf(hit, data).map(({ name, text }) => `${name} ${text}`)].join(', '))
 }
 
 const shifts: Record<string, [number, number]> = { ArrowLeft: [60, 0], ArrowRight: [-60, 0], ArrowUp: [0, 60], ArrowDown: [0, -60] }
 
-/** The keys of a chart; with Shift the arrows move the figure. */
-function onKey(event: KeyboardEvent, stage: Stage) {
-  const { spots, spot } = stage
-  const place = { index: spot ? spots.indexOf(spot) : -1, series: spot?.group ?? -1 }
-  const firstOf = (group: number) => spots.find((one) => one.group === group)
-  const key = chartKey(event.key, place, spots.length, (spots.at(-1)?.group ?? 0) + 1, (group) => Boolean(firstOf(group)))
-  if (!key || event.ctrlKey || event.metaKey || event.altKey || (key.kind === 'leave' && !spot)) return
+/** Uses the same keys as charts. With Shift, the arrow keys pan. */
+function onKey(event: KeyboardEvent, stage: InteractionState) {
+  const { hitTargets, hit } = stage
+  const place = { index: hit ? hitTargets.indexOf(hit) : -1, series: hit?.group ?? -1 }
+  const firstOf = (group: number) => hitTargets.find((one) => one.group === group)
+  const key = chartKey(event.key, place, hitTargets.length, (hitTargets.at(-1)?.group ?? 0) + 1, (group) => Boolean(firstOf(group)))
+  if (!key || event.ctrlKey || event.metaKey || event.altKey || (key.kind === 'leave' && !hit)) return
   event.preventDefault()
   event.stopPropagation()
   const shift = event.shiftKey && shifts[event.key]
-  if (shift) stage.setLens((lens) => moved(lens, ...shift))
-  else if (key.kind === 'zoom') stage.setLens((lens) => zoomed(lens, 2 ** key.direction, spot ?? centreOf(stage.size)))
+  if (shift) stage.setTransform((transform) => panBy(transform, ...shift))
+  else if (key.kind === 'zoom') stage.setTransform((transform) => zoomAt(transform, 2 ** key.direction, hit ?? centreOf(stage.size)))
   else if (key.kind === 'move') {
-    const next = key.place.series === place.series ? spots[key.place.index] : firstOf(key.place.series)
+    const next = key.place.series === place.series ? hitTargets[key.place.index] : firstOf(key.place.series)
     if (next) stepTo(next, stage)
-  } else stage.setCursor(key.kind === 'pin' && spot ? { row: spot.row, pinned: !stage.pinned } : null)
+  } else stage.setCursor(key.kind === 'pin' && hit ? { row: hit.row, pinned: !stage.pinned } : null)
 }
 
 function pointOf(event: MouseEvent): Point {
@@ -66,11 +76,11 @@ function pointOf(event: MouseEvent): Point {
   return { x: event.clientX - box.left, y: event.clientY - box.top }
 }
 
-function usePointer(stage: Stage) {
+function usePointer(stage: InteractionState) {
   const drag = useRef({ x: 0, y: 0, began: false })
   const point = (event: MouseEvent, pinned: boolean) => {
-    const spot = spotAt(stage.spots, pointOf(event))
-    if (spot !== stage.spot || pinned !== stage.pinned) stage.setCursor(spot ? { row: spot.row, pinned } : null)
+    const hit = hitTargetAt(stage.hitTargets, pointOf(event))
+    if (hit !== stage.hit || pinned !== stage.pinned) stage.setCursor(hit ? { row: hit.row, pinned } : null)
   }
   const leave = () => {
     if (!stage.pinned) stage.setCursor(null)
@@ -87,42 +97,42 @@ function usePointer(stage: Stage) {
         (from.began || Math.hypot(to.x - from.x, to.y - from.y) > 4)
       ) {
         drag.current = { ...to, began: true }
-        stage.setLens((lens) => moved(lens, to.x - from.x, to.y - from.y))
+        stage.setTransform((transform) => panBy(transform, to.x - from.x, to.y - from.y))
       } else if (!stage.pinned) point(event, false)
     },
     onClick(event: MouseEvent) {
       if (!drag.current.began) point(event, !stage.pinned)
     },
     onWheel(event: WheelEvent) {
-      if (!event.ctrlKey && !event.metaKey) return // the page scrolls
+      if (!event.ctrlKey && !event.metaKey) return // let the page scroll
       event.preventDefault()
       const around = pointOf(event)
-      stage.setLens((lens) => zoomed(lens, event.deltaY < 0 ? 1.25 : 0.8, around))
+      stage.setTransform((transform) => zoomAt(transform, event.deltaY < 0 ? 1.25 : 0.8, around))
     },
     onPointerLeave: leave,
     onBlur: leave,
   }
 }
 
-function useTip({ spot, pinned, data }: Stage, room: { current: HTMLElement | null }, key: string) {
+function useTip({ hit, pinned, data }: InteractionState, room: { current: HTMLElement | null }, key: string) {
   const environment = usePanels()
   useEffect(() => {
-    if (!spot || spot.quiet || !room.current) return undefined
+    if (!hit || hit.quiet || !room.current) return undefined
     const box = room.current.getBoundingClientRect()
-    const links = new Map((pinned ? (data.rows[spot.row] ?? []) : []).flatMap((cell) => cell.l ?? []).map((link) => [link.url, link]))
+    const links = new Map((pinned ? (data.rows[hit.row] ?? []) : []).flatMap((cell) => cell.l ?? []).map((link) => [link.url, link]))
     setTip(environment, key, {
       key,
-      title: spot.title,
-      rows: factsOf(spot, data),
+      title: hit.title,
+      rows: factsOf(hit, data),
       total: 0,
-      x: box.left + spot.x + spot.width / 2,
-      y: box.top + spot.y,
+      x: box.left + hit.x + hit.width / 2,
+      y: box.top + hit.y,
       pinned,
       links: [...links.values()],
       notes: [],
     })
     return () => setTip(environment, key, null)
-  }, [spot, pinned])
+  }, [hit, pinned])
 }
 
 function ColourKey({ items, title }: { items: LegendItem[]; title: string }): JSX.Element {
@@ -140,20 +150,25 @@ function ColourKey({ items, title }: { items: LegendItem[]; title: string }): JS
   )
 }
 
-type FigureProps = Named & { data: TableBody; scene(size: Size, lens: Lens): Scene; colours?: LegendItem[]; showZoom?: boolean }
+type FigureProps = PanelIdentity & {
+  data: TableBody
+  scene(size: Size, transform: ViewTransform): Scene
+  colours?: LegendItem[]
+  showZoom?: boolean
+}
 
-/** `scene` is asked anew when it is another function. */
+/** `scene` is called again whenever its identity changes. */
 export function Figure({ title, panelKey, data, scene, colours = [], showZoom = true }: FigureProps): JSX.Element {
   const room = useRef<HTMLDivElement>(null)
   const size = useSize(room) ?? { width: 0, height: 0 }
-  const [lens, setLens] = useState(plainLens)
+  const [transform, setTransform] = useState(IDENTITY_TRANSFORM)
   const [cursor, setCursor] = useState<Cursor>(null)
-  const { drawing, spots } = useMemo(
-    (): Scene => (size.width && size.height ? scene(size, lens) : { drawing: null, spots: [] }),
-    [scene, size, lens],
+  const { drawing, hitTargets } = useMemo(
+    (): Scene => (size.width && size.height ? scene(size, transform) : { drawing: null, hitTargets: [] }),
+    [scene, size, transform],
   )
-  const spot = cursor ? spots.find(({ row }) => row === cursor.row) : undefined
-  const stage = { spots, size, data, spot, pinned: Boolean(spot && cursor?.pinned), setCursor, setLens }
+  const hit = cursor ? hitTargets.find(({ row }) => row === cursor.row) : undefined
+  const stage = { hitTargets, size, data, hit, pinned: Boolean(hit && cursor?.pinned), setCursor, setTransform }
   const pointer = usePointer(stage)
   const summaryId = useId()
   useTip(stage, room, panelKey)
@@ -171,23 +186,28 @@ export function Figure({ title, panelKey, data, scene, colours = [], showZoom = 
           {...pointer}
         >
           {drawing}
-          {spot && (
+          {hit && (
             <span
               class="figure-cursor"
-              style={{ left: `${spot.x}px`, top: `${spot.y}px`, width: `${spot.width + 10}px`, height: `${spot.height + 10}px` }}
+              style={{ left: `${hit.x}px`, top: `${hit.y}px`, width: `${hit.width + 10}px`, height: `${hit.height + 10}px` }}
             />
           )}
         </div>
-        {(showZoom || lens !== plainLens) && (
+        {(showZoom || transform !== IDENTITY_TRANSFORM) && (
           <div class="figure-zoom">
-            <Button small icon={plus} name={t('figure.zoomIn', title)} onClick={() => setLens(zoomed(lens, 2, centreOf(size)))} />
-            <Button small icon={zoomOut} name={t('figure.zoomOut', title)} onClick={() => setLens(zoomed(lens, 0.5, centreOf(size)))} />
-            <Button small icon={reset} name={t('figure.reset', title)} onClick={() => setLens(plainLens)} />
+            <Button small icon={plus} name={t('figure.zoomIn', title)} onClick={() => setTransform(zoomAt(transform, 2, centreOf(size)))} />
+            <Button
+              small
+              icon={zoomOut}
+              name={t('figure.zoomOut', title)}
+              onClick={() => setTransform(zoomAt(transform, 0.5, centreOf(size)))}
+            />
+            <Button small icon={reset} name={t('figure.reset', title)} onClick={() => setTransform(IDENTITY_TRANSFORM)} />
           </div>
         )}
       </div>
       <p id={summaryId} hidden>
-        {t('figure.summary', spots.length)}
+        {t('figure.summary', hitTargets.length)}
       </p>
       {colours.length > 0 && <ColourKey items={colours} title={title} />}
     </div>

@@ -4,28 +4,28 @@ import type { GraphBody, GraphEdge, GraphNode } from '../../api/panelview'
 import { usePanels } from '../environment'
 import { withAlpha, type Palette } from '../palette'
 import type { Size } from '../size'
-import { Figure, type Named, type Scene } from './figure'
-import { chained, fitted, through, type Lens, type Point } from './lens'
+import { Figure, type PanelIdentity, type Scene } from './figure'
+import { composeTransforms, fitPoints, applyTransform, type ViewTransform, type Point } from './viewtransform'
 import { Arrowhead, Shapes } from './shapes'
 
-const cut = (text: string, letters: number) => (text.length > letters ? `${text.slice(0, Math.max(0, letters - 1))}…` : text)
+const truncate = (text: string, letters: number) => (text.length > letters ? `${text.slice(0, Math.max(0, letters - 1))}…` : text)
 const labelledEdges = 40
 
 /** A quadratic curve. */
-type Course = { from: Point; bend: Point; to: Point; middle: Point }
+type EdgeCurve = { from: Point; bend: Point; to: Point; middle: Point }
 
-function rimOf(node: GraphNode, towards: Point): Point {
+function borderPoint(node: GraphNode, towards: Point): Point {
   const angle = Math.atan2(towards.y - node.y, towards.x - node.x)
   return { x: node.x + Math.cos(angle) * (node.radius + 4), y: node.y + Math.sin(angle) * (node.radius + 4) }
 }
 
-/** Edges that lead back or far are bent, so that they cover neither their opposite nor the nodes between. */
-function courseOf(source: GraphNode, target: GraphNode): Course {
+/** Backward and long edges are curved, so that they cover neither the reverse edge nor the nodes in between. */
+function edgeCurve(source: GraphNode, target: GraphNode): EdgeCurve {
   const [x, y] = [target.x - source.x, target.y - source.y]
   const bow = x <= 0 || x > 8 * source.radius ? 0.3 : 0
   const loop = source === target ? source.radius : 0
   const bend = { x: source.x + x / 2 + y * bow, y: source.y + y / 2 - x * bow - 2.4 * loop }
-  const [from, to] = [rimOf(source, { ...bend, x: bend.x - loop }), rimOf(target, { ...bend, x: bend.x + loop })]
+  const [from, to] = [borderPoint(source, { ...bend, x: bend.x - loop }), borderPoint(target, { ...bend, x: bend.x + loop })]
   return { from, bend, to, middle: { x: (from.x + 2 * bend.x + to.x) / 4, y: (from.y + 2 * bend.y + to.y) / 4 } }
 }
 
@@ -36,7 +36,7 @@ function Edge({
   labelled,
 }: {
   edge: GraphEdge
-  course: Course
+  course: EdgeCurve
   colour: string
   labelled: boolean
 }): JSX.Element {
@@ -52,7 +52,7 @@ function Edge({
       <Arrowhead from={bend} to={to} width={edge.width} colour={colour} />
       {labelled && (
         <text class="graph-words second" {...middle}>
-          {cut(edge.text ?? '', 16)}
+          {truncate(edge.text ?? '', 16)}
         </text>
       )}
     </>
@@ -84,23 +84,23 @@ function Node({ node, palette }: { node: GraphNode; palette: Palette }): JSX.Ele
       ))}
       {stats.map((stat, i) => (
         <text key={i} class={`graph-words${i ? ' second' : ''}`} y={(i - (stats.length - 1) / 2) * 15}>
-          {cut(stat, Math.floor(radius / 3.5))}
+          {truncate(stat, Math.floor(radius / 3.5))}
         </text>
       ))}
       <text class="graph-words" y={radius + 14}>
-        {cut(node.title, 22)}
+        {truncate(node.title, 22)}
       </text>
       <text class="graph-words second" y={radius + 29}>
-        {cut(node.subtitle ?? '', 22)}
+        {truncate(node.subtitle ?? '', 22)}
       </text>
     </g>
   )
 }
 
-function scenesOf({ nodes, edges, data }: GraphBody, palette: Palette): (size: Size, lens: Lens) => Scene {
+function scenesOf({ nodes, edges, data }: GraphBody, palette: Palette): (size: Size, transform: ViewTransform) => Scene {
   const lines = edges.map((edge) => ({
     edge,
-    course: courseOf(nodes[edge.source]!, nodes[edge.target]!),
+    course: edgeCurve(nodes[edge.source]!, nodes[edge.target]!),
     colour: edge.colour ? palette.line(edge.colour) : palette.token('text-3'),
   }))
   const shapes = (
@@ -122,13 +122,13 @@ function scenesOf({ nodes, edges, data }: GraphBody, palette: Palette): (size: S
     { x: at.x + width, y: at.y + width / 2 + 36 },
   ])
   return (size, own) => {
-    const lens = chained(fitted(corners, size, 0.96, 1), own)
+    const transform = composeTransforms(fitPoints(corners, size, 0.96, 1), own)
     return {
-      drawing: <Shapes lens={lens}>{shapes}</Shapes>,
-      spots: parts.map(({ at, width, group, colour }, row) => ({
-        ...through(lens, at),
-        width: width * lens.scale,
-        height: width * lens.scale,
+      drawing: <Shapes transform={transform}>{shapes}</Shapes>,
+      hitTargets: parts.map(({ at, width, group, colour }, row) => ({
+        ...applyTransform(transform, at),
+        width: width * transform.scale,
+        height: width * transform.scale,
         row,
         group,
         colour,
@@ -138,8 +138,8 @@ function scenesOf({ nodes, edges, data }: GraphBody, palette: Palette): (size: S
   }
 }
 
-/** Nodes and the edges between them, where the engine has put them. */
-export function GraphPanel({ body, ...named }: Named & { body: GraphBody }): JSX.Element {
+/** The node graph panel. The server computes the layout. */
+export function GraphPanel({ body, ...named }: PanelIdentity & { body: GraphBody }): JSX.Element {
   const palette = usePanels().palette.value
   const scene = useMemo(() => scenesOf(body, palette), [body, palette])
   return <Figure {...named} data={body.data} scene={scene} colours={body.key} />

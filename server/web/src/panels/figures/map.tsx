@@ -3,13 +3,13 @@ import outline from '../../../../../resources/world/outline.json'
 import type { Legend, MapBody } from '../../api/panelview'
 import { t } from '../../ui/i18n'
 import { withAlpha } from '../palette'
-import type { Named } from './figure'
-import { centredOn, chained, fitted, through, type Point } from './lens'
-import { Marks, type Ground, type Sight } from './marks'
+import type { PanelIdentity } from './figure'
+import { centreOn, composeTransforms, fitPoints, applyTransform, type Point } from './viewtransform'
+import { Marks, type Backdrop, type RenderView } from './marks'
 
 const legend: Legend = { shown: true, placement: 'bottom', mode: 'list', columns: [] }
 
-/** At zoom 0, where the world is 256 px wide. */
+/** Projects at zoom level 0, where the world is 256 px wide. */
 function mercator(longitude: number, latitude: number): Point {
   return { x: (longitude / 360) * 256, y: (-Math.asinh(Math.tan((Math.max(-85, Math.min(85, latitude)) * Math.PI) / 180)) / Math.PI) * 128 }
 }
@@ -23,24 +23,24 @@ for (const ring of outline) {
   land.closePath()
 }
 
-function firstSight(body: MapBody, { size }: Sight) {
-  if (body.zoom !== undefined) return centredOn(mercator(body.longitude, body.latitude), 2 ** body.zoom, size)
+function initialTransform(body: MapBody, { size }: RenderView) {
+  if (body.zoom !== undefined) return centreOn(mercator(body.longitude, body.latitude), 2 ** body.zoom, size)
   const points = body.layers.flatMap((layer) => layer.x.map((x, i) => mercator(x!, layer.y[i]!)))
   const isOnePlace = points.every(({ x, y }) => x === points[0]!.x && y === points[0]!.y)
-  return fitted(points, size, 0.75, 2 ** (isOnePlace ? 3 : 14))
+  return fitPoints(points, size, 0.75, 2 ** (isOnePlace ? 3 : 14))
 }
 
-function worldOf(body: MapBody, sight: Sight): Ground {
-  const lens = chained(firstSight(body, sight), sight.lens)
+function worldOf(body: MapBody, view: RenderView): Backdrop {
+  const transform = composeTransforms(initialTransform(body, view), view.transform)
   return {
-    place: (_layer, x, y) => through(lens, mercator(x, y)),
+    place: (_layer, x, y) => applyTransform(transform, mercator(x, y)),
     over: <span class="figure-credit caption muted">{t('figure.mapCredit')}</span>,
     paint(context) {
       context.save()
-      context.transform(lens.scale, 0, 0, lens.scale, lens.x, lens.y)
-      context.fillStyle = withAlpha(sight.palette.token('text'), 0.09)
-      context.strokeStyle = withAlpha(sight.palette.token('text'), 0.22)
-      context.lineWidth = 0.7 / lens.scale
+      context.transform(transform.scale, 0, 0, transform.scale, transform.x, transform.y)
+      context.fillStyle = withAlpha(view.palette.token('text'), 0.09)
+      context.strokeStyle = withAlpha(view.palette.token('text'), 0.22)
+      context.lineWidth = 0.7 / transform.scale
       // oxlint-disable-next-line unicorn/no-array-fill-with-reference-type -- a canvas, not an array
       context.fill(land)
       context.stroke(land)
@@ -49,7 +49,7 @@ function worldOf(body: MapBody, sight: Sight): Ground {
   }
 }
 
-/** Places on the built-in outline of the countries: no tile server learns who looks at what. */
-export function MapPanel({ body, ...named }: Named & { body: MapBody }): JSX.Element {
-  return <Marks {...named} body={body} legend={legend} ground={worldOf} />
+/** The geomap panel. It uses built-in country outlines, so no request goes to a tile server. */
+export function MapPanel({ body, ...named }: PanelIdentity & { body: MapBody }): JSX.Element {
+  return <Marks {...named} body={body} legend={legend} backdrop={worldOf} />
 }

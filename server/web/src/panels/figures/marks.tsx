@@ -1,4 +1,4 @@
-// Layers of marks on a canvas, with their legend: the common part of XY charts and maps.
+// Draws layers of markers on a canvas, with a legend. Shared by XY charts and maps.
 import type { ComponentChildren, JSX } from 'preact'
 import { useCallback, useLayoutEffect, useRef } from 'preact/hooks'
 import type { Legend as LegendOptions, MarkLayer, TableBody } from '../../api/panelview'
@@ -8,18 +8,18 @@ import { axisFont } from '../font'
 import { Legend, useShownSeries } from '../legend'
 import { withAlpha, type Palette } from '../palette'
 import { useSize, type Size } from '../size'
-import { Figure, type Named, type Scene } from './figure'
-import type { Lens, Point, Spot } from './lens'
+import { Figure, type PanelIdentity, type Scene } from './figure'
+import type { ViewTransform, Point, HitTarget } from './viewtransform'
 
-/** What marks stand on. `paint` may leave a clip for them. */
-export type Ground = {
+/** The background behind the markers. `paint` may set a clip region for them. */
+export type Backdrop = {
   place(layer: MarkLayer, x: number, y: number): Point
   paint(context: CanvasRenderingContext2D): void
   over?: ComponentChildren
 }
-export type Sight = { size: Size; lens: Lens; palette: Palette; zone: string; shown: MarkLayer[] }
+export type RenderView = { size: Size; transform: ViewTransform; palette: Palette; zone: string; shown: MarkLayer[] }
 
-/** Distances of a shape's corners from its centre, clockwise from the top, and the part of a turn by which it is rotated. */
+/** The distances of a shape's corners from its centre, clockwise from the top, and its rotation as a fraction of a turn. */
 const rays = [1, 0.2, 1, 0.2, 1, 0.2, 1, 0.2]
 const polygons: Record<string, [number[], number]> = {
   square: [[1.3, 1.3, 1.3, 1.3], 1 / 8],
@@ -29,12 +29,12 @@ const polygons: Record<string, [number[], number]> = {
   x: [rays, 1 / 8],
 }
 
-function paintMark(context: CanvasRenderingContext2D, { x, y, width, colour }: Spot, layer: MarkLayer) {
-  const [corners, turn] = polygons[layer.shape] ?? [[], 0]
+function paintMark(context: CanvasRenderingContext2D, { x, y, width, colour }: HitTarget, layer: MarkLayer) {
+  const [corners, rotation] = polygons[layer.shape] ?? [[], 0]
   context.beginPath()
   if (!corners.length) context.arc(x, y, width / 2, 0, 2 * Math.PI)
   corners.forEach((far, i) => {
-    const angle = (turn + i / corners.length) * 2 * Math.PI
+    const angle = (rotation + i / corners.length) * 2 * Math.PI
     context.lineTo(x + (Math.sin(angle) * far * width) / 2, y - (Math.cos(angle) * far * width) / 2)
   })
   context.closePath()
@@ -50,7 +50,7 @@ function paintMark(context: CanvasRenderingContext2D, { x, y, width, colour }: S
   context.globalAlpha = 1
 }
 
-type Mark = Spot & { label: string | undefined }
+type Mark = HitTarget & { label: string | undefined }
 
 function paintLine(context: CanvasRenderingContext2D, marks: Mark[], layer: MarkLayer) {
   context.save()
@@ -77,7 +77,7 @@ function paintLayer(context: CanvasRenderingContext2D, marks: Mark[], layer: Mar
   for (const { label, x, y, width } of marks) if (label) context.fillText(label, x + width / 2 + 3, y)
 }
 
-function Painted({ size, paint }: { size: Size; paint(context: CanvasRenderingContext2D): void }): JSX.Element {
+function PaintedCanvas({ size, paint }: { size: Size; paint(context: CanvasRenderingContext2D): void }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null)
   useLayoutEffect(() => {
     const context = canvas.current && prepare(canvas.current, size)
@@ -89,14 +89,14 @@ function Painted({ size, paint }: { size: Size; paint(context: CanvasRenderingCo
   return <canvas ref={canvas} />
 }
 
-function sceneOf(layers: MarkLayer[], ground: Ground, { size, palette, shown }: Sight): Scene {
+function sceneOf(layers: MarkLayer[], backdrop: Backdrop, { size, palette, shown }: RenderView): Scene {
   let rows = 0
   const marks = layers.map((layer, group) => {
     const first = rows
     rows += layer.x.length
     return (shown.includes(layer) ? layer.x : [])
       .map((along, i): Mark => {
-        const { x, y } = ground.place(layer, along!, layer.y[i]!)
+        const { x, y } = backdrop.place(layer, along!, layer.y[i]!)
         const width = layer.sizes[i]!
         return {
           x,
@@ -116,37 +116,37 @@ function sceneOf(layers: MarkLayer[], ground: Ground, { size, palette, shown }: 
   const paint = (context: CanvasRenderingContext2D) => {
     context.font = axisFont(palette)
     context.textBaseline = 'middle'
-    ground.paint(context)
+    backdrop.paint(context)
     layers.forEach((layer, i) => paintLayer(context, marks[i]!, layer, palette))
   }
   return {
-    spots: marks.flat(),
+    hitTargets: marks.flat(),
     drawing: (
       <>
-        <Painted size={size} paint={paint} />
-        {ground.over}
+        <PaintedCanvas size={size} paint={paint} />
+        {backdrop.over}
       </>
     ),
   }
 }
 
-type Layered = { layers: MarkLayer[]; data: TableBody; showZoom?: boolean }
+type LayeredBody = { layers: MarkLayer[]; data: TableBody; showZoom?: boolean }
 
-export function Marks<Body extends Layered>({
+export function Marks<Body extends LayeredBody>({
   body,
   legend,
-  ground,
+  backdrop,
   ...named
-}: Named & { body: Body; legend: LegendOptions; ground(body: Body, sight: Sight): Ground }): JSX.Element {
+}: PanelIdentity & { body: Body; legend: LegendOptions; backdrop(body: Body, view: RenderView): Backdrop }): JSX.Element {
   const environment = usePanels()
   const [palette, zone] = [environment.palette.value, environment.zone.value]
   const outer = useRef<HTMLDivElement>(null)
   const space = useSize(outer)
   const { off, ...choice } = useShownSeries(body.layers)
   const scene = useCallback(
-    (size: Size, lens: Lens) => {
-      const sight = { size, lens, palette, zone, shown: body.layers.filter((layer) => !off.has(layer.name)) }
-      return sceneOf(body.layers, ground(body, sight), sight)
+    (size: Size, transform: ViewTransform) => {
+      const view = { size, transform, palette, zone, shown: body.layers.filter((layer) => !off.has(layer.name)) }
+      return sceneOf(body.layers, backdrop(body, view), view)
     },
     [body, off, palette, zone],
   )

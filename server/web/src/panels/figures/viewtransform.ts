@@ -1,27 +1,33 @@
-// What part of a figure is in sight, and what stands where in it.
+// The zoom and pan transform of a figure, and hit testing.
 import type { Size } from '../size'
 
 export type Point = { x: number; y: number }
 
-/** What stood at p before any zoom or drag stands at p × scale + (x, y). */
-export type Lens = Point & { scale: number }
-export const plainLens: Lens = { x: 0, y: 0, scale: 1 }
+/** Maps a point p to p × scale + (x, y). */
+export type ViewTransform = Point & { scale: number }
+export const IDENTITY_TRANSFORM: ViewTransform = { x: 0, y: 0, scale: 1 }
 
-/** Something that can be pointed at: its centre and size in px, and its row in the figure's table. */
-export type Spot = Point & Size & { row: number; group: number; title: string; colour: string; quiet?: boolean }
+/** A hover target: its centre and size in px, and its row in the figure's table. */
+export type HitTarget = Point & Size & { row: number; group: number; title: string; colour: string; quiet?: boolean }
 
-export const through = (lens: Lens, { x, y }: Point): Point => ({ x: x * lens.scale + lens.x, y: y * lens.scale + lens.y })
-export const chained = (first: Lens, second: Lens): Lens => ({ ...through(second, first), scale: first.scale * second.scale })
-export const moved = (lens: Lens, x: number, y: number): Lens => chained(lens, { x, y, scale: 1 })
+export const applyTransform = (transform: ViewTransform, { x, y }: Point): Point => ({
+  x: x * transform.scale + transform.x,
+  y: y * transform.scale + transform.y,
+})
+export const composeTransforms = (first: ViewTransform, second: ViewTransform): ViewTransform => ({
+  ...applyTransform(second, first),
+  scale: first.scale * second.scale,
+})
+export const panBy = (transform: ViewTransform, x: number, y: number): ViewTransform => composeTransforms(transform, { x, y, scale: 1 })
 export const centreOf = (size: Size): Point => ({ x: size.width / 2, y: size.height / 2 })
 export const isInside = ({ x, y }: Point, size: Size) => x >= 0 && y >= 0 && x <= size.width && y <= size.height
 
-export function zoomed(lens: Lens, factor: number, around: Point): Lens {
-  const scale = Math.min(2 ** 14, Math.max(2 ** -14, lens.scale * factor)) / lens.scale
-  return chained(lens, { x: around.x * (1 - scale), y: around.y * (1 - scale), scale })
+export function zoomAt(transform: ViewTransform, factor: number, around: Point): ViewTransform {
+  const scale = Math.min(2 ** 14, Math.max(2 ** -14, transform.scale * factor)) / transform.scale
+  return composeTransforms(transform, { x: around.x * (1 - scale), y: around.y * (1 - scale), scale })
 }
 
-export const centredOn = (point: Point, scale: number, size: Size): Lens => ({
+export const centreOn = (point: Point, scale: number, size: Size): ViewTransform => ({
   x: size.width / 2 - point.x * scale,
   y: size.height / 2 - point.y * scale,
   scale,
@@ -31,25 +37,26 @@ export function extentOf(values: number[]): [number, number] {
   return [values.reduce((a, b) => Math.min(a, b), Infinity), values.reduce((a, b) => Math.max(a, b), -Infinity)]
 }
 
-/** Shows all points within a share of the room, at most `most` times enlarged. */
-export function fitted(points: Point[], size: Size, share: number, most: number): Lens {
+/** Fits all points into the given share of the area, with a scale of at most `max`. */
+export function fitPoints(points: Point[], size: Size, share: number, max: number): ViewTransform {
   const [[left, right], [top, bottom]] = [extentOf(points.map(({ x }) => x)), extentOf(points.map(({ y }) => y))]
-  return centredOn(
+  return centreOn(
     { x: (left + right) / 2, y: (top + bottom) / 2 },
-    Math.min(most, (share * size.width) / (right - left), (share * size.height) / (bottom - top)),
+    Math.min(max, (share * size.width) / (right - left), (share * size.height) / (bottom - top)),
     size,
   )
 }
 
-const reach = 12
+const HIT_RADIUS_PX = 12
 
-/** The spot under or near a point; of several the smallest, which would else be out of reach. */
-export function spotAt(spots: Spot[], { x, y }: Point): Spot | undefined {
-  let found: Spot | undefined
-  let least = reach
-  for (const spot of spots) {
-    const away = Math.hypot(Math.max(0, Math.abs(x - spot.x) - spot.width / 2), Math.max(0, Math.abs(y - spot.y) - spot.height / 2))
-    if (!spot.quiet && (away < least || (away === least && found && spot.width <= found.width))) [found, least] = [spot, away]
+/** The target at or near a point. If there are several, the smallest wins, because it would otherwise be unreachable. */
+export function hitTargetAt(hitTargets: HitTarget[], { x, y }: Point): HitTarget | undefined {
+  let found: HitTarget | undefined
+  let nearest = HIT_RADIUS_PX
+  for (const hit of hitTargets) {
+    const distance = Math.hypot(Math.max(0, Math.abs(x - hit.x) - hit.width / 2), Math.max(0, Math.abs(y - hit.y) - hit.height / 2))
+    if (!hit.quiet && (distance < nearest || (distance === nearest && found && hit.width <= found.width)))
+      [found, nearest] = [hit, distance]
   }
   return found
 }

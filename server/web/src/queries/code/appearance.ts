@@ -1,17 +1,17 @@
-// Colours by tokens and not by a grammar: with variables in it, a query is of no grammar until they are replaced.
+// Highlights by token instead of by grammar, because a query with variables does not parse until they are replaced.
 import type { Extension } from '@codemirror/state'
 import { Decoration, EditorView, MatchDecorator, ViewPlugin } from '@codemirror/view'
-import type { CodeLanguage } from '../codefield'
+import type { CodeLanguage } from './codeprops'
 import { LOG_STAGES } from '../languages/loki'
 import { SQL_WORDS } from '../languages/sql'
 
 const KINDS = ['comment', 'string', 'keyword', 'function', 'number']
 const MARKS = KINDS.map((kind) => Decoration.mark({ class: kind }))
 
-const OF_METRICS = 'by without on ignoring group_left group_right and or unless offset bool'
+const PROMQL_KEYWORDS = 'by without on ignoring group_left group_right and or unless offset bool'
 const SYNTAX: Partial<Record<CodeLanguage, { comment: string; keywords: string }>> = {
-  promql: { comment: '#', keywords: OF_METRICS },
-  logql: { comment: '#', keywords: `${OF_METRICS} ${LOG_STAGES}` },
+  promql: { comment: '#', keywords: PROMQL_KEYWORDS },
+  logql: { comment: '#', keywords: `${PROMQL_KEYWORDS} ${LOG_STAGES}` },
   sql: { comment: '--', keywords: SQL_WORDS },
   json: { comment: '//', keywords: 'true false null' },
 }

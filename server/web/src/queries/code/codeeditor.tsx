@@ -1,11 +1,11 @@
-// CodeMirror in a shadow root: there it brings its styles as a constructed sheet, which the content security policy allows.
+// CodeMirror runs in a shadow root, where it uses a constructed style sheet that the content security policy allows.
 import { acceptCompletion, closeBrackets, closeBracketsKeymap, closeCompletion } from '@codemirror/autocomplete'
 import { history, historyKeymap, insertNewlineKeepIndent, cursorDocEnd, cursorDocStart, selectAll } from '@codemirror/commands'
 import { Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import type { JSX } from 'preact'
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks'
-import { CodeVocabulary, runsQuery, type CodeProps } from '../codefield'
+import { CodeVocabulary, runsQuery, type CodeProps } from './codeprops'
 import { appearance } from './appearance'
 import { completion } from './completion'
 
@@ -13,16 +13,16 @@ const KEYS = keymap.of([
   ...closeBracketsKeymap,
   ...historyKeymap,
   { key: 'Enter', run: insertNewlineKeepIndent },
-  // The browser knows only the lines of a long text that are drawn.
+  // The browser's own Select All covers only the rendered lines of a long text.
   { key: 'Mod-a', run: selectAll },
   { key: 'Mod-Home', run: cursorDocStart },
   { key: 'Mod-End', run: cursorDocEnd },
-  // Without a list of completions, Tab leaves the field.
+  // Without an open completion list, Tab leaves the field.
   { key: 'Tab', run: acceptCompletion },
   ...['Mod-Enter', 'Shift-Enter'].map((key) => ({ key, run: closeCompletion, preventDefault: true })),
 ])
 
-/** Typing over coloured text, Chromium would keep the colour in a style attribute, which the content security policy refuses. */
+/** When typing over highlighted text, Chromium would keep the colour in a style attribute, which the content security policy blocks. */
 const REPLACES_SELECTION = EditorView.domEventHandlers({
   beforeinput: ({ inputType, data }, view) => {
     const { from, to } = view.state.selection.main
@@ -33,12 +33,12 @@ const REPLACES_SELECTION = EditorView.domEventHandlers({
   },
 })
 
-/** Outside the shadow root nobody sees that this is typing, and would take letters for shortcuts. */
-function keepTyping(event: KeyboardEvent): void {
+/** Handlers outside the shadow root cannot see that the target is editable, and would treat letters as shortcuts. */
+function stopShortcutKeys(event: KeyboardEvent): void {
   if (!event.ctrlKey && !event.metaKey && !runsQuery(event) && event.key !== 'Tab') event.stopPropagation()
 }
 
-/** With `cursor`, it takes the focus and goes on there. */
+/** With `cursor`, the editor takes the focus and puts the cursor at that position. */
 export default function CodeEditor({
   language,
   label,
@@ -70,7 +70,7 @@ export default function CodeEditor({
       }),
     ]
     const view = new EditorView({ root, parent: root, doc: value, selection: { anchor: cursor ?? 0 }, extensions })
-    view.dom.addEventListener('keydown', keepTyping)
+    view.dom.addEventListener('keydown', stopShortcutKeys)
     if (cursor !== undefined) view.focus()
     editor.current = view
     return () => view.destroy()

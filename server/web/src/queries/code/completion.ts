@@ -1,9 +1,9 @@
-// By its file: the package's front door brings a linter and an HTTP client of 17 kB, and the linter knows no variables.
+// Imported by file path: the package's entry point adds a linter and an HTTP client (17 kB), and the linter does not support variables.
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
 import type { Extension } from '@codemirror/state'
 import { LanguageType, promQLLanguage, type PrometheusClient } from '@prometheus-io/codemirror-promql'
 import { HybridComplete } from '@prometheus-io/codemirror-promql/dist/esm/complete/hybrid'
-import type { CodeLanguage, Vocabulary } from '../codefield'
+import type { CodeLanguage, Vocabulary } from './codeprops'
 import { labelValues, METRIC, metricMetadata } from '../labels'
 import type { Source } from '../sources'
 
@@ -16,7 +16,10 @@ const clientOf = (source: Source): PrometheusClient => ({
   flags: () => Promise.resolve({}),
 })
 
-const offering = (from: number, words: string[]): CompletionResult => ({ from, options: [...new Set(words)].map((label) => ({ label })) })
+const completionSource = (from: number, words: string[]): CompletionResult => ({
+  from,
+  options: [...new Set(words)].map((label) => ({ label })),
+})
 
 async function complete(
   context: CompletionContext,
@@ -24,13 +27,13 @@ async function complete(
   { source, variables = [], words }: Vocabulary,
 ): Promise<CompletionResult | null> {
   const variable = context.matchBefore(/\$\w*/)
-  if (variable) return offering(variable.from, variables)
-  // The query may be finished, and Tab or Enter would add what nobody asked for.
+  if (variable) return completionSource(variable.from, variables)
+  // The query may be complete, and Tab or Enter would insert an unwanted completion.
   if (!context.explicit && context.matchBefore(/[)\]}]\s*|(?<![\w.])\d+/)) return null
   if (language === 'promql') return new HybridComplete(source && clientOf(source)).promQL(context)
   if (!words || !(context.explicit || context.matchBefore(/[\w.{[]|[=~]"|\| /))) return null
   const word = context.matchBefore(language === 'logql' ? /(?<=[=~]")[^"]*|\w*/ : /[\w@-]*/)
-  return offering(word?.from ?? context.pos, await words(context.state.sliceDoc(0, context.pos), context.state.sliceDoc()))
+  return completionSource(word?.from ?? context.pos, await words(context.state.sliceDoc(0, context.pos), context.state.sliceDoc()))
 }
 
 export const completion = (language: CodeLanguage, vocabulary: () => Vocabulary): Extension => [

@@ -1,4 +1,4 @@
-/** Moves the focus among the buttons of a grid with the arrow keys, Home and End, by where the buttons are drawn. */
+/** Moves the focus between the buttons of a grid with the arrow keys, Home and End, based on their rendered positions. */
 export function moveByArrows(event: KeyboardEvent, selector: string): void {
   const cells = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(selector)]
   const at = cells.indexOf(event.target as HTMLElement)

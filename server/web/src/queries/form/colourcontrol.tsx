@@ -18,7 +18,7 @@ function Swatches({ chosen, onPick, onCustom }: SwatchesProps): JSX.Element {
   const palette = pagePalette.value
   const stop = NAMES.includes(chosen) ? chosen : NAMES[0]
   const grid = useRef<HTMLDivElement>(null)
-  // After the popover around it is shown.
+  // Wait until the enclosing popover is shown.
   useLayoutEffect(() => queueMicrotask(() => grid.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus()), [])
   return (
     <>
@@ -53,11 +53,11 @@ function Swatches({ chosen, onPick, onCustom }: SwatchesProps): JSX.Element {
   )
 }
 
-/** A name of the palette, which follows the theme, or any colour. */
+/** Selects a named palette colour, which follows the theme, or a custom colour. */
 export function ColourControl({ setting, label, value, onValue }: ControlProps): JSX.Element {
   const [isOpen, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
-  const chosen = textAt(value ?? setting.usual)
+  const chosen = textAt(value ?? setting.defaultValue)
   const pick = (name: string | undefined): void => {
     button.current?.focus()
     setOpen(false)

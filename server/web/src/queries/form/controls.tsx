@@ -1,9 +1,10 @@
-// The fields of settings that hold one value.
+// Controls for single-value settings.
 import type { JSX } from 'preact'
 import { useId, useState } from 'preact/hooks'
 import { listAt, textAt, type Json } from '../../editor/json'
 import { ListField, ParsedField, PickField, plainChoices } from '../../pages/alerting/forms/fields'
-import { Choice, type ChoiceProps } from '../../ui/choice'
+import type { ChoiceProps } from '../../ui/choiceprops'
+import { Choice } from '../../ui/choice'
 import { Check, Field, TextField } from '../../ui/field'
 import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
@@ -18,17 +19,17 @@ export type ControlProps = {
   label: string
   owner: Json
   value: Json | undefined
-  /** `typedAt` is given while a value is being typed or dragged: such changes are undone as one. */
+  /** `typedAt` is set while a value is being typed or dragged. Such changes form one undo step. */
   onValue: (value: Json | undefined, typedAt?: string) => void
 }
 
-const MOST_SUGGESTED = 200
+const MAX_SUGGESTED = 200
 
-/** Says what it is, so that it is not taken for a value. */
-function placeholderOf({ hint, example, usual }: Setting): string {
+/** The placeholder is labelled, so that it is not mistaken for a value. */
+function placeholderOf({ hint, example, defaultValue }: Setting): string {
   if (hint) return t(hint)
   if (example) return t('query.example', example)
-  return textAt(usual) && t('query.default', textAt(usual))
+  return textAt(defaultValue) && t('query.default', textAt(defaultValue))
 }
 
 export function TextControl({ setting, label, owner, value, onValue }: ControlProps): JSX.Element {
@@ -36,7 +37,7 @@ export function TextControl({ setting, label, owner, value, onValue }: ControlPr
   const [isInUse, setInUse] = useState(false)
   const typed = textAt(value)
   const fitting = useSuggestions(setting.topic, owner, isInUse).filter((one) => one.toLowerCase().includes(typed.toLowerCase()))
-  // An element of a list keeps its place.
+  // A cleared array element keeps its index.
   const emptied = /(^|\.)\d+$/.test(setting.path) ? '' : undefined
   return (
     <>
@@ -53,7 +54,7 @@ export function TextControl({ setting, label, owner, value, onValue }: ControlPr
       />
       {setting.topic && (
         <datalist id={id}>
-          {fitting.slice(0, MOST_SUGGESTED).map((one) => (
+          {fitting.slice(0, MAX_SUGGESTED).map((one) => (
             <option key={one} value={one} />
           ))}
         </datalist>
@@ -73,10 +74,10 @@ export const CodeControl = ({ setting, label, value, onValue }: ControlProps): J
 )
 
 export function NumberControl({ setting, label, value, onValue }: ControlProps): JSX.Element {
-  const [least, most] = setting.bounds ?? [-Number.MAX_VALUE, Number.MAX_VALUE]
+  const [min, max] = setting.bounds ?? [-Number.MAX_VALUE, Number.MAX_VALUE]
   const parse = (typed: string): Json | undefined => {
     const read = parseNumber(typed) ?? NaN
-    return typed === '' ? null : read >= least && read <= most ? read : undefined
+    return typed === '' ? null : read >= min && read <= max ? read : undefined
   }
   return (
     <ParsedField<Json>
@@ -85,40 +86,40 @@ export function NumberControl({ setting, label, value, onValue }: ControlProps):
       show={(shown) => textAt(shown)}
       parse={parse}
       placeholder={placeholderOf(setting)}
-      expected={setting.bounds ? t('option.boundsExpected', least, most) : t('option.numberExpected')}
+      expected={setting.bounds ? t('option.boundsExpected', min, max) : t('option.numberExpected')}
       onValue={(next) => onValue(next ?? undefined, '')}
     />
   )
 }
 
 export const FlagControl = ({ setting, label, value, onValue }: ControlProps): JSX.Element => (
-  <Check label={label} checked={Boolean(value ?? setting.usual)} onChecked={onValue} />
+  <Check label={label} checked={Boolean(value ?? setting.defaultValue)} onChecked={onValue} />
 )
 
-const optionsOf = ({ alternatives = [] }: Setting): ChoiceProps['options'] =>
-  alternatives.map(([value, word]) => ({ value: String(value), text: word ? t(word) : String(value) }))
+const optionsOf = ({ options = [] }: Setting): ChoiceProps['options'] =>
+  options.map(([value, word]) => ({ value: String(value), text: word ? t(word) : String(value) }))
 
 export function ChoiceControl({ setting, label, owner, value, onValue }: ControlProps): JSX.Element {
   const suggested = useSuggestions(setting.topic, owner, true)
-  const stored = (chosen: string): Json => setting.alternatives?.find(([one]) => String(one) === chosen)?.[0] ?? chosen
+  const stored = (chosen: string): Json => setting.options?.find(([one]) => String(one) === chosen)?.[0] ?? chosen
   if (setting.groups) {
     const options = setting.groups.flatMap(([heading, values]) => values.map((one) => ({ value: one, text: one, hint: t(heading) })))
     return (
-      <SearchedField label={label} options={options} selected={value ? [textAt(value)] : []} onSelect={([chosen]) => onValue(chosen)} />
+      <SearchableSelect label={label} options={options} selected={value ? [textAt(value)] : []} onSelect={([chosen]) => onValue(chosen)} />
     )
   }
   return (
     <PickField
       label={label}
-      value={textAt(value ?? setting.usual)}
+      value={textAt(value ?? setting.defaultValue)}
       options={[...optionsOf(setting), ...plainChoices(suggested)]}
       onValue={(chosen) => onValue(chosen === '' ? undefined : stored(chosen))}
     />
   )
 }
 
-/** A long list with a search, as a field. What is stored is offered also where the list lacks it. */
-export function SearchedField({ options, ...rest }: Omit<ChoiceProps, 'trigger'>): JSX.Element {
+/** A searchable select for long lists. The stored value is offered even if it is not in the list. */
+export function SearchableSelect({ options, ...rest }: Omit<ChoiceProps, 'trigger'>): JSX.Element {
   const known = new Map(options.map((one) => [one.value, one.text]))
   return (
     <Field label={rest.label}>
@@ -140,10 +141,10 @@ export function SearchedField({ options, ...rest }: Omit<ChoiceProps, 'trigger'>
   )
 }
 
-export function SeveralControl({ setting, label, owner, value, onValue }: ControlProps): JSX.Element {
+export function MultiSelectControl({ setting, label, owner, value, onValue }: ControlProps): JSX.Element {
   const suggested = useSuggestions(setting.topic, owner, true)
-  const selected = listAt(value ?? setting.usual).map((one) => textAt(one))
-  if (!setting.topic && !setting.alternatives)
+  const selected = listAt(value ?? setting.defaultValue).map((one) => textAt(one))
+  if (!setting.topic && !setting.options)
     return (
       <ListField
         label={label}
@@ -153,7 +154,7 @@ export function SeveralControl({ setting, label, owner, value, onValue }: Contro
       />
     )
   return (
-    <SearchedField
+    <SearchableSelect
       multi
       label={label}
       options={[...optionsOf(setting), ...plainChoices(suggested)]}

@@ -7,14 +7,14 @@ import { toast } from '../../ui/toast'
 import { CodeControl, type ControlProps } from './controls'
 
 /** The text is stored in the dashboard and sent with each query. */
-const MOST_MIB = 1
+const MAX_MIB = 1
 
 export function FileControl(props: ControlProps): JSX.Element {
   const [loaded, setLoaded] = useState(0)
   const load = async (chosen: File | undefined): Promise<void> => {
     if (!chosen) return
     setLoaded(loaded + 1)
-    if (chosen.size > MOST_MIB * 2 ** 20) return toast(t('query.fileTooLarge', chosen.name, MOST_MIB), { state: 'warning' })
+    if (chosen.size > MAX_MIB * 2 ** 20) return toast(t('query.fileTooLarge', chosen.name, MAX_MIB), { state: 'warning' })
     const text = fileText(new Uint8Array(await chosen.arrayBuffer()))
     if (text === undefined) toast(t('import.encoding'), { state: 'warning' })
     else props.onValue(text)

@@ -1,7 +1,7 @@
 import { t } from '../../ui/i18n'
 import { toast } from '../../ui/toast'
 
-/** Whether a field within `area` has a value that cannot be used. The first one then gets the focus, and a message names it. */
+/** Whether a field in `area` is invalid. If so, focuses the first one and shows a message that names it. */
 export function reportInvalidField(area: Element | null | undefined): boolean {
   const field = area?.querySelector<HTMLElement>('[aria-invalid="true"]')
   if (!field) return false

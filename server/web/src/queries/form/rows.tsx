@@ -1,8 +1,8 @@
-// What every list of an editor has: rows that are added, moved and removed, and a focus that follows.
+// Shared list behaviour for editors: adding, moving and removing rows, with focus handling.
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { moved } from '../../editor/json'
-import { track } from '../../editor/pointerdrag'
+import { moveItem } from '../../editor/json'
+import { trackPointer } from '../../editor/pointerdrag'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
 import { Icon } from '../../ui/icon'
@@ -11,7 +11,7 @@ import gripIcon from 'icon:grip-vertical'
 import xIcon from 'icon:x'
 
 export type Rows<Item> = {
-  /** For the element whose children of the class `listed` are the rows; the focus falls back on its last `.adds`. */
+  /** A ref for the element whose `.listed` children are the rows. The focus falls back to its last `.adds` element. */
   box: { current: HTMLDivElement | null }
   add: (item: Item, at?: number) => void
   remove: (at: number) => void
@@ -37,11 +37,11 @@ export function useRows<Item>(items: Item[], onItems: (items: Item[]) => void): 
     count: items.length,
     add: (item, at = items.length) => change(items.toSpliced(at, 0, item), () => inRow(at, 'input, select, .input') ?? inRow(at, 'button')),
     remove: (at) => change(items.toSpliced(at, 1), () => [...(box.current?.querySelectorAll<HTMLElement>('.adds') ?? [])].at(-1)),
-    move: (from, to) => change(moved(items, from, to), () => inRow(to, to < from ? '.moves-up' : '.moves-down')),
+    move: (from, to) => change(moveItem(items, from, to), () => inRow(to, to < from ? '.moves-up' : '.moves-down')),
   }
 }
 
-type ActProps<Item> = { rows: Rows<Item>; at: number; name: string }
+type ActionProps<Item> = { rows: Rows<Item>; at: number; name: string }
 
 function dragRow<Item>(rows: Rows<Item>, from: number, down: PointerEvent): void {
   const all = [...(rows.box.current?.querySelectorAll<HTMLElement>(':scope > .listed') ?? [])]
@@ -56,14 +56,14 @@ function dragRow<Item>(rows: Rows<Item>, from: number, down: PointerEvent): void
     all[from]?.setAttribute('data-drag', 'held')
     all[to]?.scrollIntoView({ block: 'nearest' })
   }
-  track(down, follow, (at) => {
+  trackPointer(down, follow, (at) => {
     for (const row of all) delete row.dataset['drag']
     if (at && to !== from) rows.move(from, to)
   })
 }
 
-/** For the pointer only; the keyboard has `MoveButtons`. */
-export function DragHandle<Item>({ rows, at }: Omit<ActProps<Item>, 'name'>): JSX.Element | null {
+/** For the pointer only. Keyboard users have `MoveButtons`. */
+export function DragHandle<Item>({ rows, at }: Omit<ActionProps<Item>, 'name'>): JSX.Element | null {
   if (rows.count < 2) return null
   return (
     <span class="drag-handle" title={t('option.dragToReorder')} onPointerDown={(event) => event.button === 0 && dragRow(rows, at, event)}>
@@ -72,7 +72,7 @@ export function DragHandle<Item>({ rows, at }: Omit<ActProps<Item>, 'name'>): JS
   )
 }
 
-export function MoveButtons<Item>({ rows, at, name }: ActProps<Item>): JSX.Element | null {
+export function MoveButtons<Item>({ rows, at, name }: ActionProps<Item>): JSX.Element | null {
   if (rows.count < 2) return null
   return (
     <>
@@ -98,6 +98,6 @@ export function MoveButtons<Item>({ rows, at, name }: ActProps<Item>): JSX.Eleme
   )
 }
 
-export function RemoveButton<Item>({ rows, at, name }: ActProps<Item>): JSX.Element {
+export function RemoveButton<Item>({ rows, at, name }: ActionProps<Item>): JSX.Element {
   return <Button kind="ghost" small icon={xIcon} name={t('option.remove', name)} onClick={() => rows.remove(at)} />
 }

@@ -1,16 +1,16 @@
 import type { ComponentType, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { record, unknown } from '../../api/decode'
-import { isSame, listAt, textAt, valueAt, type Json, type JsonObject } from '../../editor/json'
+import { isDeepEqual, listAt, textAt, valueAt, type Json, type JsonObject } from '../../editor/json'
 import { JsonField } from '../../pages/alerting/forms/fields'
 import { Button } from '../../ui/button'
 import { t } from '../../ui/i18n'
 import { later } from '../../ui/later'
 import { ColourControl } from './colourcontrol'
-import { ChoiceControl, CodeControl, FlagControl, NumberControl, SeveralControl, TextControl, type ControlProps } from './controls'
+import { ChoiceControl, CodeControl, FlagControl, NumberControl, MultiSelectControl, TextControl, type ControlProps } from './controls'
 import { FileControl } from './filecontrol'
 import { DragHandle, MoveButtons, RemoveButton, useRows } from './rows'
-import { isChanged, isOffered, shownValue, withShown, type Setting } from './setting'
+import { isChanged, isVisible, shownValue, withShown, type Setting } from './setting'
 import plusIcon from 'icon:plus'
 import resetIcon from 'icon:rotate-ccw'
 import './form.css'
@@ -19,15 +19,15 @@ const FIRST_ROWS = 100
 
 function ListControl({ setting, label, value, onValue }: ControlProps): JSX.Element {
   const { add, order, items = [] } = setting
-  const elements = listAt(value ?? setting.usual)
+  const elements = listAt(value ?? setting.defaultValue)
   const rows = useRows(elements, onValue)
   const [shown, setShown] = useState(FIRST_ROWS)
-  // Not while a number is typed: its row would jump.
+  // Sort on blur, because a row would jump while its number is being typed.
   const sortWhenLeft = (event: FocusEvent): void => {
     if (typeof order !== 'object' || rows.box.current?.contains(event.relatedTarget as Node | null)) return
     const rank = (element: Json): number => Number(valueAt(element, order.by) ?? -Number.MAX_VALUE)
     const sorted = elements.toSorted((a, b) => rank(a) - rank(b))
-    if (!isSame(sorted, elements)) onValue(sorted)
+    if (!isDeepEqual(sorted, elements)) onValue(sorted)
   }
   return (
     <div ref={rows.box} class="setting-list" role="group" aria-label={label} onFocusOut={sortWhenLeft}>
@@ -37,7 +37,7 @@ function ListControl({ setting, label, value, onValue }: ControlProps): JSX.Elem
         return (
           <div key={at} class="listed" role="group" aria-label={name}>
             {order === 'manual' && <DragHandle rows={rows} at={at} />}
-            {setting.badge && <span class="listed-acts mono">{textAt(element, setting.badge)}</span>}
+            {setting.badge && <span class="listed-actions mono">{textAt(element, setting.badge)}</span>}
             {!add && (
               <b class="clip" title={name}>
                 {name}
@@ -48,7 +48,7 @@ function ListControl({ setting, label, value, onValue }: ControlProps): JSX.Elem
               value={element}
               onValue={(next, typedAt) => onValue(elements.with(at, next), typedAt && `${at}.${typedAt}`)}
             />
-            <span class="listed-acts">
+            <span class="listed-actions">
               {order === 'manual' && <MoveButtons rows={rows} at={at} name={name} />}
               {add && <RemoveButton rows={rows} at={at} name={name} />}
             </span>
@@ -65,7 +65,7 @@ function ListControl({ setting, label, value, onValue }: ControlProps): JSX.Elem
 }
 
 const useUnitControl = later(() => import('./unitcontrol'))
-function LateUnitControl(props: ControlProps): JSX.Element {
+function LazyUnitControl(props: ControlProps): JSX.Element {
   const Control = useUnitControl(true) ?? TextControl
   return <Control {...props} />
 }
@@ -76,17 +76,17 @@ const CONTROLS: Record<Setting['kind'], ComponentType<ControlProps>> = {
   numeric: NumberControl,
   flag: FlagControl,
   choice: ChoiceControl,
-  several: SeveralControl,
+  several: MultiSelectControl,
   colour: ColourControl,
-  unit: LateUnitControl,
+  unit: LazyUnitControl,
   file: FileControl,
   list: ListControl,
 }
 
-/** A JSON value under edit. `typedAt` names the member while it is being typed. */
+/** A JSON value being edited. `typedAt` is the path of the field while it is being typed. */
 export type Editing<Value = JsonObject> = { value: Value; onValue: (value: Value, typedAt?: string) => void }
 
-/** The form of these settings. With `resets`, what differs from the usual is marked, and the mark takes it back. */
+/** Renders a form for the settings. With `resets`, values that differ from the default get a marker that resets them. */
 export function SettingFields<Owner extends Json>({
   settings,
   value: owner,
@@ -96,7 +96,7 @@ export function SettingFields<Owner extends Json>({
   return (
     <div class="setting-fields">
       {settings
-        .filter((setting) => isOffered(setting, owner))
+        .filter((setting) => isVisible(setting, owner))
         .map((setting) => {
           const [Control, label] = [CONTROLS[setting.kind], t(setting.label)]
           const change: ControlProps['onValue'] = (next, typedAt) =>
@@ -124,7 +124,7 @@ export function SettingFields<Owner extends Json>({
   )
 }
 
-/** For members that no form has. */
+/** Edits fields that no form covers. */
 export const ObjectField = ({ value, onValue }: Editing): JSX.Element => (
   <JsonField<Record<string, unknown>>
     label={t('option.asJson')}

@@ -2,12 +2,12 @@ import { createContext } from 'preact'
 import { useContext, useEffect, useState } from 'preact/hooks'
 import type { Json } from '../../editor/json'
 
-/** Values worth offering for a topic. `owner` is the object that the field belongs to. */
+/** Returns suggested values for a topic. `owner` is the object that contains the field. */
 export type Suggest = (topic: string, owner: Json) => string[] | Promise<string[]>
 
 export const Suggestions = createContext<Suggest>(() => [])
 
-/** Asks only while the field is in use. */
+/** Requests suggestions only while the field is in use. */
 export function useSuggestions(topic: string | undefined, owner: Json, isInUse: boolean): string[] {
   const suggest = useContext(Suggestions)
   const [found, setFound] = useState<string[]>([])

@@ -5,7 +5,7 @@ import { influxText } from './influx'
 import { sqlText } from './sql'
 
 describe('the SQL builder', () => {
-  it('asks for a sample of a table that was just chosen', () => {
+  it('queries a sample of a newly selected table', () => {
     expect(sqlText({ table: 'cpu' }, { type: 'postgres', uid: '' })).toBe('SELECT *\nFROM "cpu"\nLIMIT 100')
   })
   it('aggregates over time', () => {
@@ -32,32 +32,32 @@ describe('the SQL builder', () => {
       { columns: [column('load', 'AVG')], orderBy: { property: { name: 'load' } } },
       'SELECT "host", AVG("load") FROM "cpu" GROUP BY "host" ORDER BY AVG("load")',
     ],
-  ])('groups by all that it selects without an aggregation, or not at all: %j', (sql, expected) => {
+  ])('groups by all non-aggregated columns, or not at all: %j', (sql, expected) => {
     const query = { table: 'cpu', sql: { ...sql, groupBy: [{ property: { name: 'host' } }] } }
     expect(sqlText(query, { type: 'postgres', uid: '' }).replaceAll('\n', ' ')).toBe(expected)
   })
   it.each([
     ['postgres', 'SELECT *\nFROM "a""`b"\nWHERE "c" = \'it\'\'s\\\''],
     ['mysql', "SELECT *\nFROM `a\"``b`\nWHERE `c` = 'it''s\\\\'"],
-  ])('keeps names and values text for %s', (type, expected) => {
+  ])('quotes names and values for %s', (type, expected) => {
     expect(sqlText({ table: 'a"`b', sql: { filters: [{ column: 'c', value: "it's\\" }] } }, { type, uid: '' })).toBe(expected)
   })
 })
 
 describe('the Graphite builder', () => {
   it.each(['a.{b,c}.*', "alias(scale(a.{b,c}, 2), 'x, (y')", 'divideSeries(a.b, sumSeries(c.*))', "sumSeries(seriesByTag('a=b', 'c=d'))"])(
-    'writes %s as it read it',
+    'round-trips %s',
     (target) => {
       expect(graphiteText(graphiteParts(target) ?? {})).toBe(target)
     },
   )
-  it.each(['scale(a.b', 'a.b | scale(2)', 'f(a) | g(b)'])('leaves %s to the text', (target) => {
+  it.each(['scale(a.b', 'a.b | scale(2)', 'f(a) | g(b)'])('leaves %s to the text editor', (target) => {
     expect(graphiteParts(target)).toBeUndefined()
   })
 })
 
 describe('the InfluxQL builder', () => {
-  it('gives the text to go on with', () => {
+  it('generates the query text for the text editor', () => {
     const select = [
       [
         { type: 'field', params: ['idle'] },
@@ -84,7 +84,7 @@ describe('the InfluxQL builder', () => {
 })
 
 describe('the metrics browser', () => {
-  it('escapes what was chosen', () => {
+  it('escapes the selected values', () => {
     expect(selectorOf({ __name__: ['a.b'], job: ['x"'], host: ['1.2', '3'] })).toBe('{__name__="a.b", job="x\\"", host=~"1\\\\.2|3"}')
   })
 })

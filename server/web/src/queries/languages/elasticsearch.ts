@@ -1,7 +1,7 @@
 // Elasticsearch and OpenSearch: a Lucene query as text, and aggregations from a builder.
-import { listAt, moved, objectAt, objectsAt, textAt, withValue, type JsonObject } from '../../editor/json'
+import { listAt, moveItem, objectAt, objectsAt, textAt, withValue, type JsonObject } from '../../editor/json'
 import { msg } from '../../ui/i18n'
-import { AS_TRUTHS, choice, code, flag, list, onlyWhen, several, text, verbatim, type Setting } from '../form/setting'
+import { AS_BOOLEAN_MAP, choice, code, flag, list, onlyWhen, multiSelect, text, verbatim, type Setting } from '../form/setting'
 import { resource } from '../lookup'
 import type { Source } from '../sources'
 import { COUNT_OVER_TIME } from '../sourcetypes'
@@ -18,9 +18,9 @@ async function fieldsOf(source: Source): Promise<string[]> {
   return [...new Set(indices.flatMap((index) => namesIn(objectAt(index, 'mappings.properties'))))]
 }
 
-/** Metrics and groupings share their ids, and the grouping by time stays the innermost. */
-const aggregations = (member: string): NonNullable<Setting['shape']> => ({
-  read: (query) => listAt(query, member),
+/** Metrics and bucket aggregations share one id space, and the date histogram stays innermost. */
+const aggregations = (field: string): NonNullable<Setting['shape']> => ({
+  read: (query) => listAt(query, field),
   write(shown, query) {
     const id = String(
       1 + Math.max(0, ...[...objectsAt(query, 'metrics'), ...objectsAt(query, 'bucketAggs')].map((one) => Number(one['id']) || 0)),
@@ -29,29 +29,29 @@ const aggregations = (member: string): NonNullable<Setting['shape']> => ({
     const isAddedBehindTime = !all.at(-1)?.['id'] && all.at(-2)?.['type'] === 'date_histogram'
     return withValue(
       objectAt(query),
-      member,
-      (isAddedBehindTime ? moved(all, all.length - 1, all.length - 2) : all).map((one) => ({ id, ...one })),
+      field,
+      (isAddedBehindTime ? moveItem(all, all.length - 1, all.length - 2) : all).map((one) => ({ id, ...one })),
     )
   },
 })
 
-const OF_FIELD = ['avg', 'sum', 'min', 'max', 'cardinality', 'percentiles', 'extended_stats', 'rate']
-const OF_METRIC = ['derivative', 'cumulative_sum', 'serial_diff', 'moving_fn']
+const FIELD_METRICS = ['avg', 'sum', 'min', 'max', 'cardinality', 'percentiles', 'extended_stats', 'rate']
+const PIPELINE_METRICS = ['derivative', 'cumulative_sum', 'serial_diff', 'moving_fn']
 
-const FIRST_MEMBERS: Record<string, JsonObject> = {
+const INITIAL_FIELDS: Record<string, JsonObject> = {
   extended_stats: { meta: { std_deviation: true } },
   moving_fn: { settings: { window: '5', script: 'MovingFunctions.unweightedAvg(values)' } },
   terms: { settings: { size: '10', orderBy: '_count', order: 'desc' } },
   filters: { settings: { filters: [{ query: '*' }] } },
 }
 
-/** The server refuses settings that are left from another type. */
-const OF_TYPE: NonNullable<Setting['shape']> = {
+/** The server rejects settings left over from another type. */
+const TYPE_SHAPE: NonNullable<Setting['shape']> = {
   read: (stored) => textAt(stored, 'type'),
   write(shown, stored) {
     const [type, { id, hide, field }] = [textAt(shown), objectAt(stored)]
-    const isAlike = [OF_FIELD, OF_METRIC].some((types) => types.includes(type) && types.includes(textAt(stored, 'type')))
-    return { id, type, hide, ...(isAlike && { field }), ...FIRST_MEMBERS[type] }
+    const isAlike = [FIELD_METRICS, PIPELINE_METRICS].some((types) => types.includes(type) && types.includes(textAt(stored, 'type')))
+    return { id, type, hide, ...(isAlike && { field }), ...INITIAL_FIELDS[type] }
   },
 }
 
@@ -61,32 +61,32 @@ const METRIC_FORM = [
   choice(
     '',
     msg('query.aggregation'),
-    verbatim(['count', ...OF_FIELD, 'top_metrics', ...OF_METRIC, 'bucket_script logs raw_data'].join(' ')),
-    { shape: OF_TYPE },
+    verbatim(['count', ...FIELD_METRICS, 'top_metrics', ...PIPELINE_METRICS, 'bucket_script logs raw_data'].join(' ')),
+    { shape: TYPE_SHAPE },
   ),
-  text('field', msg('query.field'), { topic: 'fields', when: ['type', ...OF_FIELD] }),
-  ...onlyWhen(['type', ...OF_METRIC], [inputAt('field')]),
-  several('meta', msg('query.values'), {
-    alternatives: verbatim('avg min max sum count std_deviation std_deviation_bounds_upper std_deviation_bounds_lower'),
-    shape: AS_TRUTHS,
+  text('field', msg('query.field'), { topic: 'fields', when: ['type', ...FIELD_METRICS] }),
+  ...onlyWhen(['type', ...PIPELINE_METRICS], [inputAt('field')]),
+  multiSelect('meta', msg('query.values'), {
+    options: verbatim('avg min max sum count std_deviation std_deviation_bounds_upper std_deviation_bounds_lower'),
+    shape: AS_BOOLEAN_MAP,
     when: ['type', 'extended_stats'],
   }),
-  several('settings.metrics', msg('query.fields'), { topic: 'fields', when: ['type', 'top_metrics'] }),
+  multiSelect('settings.metrics', msg('query.fields'), { topic: 'fields', when: ['type', 'top_metrics'] }),
   text('settings.window', msg('query.window'), { when: ['type', 'moving_fn'] }),
   text('settings.script', msg('query.script'), { example: 'params.var1 * 100', when: ['type', 'moving_fn', 'bucket_script'] }),
   list('pipelineVariables', msg('query.variables'), [text('name', msg('query.name')), inputAt('pipelineAgg')], {
     add: [msg('query.addVariable'), ({ length }) => ({ name: `var${length + 1}` })],
     when: ['type', 'bucket_script'],
   }),
-  several('settings.percents', msg('query.percentiles'), { example: '50, 95, 99', when: ['type', 'percentiles'] }),
-  text('settings.limit', msg('query.lineLimit'), { usual: '500', when: ['type', 'logs'] }),
-  text('settings.size', msg('query.limit'), { usual: '500', when: ['type', 'raw_data'] }),
+  multiSelect('settings.percents', msg('query.percentiles'), { example: '50, 95, 99', when: ['type', 'percentiles'] }),
+  text('settings.limit', msg('query.lineLimit'), { defaultValue: '500', when: ['type', 'logs'] }),
+  text('settings.size', msg('query.limit'), { defaultValue: '500', when: ['type', 'raw_data'] }),
   flag('hide', msg('query.hide')),
 ]
 const GROUPING = [
-  choice('', msg('query.type'), verbatim('date_histogram terms histogram filters geohash_grid nested'), { shape: OF_TYPE }),
+  choice('', msg('query.type'), verbatim('date_histogram terms histogram filters geohash_grid nested'), { shape: TYPE_SHAPE }),
   text('field', msg('query.field'), { topic: 'fields', when: ['type', 'date_histogram', 'terms', 'histogram', 'geohash_grid', 'nested'] }),
-  text('settings.precision', msg('query.precision'), { usual: '3', when: ['type', 'geohash_grid'] }),
+  text('settings.precision', msg('query.precision'), { defaultValue: '3', when: ['type', 'geohash_grid'] }),
   text('settings.interval', msg('query.interval'), { when: ['type', 'date_histogram', 'histogram'] }),
   ...onlyWhen(
     ['type', 'terms'],
@@ -103,7 +103,7 @@ const GROUPING = [
 ]
 
 export const LUCENE: QueryLanguage = {
-  fresh: () => COUNT_OVER_TIME,
+  initial: () => COUNT_OVER_TIME,
   text: code('query', msg('query.luceneQuery'), { example: 'status:500 AND service:api' }),
   settings: [
     list('', msg('query.metrics'), METRIC_FORM, {
@@ -112,7 +112,7 @@ export const LUCENE: QueryLanguage = {
       badge: 'id',
     }),
     list('', msg('query.groupBy'), GROUPING, {
-      add: [msg('query.addGrouping'), () => ({ type: 'terms', ...FIRST_MEMBERS['terms'] })],
+      add: [msg('query.addGrouping'), () => ({ type: 'terms', ...INITIAL_FIELDS['terms'] })],
       order: 'manual',
       shape: aggregations('bucketAggs'),
     }),

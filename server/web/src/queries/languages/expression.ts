@@ -1,4 +1,4 @@
-// Computed on the node from other queries; the words are those of alert rules.
+// Server-side expressions over other queries. They use the same labels as alert rules.
 import { objectAt, textAt, type Json, type JsonObject } from '../../editor/json'
 import { classicCondition, newExpression } from '../../pages/alerting/editor/steps'
 import {
@@ -11,7 +11,7 @@ import {
   JOINS,
   REDUCERS,
   UPSAMPLERS,
-} from '../../pages/alerting/editor/stepwords'
+} from '../../pages/alerting/editor/steplabels'
 import { msg, type PlainId } from '../../ui/i18n'
 import { choice, code, list, numeric, onlyWhen, text, under, type Setting } from '../form/setting'
 import type { QueryLanguage } from './language'
@@ -29,7 +29,7 @@ const evaluator = (comparisons: Record<string, PlainId>): Setting[] =>
   ])
 
 export const EXPRESSIONS: QueryLanguage = {
-  fresh: () => expressionOn('A'),
+  initial: () => expressionOn('A'),
   settings: [
     choice('', msg('query.operation'), EXPRESSION_KINDS, {
       shape: {

@@ -1,4 +1,4 @@
-// Only the text of a target is stored; the builder reads it as a path with functions around it.
+// Only the text of a target is stored. The builder parses it as a path wrapped in functions.
 import { listAt, objectsAt, textAt, type JsonObject } from '../../editor/json'
 import { msg } from '../../ui/i18n'
 import { code, list, text } from '../form/setting'
@@ -7,13 +7,14 @@ import type { Source } from '../sources'
 import type { QueryLanguage } from './language'
 
 const FUNCTIONS = (
-  'absolute alias aliasByMetric aliasByNode aliasByTags aliasSub asPercent averageSeries consolidateBy countSeries derivative diffSeries divideSeries exclude grep groupByNode groupByTags ' +
-  'highestAverage highestCurrent highestMax integral keepLastValue limit maxSeries minSeries movingAverage movingMedian nonNegativeDerivative offset perSecond percentileOfSeries ' +
-  'removeAboveValue removeBelowValue scale scaleToSeconds seriesByTag sortByMaxima sortByName summarize sumSeries timeShift transformNull'
+  'absolute alias aliasByMetric aliasByNode aliasByTags aliasSub asPercent averageSeries consolidateBy countSeries derivative ' +
+  'diffSeries divideSeries exclude grep groupByNode groupByTags highestAverage highestCurrent highestMax integral keepLastValue limit ' +
+  'maxSeries minSeries movingAverage movingMedian nonNegativeDerivative offset perSecond percentileOfSeries removeAboveValue ' +
+  'removeBelowValue scale scaleToSeconds seriesByTag sortByMaxima sortByName summarize sumSeries timeShift transformNull'
 ).split(' ')
-const MOST_NESTED = 50
+const MAX_NESTED = 50
 
-/** Where the first argument ends; undefined if the brackets do not match. */
+/** The end of the first argument, or undefined if the brackets do not match. */
 function endOfFirst(inner: string): number | undefined {
   let depth = 0
   let end = inner.length
@@ -28,7 +29,7 @@ function endOfFirst(inner: string): number | undefined {
 export function graphiteParts(target: string): JsonObject | undefined {
   const functions: JsonObject[] = []
   let path = target.trim()
-  while (functions.length < MOST_NESTED) {
+  while (functions.length < MAX_NESTED) {
     const [, name, inner = ''] = /^(\w+)\((.*)\)$/s.exec(path) ?? []
     if (!name) return /[()|]/.test(path) ? undefined : { path, functions }
     if (name === 'seriesByTag') return { path, functions }
@@ -56,7 +57,7 @@ const childrenOf = async (source: Source, parent: string): Promise<string[]> =>
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('.') + 1)
 
 export const GRAPHITE: QueryLanguage = {
-  fresh: () => ({ target: '' }),
+  initial: () => ({ target: '' }),
   text: code('target', msg('explore.query'), { language: 'json', example: 'aliasByNode(servers.*.cpu, 1)' }),
   settings: [],
   builder: {

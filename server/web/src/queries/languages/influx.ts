@@ -1,24 +1,26 @@
 import { listAt, objectsAt, textAt, type Json, type JsonObject } from '../../editor/json'
 import { msg } from '../../ui/i18n'
-import { choice, code, list, several, text, verbatim } from '../form/setting'
+import { choice, code, list, multiSelect, text, verbatim } from '../form/setting'
 import { columnOf } from '../lookup'
 import type { Source } from '../sources'
 import { FORMATS, type QueryLanguage } from './language'
 
 const FUNCTIONS =
-  'mean median min max sum count distinct first last mode spread stddev percentile top bottom integral derivative non_negative_derivative difference non_negative_difference moving_average cumulative_sum elapsed'
+  'mean median min max sum count distinct first last mode spread stddev percentile top bottom integral derivative ' +
+  'non_negative_derivative difference non_negative_difference moving_average cumulative_sum elapsed'
 const FLUX_WORDS =
-  'from bucket range start stop filter aggregateWindow every createEmpty group keep drop map pivot sort limit yield mean sum last derivative timeRangeStart timeRangeStop windowPeriod defaultBucket _measurement _field _value _time'
+  'from bucket range start stop filter aggregateWindow every createEmpty group keep drop map pivot sort limit yield mean sum last ' +
+  'derivative timeRangeStart timeRangeStop windowPeriod defaultBucket _measurement _field _value _time'
 
 const isPattern = (name: string): boolean => /^\/.*\/$/.test(name)
-const quoted = (name: string): string => (name === '*' || isPattern(name) ? name : JSON.stringify(name).replace(/(::\w+)"$/, '"$1'))
+const quote = (name: string): string => (name === '*' || isPattern(name) ? name : JSON.stringify(name).replace(/(::\w+)"$/, '"$1'))
 
-function applied(inner: string, part: Json): string {
+function applyFunction(inner: string, part: Json): string {
   const [type, parameters] = [textAt(part, 'type'), listAt(part, 'params').map(String)]
   const [first = ''] = parameters
-  if (type === 'field' || type === 'tag') return quoted(first)
+  if (type === 'field' || type === 'tag') return quote(first)
   if (type === 'math') return `${inner} ${first}`
-  return type === 'alias' ? `${inner} AS ${quoted(first)}` : `${type}(${[inner, ...parameters].filter(Boolean).join(', ')})`
+  return type === 'alias' ? `${inner} AS ${quote(first)}` : `${type}(${[inner, ...parameters].filter(Boolean).join(', ')})`
 }
 
 function conditionText(tag: Json, at: number): string {
@@ -28,10 +30,10 @@ function conditionText(tag: Json, at: number): string {
   const value = chosen.includes('~') ? given : given.replace(/^\/\^(.*)\$\/$/, '$1')
   const isTyped = chosen !== operator && !key.endsWith('::tag') && /^(-?[\d.]+|true|false)$/i.test(value)
   const compared = isTyped || /~|^[<>]=?$/.test(operator) ? value : `'${value.replace(/['\\]/g, '\\$&')}'`
-  return `${at > 0 ? ` ${textAt(tag, 'condition') || 'AND'} ` : ''}${quoted(key)} ${operator} ${compared}`
+  return `${at > 0 ? ` ${textAt(tag, 'condition') || 'AND'} ` : ''}${quote(key)} ${operator} ${compared}`
 }
 
-/** The node runs the builder's parts by itself; this is the text to go on with by hand. */
+/** The server runs builder queries directly. This text is only the starting point for manual editing. */
 export function influxText(query: JsonObject): string {
   if (!query['measurement']) return ''
   const policy = textAt(query, 'policy').replace(/^default$/, '')
@@ -39,13 +41,13 @@ export function influxText(query: JsonObject): string {
   const groups = (fills: boolean): string =>
     objectsAt(query, 'groupBy')
       .filter((part) => (part['type'] === 'fill') === fills)
-      .map((part) => applied('', part).replace('time(auto)', 'time($__interval)'))
+      .map((part) => applyFunction('', part).replace('time(auto)', 'time($__interval)'))
       .join(', ')
   return [
     `SELECT ${listAt(query, 'select')
-      .map((parts) => listAt(parts).reduce(applied, ''))
+      .map((parts) => listAt(parts).reduce(applyFunction, ''))
       .join(', ')}`,
-    `FROM ${policy && `${quoted(policy)}.`}${quoted(textAt(query, 'measurement'))}`,
+    `FROM ${policy && `${quote(policy)}.`}${quote(textAt(query, 'measurement'))}`,
     `WHERE ${conditions && `(${conditions}) AND `}$timeFilter`,
     groups(false) && `GROUP BY ${groups(false)}`,
     groups(true),
@@ -59,16 +61,16 @@ export function influxText(query: JsonObject): string {
 }
 
 /** `what` is the object of a SHOW statement. */
-function shown(source: Source, what: string, measurement = '', key = ''): Promise<string[]> {
-  const from = measurement && /KEYS|VALUES/.test(what) ? ` FROM ${quoted(measurement)}` : ''
-  const withKey = what === 'TAG VALUES' ? ` WITH KEY = ${quoted(key.replace(/::\w+$/, ''))} LIMIT 10000` : ''
+function runShow(source: Source, what: string, measurement = '', key = ''): Promise<string[]> {
+  const from = measurement && /KEYS|VALUES/.test(what) ? ` FROM ${quote(measurement)}` : ''
+  const withKey = what === 'TAG VALUES' ? ` WITH KEY = ${quote(key.replace(/::\w+$/, ''))} LIMIT 10000` : ''
   return columnOf(source, { query: `SHOW ${what}${from}${withKey}`, rawQuery: true, resultFormat: 'table' }, 'value')
 }
 
 async function influxWords(source: Source, before: string, whole: string): Promise<string[]> {
-  if (/\bfrom\s+\S*$/i.test(before)) return shown(source, 'MEASUREMENTS')
+  if (/\bfrom\s+\S*$/i.test(before)) return runShow(source, 'MEASUREMENTS')
   const measurement = /\bfrom\s+(?:\S+\.)?"?([\w-]+)/i.exec(whole)?.[1]
-  const names = await Promise.all(measurement ? ['FIELD KEYS', 'TAG KEYS'].map((what) => shown(source, what, measurement)) : [])
+  const names = await Promise.all(measurement ? ['FIELD KEYS', 'TAG KEYS'].map((what) => runShow(source, what, measurement)) : [])
   return [...names.flat(), ...`SELECT FROM WHERE AND OR GROUP ORDER BY LIMIT time fill ${FUNCTIONS}`.split(' ')]
 }
 
@@ -83,7 +85,7 @@ const SELECTION = [
     msg('query.functions'),
     [
       choice('type', msg('query.function'), verbatim(`${FUNCTIONS} math alias`)),
-      several('params', msg('query.arguments'), { example: '' }),
+      multiSelect('params', msg('query.arguments'), { example: '' }),
     ],
     {
       add: [msg('query.addFunction'), () => part('derivative', '1s')],
@@ -106,7 +108,7 @@ const GROUPING = [
 ]
 
 export const INFLUXQL: QueryLanguage = {
-  fresh: built,
+  initial: built,
   text: code('query', msg('explore.query'), {
     language: 'sql',
     example: 'SELECT mean("value") FROM "cpu" WHERE $timeFilter GROUP BY time($__interval)',
@@ -121,7 +123,7 @@ export const INFLUXQL: QueryLanguage = {
     textOf: influxText,
     settings: [
       text('measurement', msg('query.measurement'), { topic: 'MEASUREMENTS' }),
-      text('policy', msg('query.retentionPolicy'), { topic: 'RETENTION POLICIES', usual: 'default' }),
+      text('policy', msg('query.retentionPolicy'), { topic: 'RETENTION POLICIES', defaultValue: 'default' }),
       list('select', msg('query.fields'), SELECTION, { add: [msg('query.addField'), selection] }),
       list('tags', msg('query.filters'), CONDITION, { add: [msg('query.addFilter'), () => ({ operator: '=' })] }),
       list('groupBy', msg('query.groupBy'), GROUPING, { add: [msg('query.addGrouping'), () => part('tag', '')] }),
@@ -131,11 +133,11 @@ export const INFLUXQL: QueryLanguage = {
   },
   macros: '$timeFilter',
   words: influxWords,
-  suggest: (source, query, topic, owner) => shown(source, topic, textAt(query, 'measurement'), textAt(owner, 'key')),
+  suggest: (source, query, topic, owner) => runShow(source, topic, textAt(query, 'measurement'), textAt(owner, 'key')),
 }
 
 export const FLUX: QueryLanguage = {
-  fresh: () => ({ query: '' }),
+  initial: () => ({ query: '' }),
   text: code('query', msg('explore.query'), {
     language: 'json',
     example: 'from(bucket: v.defaultBucket) |> range(start: v.timeRangeStart, stop: v.timeRangeStop)',

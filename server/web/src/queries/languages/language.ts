@@ -3,31 +3,31 @@ import { msg, type PlainId } from '../../ui/i18n'
 import type { Setting } from '../form/setting'
 import type { Source } from '../sources'
 
-/** How the queries of one kind of data source are edited. */
+/** Describes how the queries of one data source type are edited. */
 export type QueryLanguage = {
-  fresh: () => JsonObject
+  initial: () => JsonObject
   /** The query as text. */
   text?: Setting
-  /** What text and builder have in common. */
+  /** The settings shared by the text editor and the builder. */
   settings: Setting[]
   builder?: Builder
-  /** Variables and macros that the source replaces by itself, separated by spaces. */
+  /** Variables and macros that the data source replaces itself, separated by spaces. */
   macros?: string
-  /** Completes the text. */
+  /** Completions for the query text. */
   words?: (source: Source, before: string, whole: string) => Promise<string[]>
-  /** Completes the fields. */
+  /** Suggestions for the form fields. */
   suggest?: (source: Source, query: JsonObject, topic: string, owner: Json) => Promise<string[]>
-  /** Title of its browser of labels. */
+  /** The title of the label browser. */
   browser?: PlainId
 }
 
 export type Builder = {
   settings: Setting[]
   isOn: (query: JsonObject) => boolean
-  /** The text that the builder's members stand for. */
+  /** Generates the query text from the builder's fields. */
   textOf: (query: JsonObject, source: Source) => string
   switched: (query: JsonObject, isOn: boolean) => JsonObject
-  /** Where only the text is stored: the members for it; undefined if the builder cannot say the same. */
+  /** For languages that store only text: parses it into the builder's fields. Returns undefined if the builder cannot represent it. */
   read?: (text: string) => JsonObject | undefined
 }
 

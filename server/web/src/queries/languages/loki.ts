@@ -6,9 +6,8 @@ import type { QueryLanguage } from './language'
 
 export const LOG_STAGES = 'json logfmt pattern regexp unpack line_format label_format unwrap drop keep decolorize'
 const FUNCTIONS = [
-  ...'rate rate_counter bytes_rate sum avg min max count stddev stdvar topk bottomk sort sort_desc label_replace vector by without offset'.split(
-    ' ',
-  ),
+  ...'rate rate_counter bytes_rate sum avg min max count stddev stdvar topk bottomk'.split(' '),
+  ...'sort sort_desc label_replace vector by without offset'.split(' '),
   ...'count bytes absent sum avg min max first last stddev stdvar quantile'.split(' ').map((name) => `${name}_over_time`),
 ]
 
@@ -23,13 +22,13 @@ async function logWords(source: Source, before: string): Promise<string[]> {
 }
 
 export const LOGQL: QueryLanguage = {
-  fresh: () => ({ expr: '' }),
+  initial: () => ({ expr: '' }),
   text: code('expr', msg('explore.query'), { language: 'logql', example: '{job="api"} |= "error"' }),
   settings: [
     text('legendFormat', msg('query.legend'), { example: '{{job}}' }),
     choice('queryType', msg('query.type'), { range: msg('query.range'), instant: msg('query.instant') }),
     text('step', msg('query.step'), { example: '1m' }),
-    numeric('maxLines', msg('query.lineLimit'), { usual: 1000, bounds: [1, 100_000] }),
+    numeric('maxLines', msg('query.lineLimit'), { defaultValue: 1000, bounds: [1, 100_000] }),
     choice('direction', msg('query.order'), { backward: msg('query.newestFirst'), forward: msg('query.oldestFirst') }),
   ],
   macros: '$__auto $__range',

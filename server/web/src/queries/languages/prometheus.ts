@@ -7,7 +7,7 @@ import { PROMQL_BUILDER, suggestForPromql } from './promql/builder'
 const legend = text('legendFormat', msg('query.legend'), { example: '{{instance}}' })
 
 export const PROMQL: QueryLanguage = {
-  fresh: () => ({ expr: '' }),
+  initial: () => ({ expr: '' }),
   text: code('expr', msg('explore.query'), { language: 'promql', example: 'rate(http_requests_total[$__rate_interval])' }),
   settings: [
     legend,

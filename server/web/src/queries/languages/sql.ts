@@ -1,4 +1,4 @@
-// PostgreSQL, MySQL and MariaDB. The builder keeps its parts in `sql`; the source runs `rawSql` alone.
+// PostgreSQL, MySQL and MariaDB. The builder stores its model in `sql`; the data source runs only `rawSql`.
 import { listAt, objectAt, objectsAt, textAt, type Json, type JsonObject } from '../../editor/json'
 import { msg, type PlainId } from '../../ui/i18n'
 import { choice, code, list, numeric, text, under, verbatim, type Setting } from '../form/setting'
@@ -7,44 +7,50 @@ import type { Source, SourceRef } from '../sources'
 import { FORMATS, type QueryLanguage } from './language'
 
 export const SQL_WORDS =
-  'SELECT DISTINCT FROM WHERE AND OR NOT IN IS NULL LIKE BETWEEN AS JOIN LEFT ON GROUP ORDER BY HAVING DESC LIMIT WITH UNION CASE WHEN THEN ELSE END'
+  'SELECT DISTINCT FROM WHERE AND OR NOT IN IS NULL LIKE BETWEEN AS JOIN LEFT ON GROUP ORDER BY HAVING DESC LIMIT WITH UNION CASE ' +
+  'WHEN THEN ELSE END'
 const AGGREGATES = 'AVG COUNT MAX MIN SUM'
 
 const isMysql = ({ type }: SourceRef): boolean => !type.includes('postgres')
 const literal = (value: string, source: SourceRef): string => `'${value.replace(isMysql(source) ? /['\\]/g : /'/g, '$&$&')}'`
 
-function quoted(name: string, source: SourceRef): string {
+function quoteIdentifier(name: string, source: SourceRef): string {
   if (/^(\*|\$\w+|\$\{[\w:]+\}|"[^"]*"|`[^`]*`)$/.test(name)) return name
   const mark = isMysql(source) ? '`' : '"'
   return mark + name.replaceAll(mark, mark + mark) + mark
 }
 
 function conditionText(filter: JsonObject, source: SourceRef): string {
-  const [column, operator, value] = [quoted(textAt(filter, 'column'), source), textAt(filter, 'operator') || '=', textAt(filter, 'value')]
+  const [column, operator, value] = [
+    quoteIdentifier(textAt(filter, 'column'), source),
+    textAt(filter, 'operator') || '=',
+    textAt(filter, 'value'),
+  ]
   if (operator.startsWith('IS')) return `${column} ${operator}`
   if (!operator.endsWith('IN')) return `${column} ${operator} ${literal(value, source)}`
   const values = value.split(',').map((one) => one.trim())
-  return `${column} ${operator} (${values.map((one) => (/^\$\w+$/.test(one) ? `\${${one.slice(1)}:sqlstring}` : literal(one, source))).join(', ')})`
+  const literals = values.map((one) => (/^\$\w+$/.test(one) ? `\${${one.slice(1)}:sqlstring}` : literal(one, source)))
+  return `${column} ${operator} (${literals.join(', ')})`
 }
 
-/** A selected column: `name` is the column itself, `text` what the SELECT list has. */
-type Selected = { name: string; alias: string; aggregate: string; text: string }
+/** A selected column. `name` is the column name, and `text` is its entry in the SELECT list. */
+type SelectedColumn = { name: string; alias: string; aggregate: string; text: string }
 
-function selectedOf(sql: JsonObject, source: SourceRef): Selected[] {
+function selectedOf(sql: JsonObject, source: SourceRef): SelectedColumn[] {
   const all = objectsAt(sql, 'columns').map((column) => {
     const [first, ...more] = listAt(column, 'parameters').map((one) => textAt(one, 'name'))
-    const name = quoted(first || '*', source)
+    const name = quoteIdentifier(first || '*', source)
     const aggregate = textAt(column, 'name') && `${textAt(column, 'name')}(${[name, ...more].join(', ')})`
-    const alias = (aggregate || name !== '*') && column['alias'] ? quoted(textAt(column, 'alias'), source) : ''
+    const alias = (aggregate || name !== '*') && column['alias'] ? quoteIdentifier(textAt(column, 'alias'), source) : ''
     return { name, alias, aggregate, text: (aggregate || name) + (alias && ` AS ${alias}`) }
   })
-  // Only COUNT takes a star, and a star cannot stand beside an aggregation.
+  // Only COUNT accepts `*`, and `*` cannot be selected together with an aggregation.
   const complete = all.filter(({ name, aggregate }) => name !== '*' || !aggregate || aggregate.startsWith('COUNT'))
   return complete.some(({ aggregate }) => aggregate) ? complete.filter(({ text: written }) => written !== '*') : complete
 }
 
-/** Grouped rows can be ordered only by what they are grouped by, or by an aggregation. */
-function groupedOrder(order: string, columns: Selected[], groups: string[], isDescending: boolean): string {
+/** Grouped rows can be ordered only by a grouping column or an aggregation. */
+function groupedOrder(order: string, columns: SelectedColumn[], groups: string[], isDescending: boolean): string {
   if (groups.includes(order) || columns.some(({ alias }) => alias === order)) return order
   return columns.find(({ name }) => name === order)?.aggregate || `${isDescending ? 'MAX' : 'MIN'}(${order})`
 }
@@ -52,30 +58,30 @@ function groupedOrder(order: string, columns: Selected[], groups: string[], isDe
 export function sqlText(query: JsonObject, source: SourceRef): string {
   if (!query['table']) return ''
   const sql = objectAt(query, 'sql')
-  const nameAt = (root: Json, path: string): string => textAt(root, path) && quoted(textAt(root, path), source)
+  const nameAt = (root: Json, path: string): string => textAt(root, path) && quoteIdentifier(textAt(root, path), source)
   const [time, order, condition] = [nameAt(sql, 'timeColumn'), nameAt(sql, 'orderBy.property.name'), textAt(sql, 'whereString')]
   const columns = selectedOf(sql, source)
   const groups = listAt(sql, 'groupBy').flatMap((group) => nameAt(group, 'property.name') || [])
   const [isAggregated, hasStar] = [columns.some(({ aggregate }) => aggregate), columns.some((column) => column.text === '*')]
   const isOverTime = time !== '' && query['format'] !== 'table' && columns.length > 0 && !hasStar
-  const moment = isAggregated ? `$__timeGroupAlias(${time}, $__interval)` : `${time} AS time`
-  // Without an aggregation, a grouping of time series only selects the column that names the series.
+  const timeColumn = isAggregated ? `$__timeGroupAlias(${time}, $__interval)` : `${time} AS time`
+  // Without an aggregation, grouping a time series only selects the column that names the series.
   const isGrouped = isAggregated || (groups.length > 0 && !isOverTime && !hasStar)
   const grouped = [...new Set([...groups, ...columns.filter(({ aggregate }) => !aggregate).map(({ name }) => name)])]
   const isDescending = sql['orderByDirection'] === 'DESC'
   const orderedBy = !order || !isGrouped ? order : isOverTime && order === time ? '1' : groupedOrder(order, columns, grouped, isDescending)
   const filters = objectsAt(sql, 'filters').filter((filter) => filter['column'])
-  // The panel editor runs a query as soon as its table is chosen.
+  // The panel editor runs a query as soon as its table is selected.
   const isWholeTable = !time && !condition && columns.length + groups.length + filters.length === 0
   const clause = (word: string, parts: (string | false)[], between = ', '): string[] =>
     parts.some(Boolean) ? [`${word} ${parts.filter(Boolean).join(between)}`] : []
   const table = textAt(query, 'table')
     .split('.')
-    .map((part) => quoted(part, source))
-  // MySQL takes a star only in the first place.
+    .map((part) => quoteIdentifier(part, source))
+  // MySQL accepts `*` only in the first position.
   const selected = new Set([...(hasStar ? ['*'] : groups), ...columns.map((column) => column.text)])
   return [
-    ...clause('SELECT', [isOverTime && moment, ...selected, selected.size === 0 && '*']),
+    ...clause('SELECT', [isOverTime && timeColumn, ...selected, selected.size === 0 && '*']),
     ...clause('FROM', [isMysql(source) && table.length === 1 && nameAt(query, 'dataset'), ...table], '.'),
     ...clause(
       'WHERE',
@@ -88,12 +94,12 @@ export function sqlText(query: JsonObject, source: SourceRef): string {
   ].join('\n')
 }
 
-const asked = (source: Source, rawSql: string): Promise<string[]> =>
+const runQuery = (source: Source, rawSql: string): Promise<string[]> =>
   columnOf(source, { rawSql: `${rawSql} ORDER BY 1 LIMIT 10000`, format: 'table' })
 const ownSchema = (source: Source): string => (isMysql(source) ? 'database()' : 'current_schema()')
 
 const tablesOf = (source: Source): Promise<string[]> =>
-  asked(
+  runQuery(
     source,
     `SELECT concat(CASE WHEN table_schema = ${ownSchema(source)} THEN '' ELSE concat(table_schema, '.') END, table_name) ` +
       `FROM information_schema.tables WHERE table_schema NOT IN ('information_schema', 'pg_catalog', 'mysql', 'performance_schema', 'sys')`,
@@ -101,7 +107,7 @@ const tablesOf = (source: Source): Promise<string[]> =>
 
 function columnsOf(source: Source, table: string): Promise<string[]> {
   const [name = '', schema] = table.replace(/["`]/g, '').split('.').toReversed()
-  return asked(
+  return runQuery(
     source,
     `SELECT column_name FROM information_schema.columns WHERE table_name = ${literal(name, source)} ` +
       `AND table_schema = ${schema ? literal(schema, source) : ownSchema(source)}`,
@@ -117,7 +123,7 @@ async function sqlWords(source: Source, before: string, whole: string): Promise<
 const columnName = (path: string, label: PlainId = msg('query.column')): Setting => text(path, label, { topic: 'columns' })
 
 export const SQL: QueryLanguage = {
-  fresh: () => ({ editorMode: 'builder', format: 'time_series', rawSql: '' }),
+  initial: () => ({ editorMode: 'builder', format: 'time_series', rawSql: '' }),
   text: code('rawSql', msg('explore.query'), {
     language: 'sql',
     example: 'SELECT created AS time, amount FROM orders WHERE $__timeFilter(created) ORDER BY 1',

@@ -25,7 +25,7 @@ const SCENARIOS = {
 const ofScenario = (ids: (string | undefined)[], settings: Setting[]): Setting[] => onlyWhen(['scenarioId', ...ids], settings)
 
 export const TEST_DATA: QueryLanguage = {
-  fresh: () => ({ scenarioId: 'random_walk' }),
+  initial: () => ({ scenarioId: 'random_walk' }),
   settings: [
     choice('scenarioId', msg('query.scenario'), SCENARIOS),
     text('alias', msg('query.alias')),
@@ -33,19 +33,19 @@ export const TEST_DATA: QueryLanguage = {
     ...ofScenario(
       [undefined, 'random_walk'],
       [
-        numeric('seriesCount', msg('query.series'), { usual: 1 }),
+        numeric('seriesCount', msg('query.series'), { defaultValue: 1 }),
         numeric('startValue', msg('query.startValue')),
         numeric('min', msg('query.min')),
         numeric('max', msg('query.max')),
-        numeric('spread', msg('query.spread'), { usual: 1 }),
+        numeric('spread', msg('query.spread'), { defaultValue: 1 }),
       ],
     ),
     ...ofScenario(['csv_metric_values'], [text('stringInput', msg('query.values'), { example: '1,20,90,30,5,0' })]),
-    ...ofScenario(['slow_query'], [text('stringInput', msg('query.delay'), { usual: '5s' })]),
+    ...ofScenario(['slow_query'], [text('stringInput', msg('query.delay'), { defaultValue: '5s' })]),
     ...ofScenario(
       ['predictable_pulse'],
       under('pulseWave', [
-        numeric('timeStep', msg('query.step'), { usual: 60 }),
+        numeric('timeStep', msg('query.step'), { defaultValue: 60 }),
         numeric('onCount', msg('query.stepsOn')),
         numeric('onValue', msg('query.valueOn')),
         numeric('offCount', msg('query.stepsOff')),
@@ -55,12 +55,12 @@ export const TEST_DATA: QueryLanguage = {
     ...ofScenario(
       ['predictable_csv_wave'],
       under('csvWave.0', [
-        numeric('timeStep', msg('query.step'), { usual: 60 }),
+        numeric('timeStep', msg('query.step'), { defaultValue: 60 }),
         text('valuesCSV', msg('query.values'), { example: '0,1,2' }),
       ]),
     ),
-    ...ofScenario(['logs'], [numeric('lines', msg('query.logLines'), { usual: 10 })]),
-    ...ofScenario(['node_graph'], [numeric('nodes.count', msg('query.count'), { usual: 10, bounds: [1, 1000] })]),
+    ...ofScenario(['logs'], [numeric('lines', msg('query.logLines'), { defaultValue: 10 })]),
+    ...ofScenario(['node_graph'], [numeric('nodes.count', msg('query.count'), { defaultValue: 10, bounds: [1, 1000] })]),
     ...ofScenario(['csv_content'], [file('csvContent', msg('query.csv'))]),
     ...ofScenario(['raw_frame'], [code('rawFrameContent', msg('query.frames'), { language: 'json' })]),
   ],

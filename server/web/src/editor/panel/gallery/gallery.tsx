@@ -4,12 +4,12 @@ import { typeWords } from '../../../dashboards/paneltype'
 import { moveByArrows } from '../../../queries/form/arrowkeys'
 import { msg, t, type PlainId } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
-import { Picture } from './pictures'
+import { Thumbnail } from './thumbnails'
 import searchIcon from 'icon:search'
 import './gallery.css'
 
-/** Every visualization and what it is for, the most used first. */
-export const PURPOSES: Record<string, PlainId> = {
+/** Every visualization with its description, most used first. */
+export const DESCRIPTIONS: Record<string, PlainId> = {
   timeseries: msg('gallery.timeseries'),
   stat: msg('gallery.stat'),
   gauge: msg('gallery.gauge'),
@@ -34,14 +34,14 @@ export const PURPOSES: Record<string, PlainId> = {
   canvas: msg('gallery.canvas'),
 }
 
-const purposeOf = (type: string): string => (PURPOSES[type] ? t(PURPOSES[type]) : '')
+const descriptionOf = (type: string): string => (DESCRIPTIONS[type] ? t(DESCRIPTIONS[type]) : '')
 
-/** Those with the text in their name come before those that only have it in their description. */
-function typesFor(sought: string): string[] {
-  const words = sought.toLowerCase().split(/\s+/)
+/** Matches in the name rank above matches in the description. */
+function typesFor(search: string): string[] {
+  const words = search.toLowerCase().split(/\s+/)
   const fitting = (textOf: (type: string) => string): string[] =>
-    Object.keys(PURPOSES).filter((type) => words.every((word) => textOf(type).toLowerCase().includes(word)))
-  return [...new Set([...fitting((type) => `${typeWords(type)} ${type}`), ...fitting(purposeOf)])]
+    Object.keys(DESCRIPTIONS).filter((type) => words.every((word) => textOf(type).toLowerCase().includes(word)))
+  return [...new Set([...fitting((type) => `${typeWords(type)} ${type}`), ...fitting(descriptionOf)])]
 }
 
 type Props = { current: string; suggested: string[]; onPick: (type: string) => void }
@@ -60,10 +60,10 @@ function Cards({ title, types, current, onPick }: Omit<Props, 'suggested'> & { t
           aria-pressed={type === current}
           onClick={() => onPick(type)}
         >
-          <Picture type={type} />
+          <Thumbnail type={type} />
           <span>
             <b>{typeWords(type)}</b>
-            <span class="caption soft">{purposeOf(type)}</span>
+            <span class="caption soft">{descriptionOf(type)}</span>
           </span>
         </button>
       ))}
@@ -71,15 +71,15 @@ function Cards({ title, types, current, onPick }: Omit<Props, 'suggested'> & { t
   )
 }
 
-/** Typing searches, Enter takes the first match, and the arrow keys move among the cards. */
+/** Typing filters, Enter selects the first match, and the arrow keys move between the cards. */
 export function Gallery({ suggested, ...choice }: Props): JSX.Element {
-  const [sought, setSought] = useState('')
+  const [search, setSearch] = useState('')
   const root = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => root.current?.querySelector('input')?.focus(), [])
-  const found = typesFor(sought)
+  const found = typesFor(search)
   const onSearchKey = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowDown') root.current?.querySelector<HTMLElement>('.viz-card')?.focus()
-    else if (event.key === 'Enter' && sought.trim() && found[0]) choice.onPick(found[0])
+    else if (event.key === 'Enter' && search.trim() && found[0]) choice.onPick(found[0])
     else return
     event.preventDefault()
   }
@@ -91,12 +91,12 @@ export function Gallery({ suggested, ...choice }: Props): JSX.Element {
           type="search"
           aria-label={t('gallery.search')}
           placeholder={t('gallery.search')}
-          value={sought}
-          onInput={(event) => setSought(event.currentTarget.value)}
+          value={search}
+          onInput={(event) => setSearch(event.currentTarget.value)}
           onKeyDown={onSearchKey}
         />
       </label>
-      <Cards title={t('gallery.suggestions')} types={sought.trim() ? [] : suggested} {...choice} />
+      <Cards title={t('gallery.suggestions')} types={search.trim() ? [] : suggested} {...choice} />
       <Cards title={t('gallery.all')} types={found} {...choice} />
       {found.length === 0 && (
         <p class="soft" role="status">

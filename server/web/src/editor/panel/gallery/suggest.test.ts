@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Frame } from '../../../api/queries'
 import { KINDS } from '../options/kinds'
-import { PURPOSES } from './gallery'
+import { DESCRIPTIONS } from './gallery'
 import { suggestedTypes } from './suggest'
 
 const frame = (columns: Record<string, unknown[]>, labels = {}): Frame =>
@@ -10,7 +10,7 @@ const frame = (columns: Record<string, unknown[]>, labels = {}): Frame =>
     data: { values: Object.values(columns) },
   }) as unknown as Frame
 
-it('has every visualization in the gallery', () => expect(Object.keys(PURPOSES).toSorted()).toEqual([...KINDS.keys()].toSorted()))
+it('the gallery lists every visualization', () => expect(Object.keys(DESCRIPTIONS).toSorted()).toEqual([...KINDS.keys()].toSorted()))
 
 it.each([
   [undefined, [frame({ time: [], value: [] })]],

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../api/queries'
 
-const FEW = 10
+const FEW_ROWS = 10
 
-/** The visualizations that suit the data, the best first. */
+/** The visualizations that suit the data, best first. */
 export function suggestedTypes(frames: Frame[] = []): string[] {
   const filled = frames.filter((frame) => frame.data.values[0]?.length)
   if (filled.length === 0) return []
@@ -11,7 +11,7 @@ export function suggestedTypes(frames: Frame[] = []): string[] {
   const has = (...names: RegExp[]): boolean => names.every((name) => fields.some((field) => name.test(field.name)))
   const prefers = (type: string): boolean => filled.some((frame) => frame.schema.meta?.preferredVisualisationType === type)
   const numbers = count('number')
-  const rows = filled.reduce((most, frame) => Math.max(most, frame.data.values[0]?.length ?? 0), 0)
+  const rows = filled.reduce((highest, frame) => Math.max(highest, frame.data.values[0]?.length ?? 0), 0)
   const isOverTime = count('time') > 0 && rows > 1 && filled.some((frame) => frame.data.values[0]?.[0] !== frame.data.values[0]?.at(-1))
   if (prefers('logs')) return ['logs', 'table']
   if (prefers('nodeGraph') || has(/^source$/i, /^target$/i)) return ['nodeGraph', 'table']
@@ -20,7 +20,8 @@ export function suggestedTypes(frames: Frame[] = []): string[] {
   if (isOverTime && has(/^open$/i, /^close$/i)) return ['candlestick', 'timeseries', 'table']
   if (isOverTime && fields.some((field) => field.labels?.['le'] || (numbers > 2 && /^\d/.test(field.name))))
     return ['heatmap', 'bargauge', 'timeseries']
-  if (isOverTime) return numbers > FEW ? ['timeseries', 'heatmap', 'table'] : ['timeseries', 'stat', numbers > 1 ? 'bargauge' : 'gauge']
-  if (rows === 1) return numbers > 1 ? ['bargauge', 'stat', numbers > FEW ? 'table' : 'piechart'] : ['stat', 'gauge']
+  if (isOverTime)
+    return numbers > FEW_ROWS ? ['timeseries', 'heatmap', 'table'] : ['timeseries', 'stat', numbers > 1 ? 'bargauge' : 'gauge']
+  if (rows === 1) return numbers > 1 ? ['bargauge', 'stat', numbers > FEW_ROWS ? 'table' : 'piechart'] : ['stat', 'gauge']
   return count('string') > 0 ? ['table', 'barchart', 'piechart'] : ['table', numbers > 1 ? 'xychart' : 'stat', 'histogram']
 }

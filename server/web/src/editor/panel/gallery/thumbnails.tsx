@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 
-/** Paths in a box of 64 × 40: muted lines, areas in two colours, and a line in the first colour. */
+/** SVG paths in a 64 × 40 box: muted lines, areas in two colours, and a line in the first colour. */
 type Paths = { grid?: string; first?: string; second?: string; line?: string }
 
 const AXES = 'M4 3V36H61'
@@ -12,7 +12,7 @@ const boxes = (...all: [x: number, y: number, w: number, h: number][]): string =
   all.map(([x, y, w, h]) => `M${x} ${y}h${w}v${h}h${-w}z`).join('')
 const columns = (width: number, ...all: [x: number, height: number][]): string =>
   all.map(([x, height]) => boxes([x, 35 - height, width, height])).join('')
-/** The cells that are marked with `mark` in rows of text. */
+/** Draws a cell wherever `rows` contains the character `mark`. */
 const cells = (mark: string, width: number, height: number, rows: string[]): string =>
   rows
     .flatMap((row, y) =>
@@ -25,7 +25,7 @@ const tiles = (width: number, height: number, ...rows: string[]): Paths => ({
 })
 const LIST = 'M16 9H56M16 20H46M16 31H52'
 
-const PICTURES: Record<string, Paths> = {
+const THUMBNAILS: Record<string, Paths> = {
   timeseries: { grid: AXES, line: 'M8 24l8-9 8 5 9-13 8 10 9-5 9 3', second: 'M8 35v-4l10-4 10 3 11-6 10 4 10-3v10z' },
   barchart: { grid: AXES, first: columns(6, [9, 18], [27, 28], [45, 14]), second: columns(6, [16, 12], [34, 20], [52, 23]) },
   histogram: { grid: AXES, first: columns(6, [9, 5], [16, 13], [23, 25], [30, 30], [37, 20], [44, 10], [51, 4]) },
@@ -73,11 +73,11 @@ const PICTURES: Record<string, Paths> = {
   annolist: { grid: LIST, first: 'M6 5h6v9l-3-3-3 3zM6 16h6v9l-3-3-3 3zM6 27h6v9l-3-3-3 3z' },
 }
 
-/** A sketch of a visualization; its name is always beside it. */
-export function Picture({ type }: { type: string }): JSX.Element {
+/** A decorative thumbnail of a visualization. Its name is always shown next to it. */
+export function Thumbnail({ type }: { type: string }): JSX.Element {
   return (
     <svg class="viz-picture" viewBox="0 0 64 40" aria-hidden="true">
-      {Object.entries(PICTURES[type] ?? { grid: AXES }).map(([role, path]) => (
+      {Object.entries(THUMBNAILS[type] ?? { grid: AXES }).map(([role, path]) => (
         <path key={role} class={`viz-${role}`} d={path} />
       ))}
     </svg>

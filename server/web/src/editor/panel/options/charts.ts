@@ -1,4 +1,4 @@
-// Kinds with axes.
+// Options of the panel types that have axes.
 import { choice, colour, flag, list, numeric, onlyWhen, text, under, unit, type Setting } from '../../../queries/form/setting'
 import { msg, type PlainId } from '../../../ui/i18n'
 import { objectAt, valueAt } from '../../json'
@@ -8,7 +8,7 @@ import {
   HIDDEN,
   LEGEND,
   legendOf,
-  OF_FIELDS,
+  SUGGEST_FIELDS,
   ON,
   options,
   ORIENTATION,
@@ -21,7 +21,7 @@ import {
 
 const STACKING = { none: msg('explore.off'), normal: msg('explore.stacked'), percent: msg('option.percentage') }
 const LINE = [
-  numeric('lineWidth', msg('option.lineWidth'), { usual: 1, bounds: [0, 20] }),
+  numeric('lineWidth', msg('option.lineWidth'), { defaultValue: 1, bounds: [0, 20] }),
   choice('lineStyle.fill', msg('option.lineStyle'), { solid: msg('option.solid'), dash: msg('option.dashed'), dot: msg('option.dotted') }),
 ]
 const FILL = numeric('fillOpacity', msg('option.fillOpacity'), { bounds: [0, 100] })
@@ -68,7 +68,7 @@ const GRAPH_STYLES = section(
       stepAfter: msg('option.stepAfter'),
     }),
     ...LINE,
-    { ...FILL, usual: 0 },
+    { ...FILL, defaultValue: 0 },
     choice('gradientMode', msg('option.gradient'), {
       none: msg('query.none'),
       opacity: msg('option.opacity'),
@@ -78,13 +78,13 @@ const GRAPH_STYLES = section(
     choice('showPoints', msg('option.showPoints'), AUTO_ALWAYS_NEVER),
     numeric('pointSize', msg('option.pointSize'), { bounds: [0, 40] }),
     choice('stacking.mode', msg('option.stacking'), STACKING),
-    text('stacking.group', msg('option.stackingGroup'), { usual: 'A', when: ['stacking.mode', 'normal', 'percent'] }),
+    text('stacking.group', msg('option.stackingGroup'), { defaultValue: 'A', when: ['stacking.mode', 'normal', 'percent'] }),
     choice('transform', msg('option.transform'), {
       '': msg('query.none'),
       'negative-Y': msg('option.belowZero'),
       constant: msg('option.constant'),
     }),
-    text('fillBelowTo', msg('option.fillDownTo'), OF_FIELDS),
+    text('fillBelowTo', msg('option.fillDownTo'), SUGGEST_FIELDS),
     CONNECT,
     HIDDEN,
     flag('hideFrom.legend', msg('option.hideInLegend')),
@@ -120,9 +120,9 @@ export const BUCKETS = [
   ...bucketsAt('yBuckets', msg('option.valueBucketsBy'), msg('option.valueBuckets')),
 ]
 export const HISTOGRAM = [
-  numeric('bucketCount', msg('option.bucketCount'), { usual: 30, bounds: [1, 1000] }),
+  numeric('bucketCount', msg('option.bucketCount'), { defaultValue: 30, bounds: [1, 1000] }),
   numeric('bucketSize', msg('option.bucketSize')),
-  numeric('bucketOffset', msg('option.bucketOffset'), { usual: 0 }),
+  numeric('bucketOffset', msg('option.bucketOffset'), { defaultValue: 0 }),
   flag('combine', msg('option.combineSeries')),
 ]
 
@@ -147,17 +147,17 @@ const HEATMAP = [
           flag('reverse', msg('option.reverse')),
         ],
       ),
-      colour('fill', msg('option.colour'), { usual: 'dark-orange', when: ['mode', 'opacity'] }),
+      colour('fill', msg('option.colour'), { defaultValue: 'dark-orange', when: ['mode', 'opacity'] }),
       numeric('min', msg('query.min')),
       numeric('max', msg('query.max')),
       choice('scale', msg('option.scale'), { linear: msg('option.linear'), exponential: msg('option.exponential') }),
-      numeric('exponent', msg('option.exponent'), { usual: 0.5, when: ['scale', 'exponential'] }),
+      numeric('exponent', msg('option.exponent'), { defaultValue: 0.5, when: ['scale', 'exponential'] }),
     ]),
   ),
   section(
     msg('option.cells'),
     options(
-      unit('cellValues.unit', msg('option.unit'), { usual: 'short' }),
+      unit('cellValues.unit', msg('option.unit'), { defaultValue: 'short' }),
       numeric('cellValues.decimals', msg('option.decimals'), { bounds: [0, 15] }),
       numeric('filterValues.le', msg('option.hideUpTo')),
       numeric('filterValues.ge', msg('option.hideFrom')),
@@ -178,7 +178,7 @@ const states = (...more: Setting[]): Section[] => [
 
 const matchedField = (path: string, label: PlainId): Setting =>
   text(path, label, {
-    ...OF_FIELDS,
+    ...SUGGEST_FIELDS,
     shape: {
       read: (stored) => valueAt(stored, 'matcher.options'),
       write: (name, stored) => name && { ...objectAt(stored), matcher: { id: 'byName', options: name } },
@@ -191,7 +191,7 @@ export const CHARTS: Record<string, Section[]> = {
     section(
       msg('explore.bars'),
       options(
-        text('xField', msg('option.xField'), OF_FIELDS),
+        text('xField', msg('option.xField'), SUGGEST_FIELDS),
         ORIENTATION,
         choice('stacking', msg('option.stacking'), STACKING),
         SHOW_VALUE,
@@ -211,7 +211,7 @@ export const CHARTS: Record<string, Section[]> = {
   heatmap: HEATMAP,
   'state-timeline': states(...options(flag('mergeValues', msg('option.mergeEqualValues'), ON)), ...custom(CONNECT)),
   'status-history': states(),
-  trend: [section(msg('query.fields'), options(text('xField', msg('option.xField'), OF_FIELDS))), ...OVER_TIME],
+  trend: [section(msg('query.fields'), options(text('xField', msg('option.xField'), SUGGEST_FIELDS))), ...OVER_TIME],
   xychart: [
     section(
       msg('query.fields'),
@@ -239,11 +239,11 @@ export const CHARTS: Record<string, Section[]> = {
           lines: msg('query.lines'),
           'points+lines': msg('query.both'),
         }),
-        numeric('pointSize.fixed', msg('option.pointSize'), { usual: 5, bounds: [0, 100] }),
-        numeric('pointSize.min', msg('option.leastSize'), { usual: 5, bounds: [0, 200] }),
-        numeric('pointSize.max', msg('option.greatestSize'), { usual: 50, bounds: [0, 200] }),
+        numeric('pointSize.fixed', msg('option.pointSize'), { defaultValue: 5, bounds: [0, 100] }),
+        numeric('pointSize.min', msg('option.leastSize'), { defaultValue: 5, bounds: [0, 200] }),
+        numeric('pointSize.max', msg('option.greatestSize'), { defaultValue: 50, bounds: [0, 200] }),
         choice('pointShape', msg('option.pointShape'), { circle: msg('option.circle'), square: msg('option.square') }),
-        { ...FILL, usual: 50 },
+        { ...FILL, defaultValue: 50 },
         ...onlyWhen(['show', 'lines', 'points+lines'], LINE),
         HIDDEN,
       ),
@@ -269,15 +269,15 @@ export const CHARTS: Record<string, Section[]> = {
           { 'open-close': msg('option.sinceOpen'), 'close-close': msg('option.sincePriorClose') },
           { wide: true },
         ),
-        colour('colors.up', msg('option.rising'), { usual: 'green' }),
-        colour('colors.down', msg('option.falling'), { usual: 'red' }),
+        colour('colors.up', msg('option.rising'), { defaultValue: 'green' }),
+        colour('colors.down', msg('option.falling'), { defaultValue: 'red' }),
         ...Object.entries({
           open: msg('option.openField'),
           high: msg('option.highField'),
           low: msg('option.lowField'),
           close: msg('option.closeField'),
           volume: msg('option.volumeField'),
-        }).map(([name, label]) => text(`fields.${name}`, label, OF_FIELDS)),
+        }).map(([name, label]) => text(`fields.${name}`, label, SUGGEST_FIELDS)),
         flag('includeAllFields', msg('option.drawOtherFields')),
       ),
     ),

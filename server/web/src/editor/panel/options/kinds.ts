@@ -1,37 +1,37 @@
-// Every kind of panel with its options.
+// All panel types with their options.
 import {
-  AS_TRUTHS,
+  AS_BOOLEAN_MAP,
   choice,
   code,
   flag,
-  isOffered,
+  isVisible,
   numeric,
   onlyWhen,
-  several,
+  multiSelect,
   text,
-  worded,
+  labelledOptions,
   type Setting,
 } from '../../../queries/form/setting'
 import { msg } from '../../../ui/i18n'
 import { textAt, valueAt, withValue, type JsonObject } from '../../json'
 import { CHARTS } from './charts'
-import { FIGURES } from './figures'
+import { VALUE_PANELS } from './valuepanels'
 import { SCENES } from './scenes'
 import { ON, options, PANEL, PANEL_LINKS, REPEAT, section, type Section } from './standard'
 
 const display = (...settings: Setting[]): Section[] => [section(msg('option.display'), options(...settings))]
-const mostAt = (path: string): Setting => numeric(path, msg('query.limit'), { bounds: [1, 1000] })
+const maxSetting = (path: string): Setting => numeric(path, msg('query.limit'), { bounds: [1, 1000] })
 
-const STATES = several('stateFilter', msg('option.states'), {
-  alternatives: worded({
+const STATES = multiSelect('stateFilter', msg('option.states'), {
+  options: labelledOptions({
     firing: msg('option.firing'),
     pending: msg('option.pending'),
     error: msg('option.error'),
     noData: msg('option.noData'),
     normal: msg('option.normal'),
   }),
-  usual: ['firing', 'pending', 'error'],
-  shape: AS_TRUTHS,
+  defaultValue: ['firing', 'pending', 'error'],
+  shape: AS_BOOLEAN_MAP,
 })
 
 const WITHOUT_QUERIES: Record<string, Section[]> = {
@@ -45,9 +45,9 @@ const WITHOUT_QUERIES: Record<string, Section[]> = {
     flag('showSearch', msg('explore.search')),
     ...onlyWhen(
       ['showSearch', true],
-      [text('query', msg('query.name')), several('tags', msg('option.tags')), text('folderUID', msg('option.uidOfFolder'))],
+      [text('query', msg('query.name')), multiSelect('tags', msg('option.tags')), text('folderUID', msg('option.uidOfFolder'))],
     ),
-    mostAt('maxItems'),
+    maxSetting('maxItems'),
     flag('showHeadings', msg('option.headings'), ON),
     flag('keepTime', msg('option.keepTimeRange')),
     flag('includeVars', msg('option.keepVariables')),
@@ -58,7 +58,7 @@ const WITHOUT_QUERIES: Record<string, Section[]> = {
     text('alertName', msg('query.name')),
     text('alertInstanceLabelFilter', msg('query.labels'), { example: '{team="core"}' }),
     text('folder.uid', msg('option.uidOfFolder')),
-    mostAt('maxItems'),
+    maxSetting('maxItems'),
     choice('sortOrder', msg('query.order'), [
       [1, msg('query.ascending')],
       [2, msg('query.descending')],
@@ -67,12 +67,12 @@ const WITHOUT_QUERIES: Record<string, Section[]> = {
       [5, msg('query.newestFirst')],
     ]),
     choice('groupMode', msg('query.groupBy'), { default: msg('option.rule'), custom: msg('query.labels') }),
-    several('groupBy', msg('option.groupingLabels'), { when: ['groupMode', 'custom'] }),
+    multiSelect('groupBy', msg('option.groupingLabels'), { when: ['groupMode', 'custom'] }),
     flag('dashboardAlerts', msg('option.ofThisDashboard')),
   ),
   annolist: display(
-    several('tags', msg('option.tags')),
-    mostAt('limit'),
+    multiSelect('tags', msg('option.tags')),
+    maxSetting('limit'),
     flag('onlyFromThisDashboard', msg('option.ofThisDashboard')),
     flag('onlyInTimeRange', msg('option.onlyInTimeRange')),
   ),
@@ -85,20 +85,20 @@ const LOGS = display(
   choice('sortOrder', msg('query.order'), { Descending: msg('query.newestFirst'), Ascending: msg('query.oldestFirst') }),
 )
 
-export const KINDS = new Map(Object.entries({ ...CHARTS, ...FIGURES, logs: LOGS, ...SCENES, ...WITHOUT_QUERIES }))
+export const KINDS = new Map(Object.entries({ ...CHARTS, ...VALUE_PANELS, logs: LOGS, ...SCENES, ...WITHOUT_QUERIES }))
 
 export const hasQueries = (kind: string): boolean => !Object.hasOwn(WITHOUT_QUERIES, kind)
 export const sectionsOf = (kind: string): Section[] => [PANEL, ...(KINDS.get(kind) ?? []), PANEL_LINKS, REPEAT]
 export const settingsOf = (kind: string): Setting[] => (KINDS.get(kind) ?? []).flatMap((part) => part.settings)
 
-/** Options stay for the way back, but those that the new kind would read as something else. */
+/** Keeps the options so that switching back restores them, except those that the new type would misinterpret. */
 export function withKind(panel: JsonObject, type: string): JsonObject {
   const before = settingsOf(textAt(panel, 'type'))
   const clashes = (setting: Setting): boolean =>
     setting.kind === 'choice' &&
-    !before.some((one) => one.path === setting.path && one.alternatives === setting.alternatives) &&
-    isOffered(setting, panel) &&
-    !setting.alternatives?.some(([value]) => value === valueAt(panel, setting.path))
+    !before.some((one) => one.path === setting.path && one.options === setting.options) &&
+    isVisible(setting, panel) &&
+    !setting.options?.some(([value]) => value === valueAt(panel, setting.path))
   return settingsOf(type)
     .filter(clashes)
     .reduce<JsonObject>((next, { path }) => withValue(next, path, undefined), { ...panel, type })

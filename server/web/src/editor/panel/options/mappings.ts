@@ -1,4 +1,4 @@
-// A stored mapping of values holds many of them by name; the form has a row for each.
+// One stored value mapping contains many values by key. The form shows one row per value.
 import { choice, colour, list, numeric, onlyWhen, text, verbatim } from '../../../queries/form/setting'
 import { msg } from '../../../ui/i18n'
 import { objectAt, objectsAt, textAt, type JsonObject } from '../../json'

@@ -1,7 +1,7 @@
-import { choice, numeric, onlyWhen, several, text } from '../../../queries/form/setting'
+import { choice, numeric, onlyWhen, multiSelect, text } from '../../../queries/form/setting'
 import { msg } from '../../../ui/i18n'
 import { objectAt, textAt, valueAt, type JsonObject } from '../../json'
-import { CALCULATIONS, OF_FIELDS } from './standard'
+import { CALCULATIONS, SUGGEST_FIELDS } from './standard'
 
 const FIRST_OPTIONS: JsonObject = {
   byType: 'number',
@@ -16,7 +16,7 @@ export const FIELD_TYPES = {
   boolean: msg('option.boolean'),
 }
 
-/** Which fields an override or a transformation is about. */
+/** Selects the fields that an override or a transformation applies to. */
 export const MATCHER = [
   choice(
     '',
@@ -36,7 +36,7 @@ export const MATCHER = [
       },
     },
   ),
-  text('options', msg('query.field'), { ...OF_FIELDS, when: ['id', 'byName'] }),
+  text('options', msg('query.field'), { ...SUGGEST_FIELDS, when: ['id', 'byName'] }),
   text('options', msg('option.pattern'), { example: '/errors/', when: ['id', 'byRegexp'] }),
   choice('options', msg('query.type'), FIELD_TYPES, { when: ['id', 'byType'] }),
   choice('options', msg('explore.query'), [], { topic: 'queries', when: ['id', 'byFrameRefID'] }),
@@ -44,7 +44,7 @@ export const MATCHER = [
     ['id', 'byNames'],
     [
       choice('options.mode', msg('option.mode'), { include: msg('option.include'), exclude: msg('option.exclude') }),
-      several('options.names', msg('query.fields'), OF_FIELDS),
+      multiSelect('options.names', msg('query.fields'), SUGGEST_FIELDS),
     ],
   ),
   ...onlyWhen(

@@ -1,8 +1,8 @@
-// Kinds that place things on a plane: maps, graphs of nodes, canvases.
+// Options of the geomap, node graph and canvas panels.
 import { choice, colour, flag, list, numeric, onlyWhen, text, under, unit, type Setting } from '../../../queries/form/setting'
 import { msg } from '../../../ui/i18n'
 import { objectAt, valueAt, type Json } from '../../json'
-import { OF_FIELDS, ON, options, queryFilter, section, standard, type Section } from './standard'
+import { SUGGEST_FIELDS, ON, options, queryFilter, section, standard, type Section } from './standard'
 
 export const GAZETTEER = choice('gazetteer', msg('option.places'), {
   'public/gazetteer/countries.json': msg('option.countries'),
@@ -18,15 +18,15 @@ export const LOCATION = [
   }),
   ...onlyWhen(
     ['mode', 'coords'],
-    [text('latitude', msg('option.latitude'), OF_FIELDS), text('longitude', msg('option.longitude'), OF_FIELDS)],
+    [text('latitude', msg('option.latitude'), SUGGEST_FIELDS), text('longitude', msg('option.longitude'), SUGGEST_FIELDS)],
   ),
-  text('geohash', msg('query.field'), { ...OF_FIELDS, when: ['mode', 'geohash'] }),
-  ...onlyWhen(['mode', 'lookup'], [text('lookup', msg('query.field'), OF_FIELDS), GAZETTEER]),
+  text('geohash', msg('query.field'), { ...SUGGEST_FIELDS, when: ['mode', 'geohash'] }),
+  ...onlyWhen(['mode', 'lookup'], [text('lookup', msg('query.field'), SUGGEST_FIELDS), GAZETTEER]),
 ]
 
 const textField = (path: string): Setting =>
   text(path, msg('option.textField'), {
-    ...OF_FIELDS,
+    ...SUGGEST_FIELDS,
     shape: {
       read: (stored) => valueAt(stored, 'field'),
       write: (field, stored) => ({ ...objectAt(stored), field, mode: field ? 'field' : 'fixed' }),
@@ -39,7 +39,7 @@ const LAYER = [
     msg('query.type'),
     { markers: msg('option.markers'), heatmap: msg('panelType.heatmap'), route: msg('option.route') },
     {
-      // Each type has a `config` of its own form.
+      // The structure of `config` depends on the layer type.
       shape: { read: (layer) => valueAt(layer, 'type'), write: (type, layer) => ({ ...objectAt(layer), type, config: undefined }) },
     },
   ),
@@ -50,7 +50,7 @@ const LAYER = [
   ...onlyWhen(
     ['type', 'markers', undefined],
     under('config.style', [
-      text('color.field', msg('option.colourField'), OF_FIELDS),
+      text('color.field', msg('option.colourField'), SUGGEST_FIELDS),
       choice('symbol.fixed', msg('option.pointShape'), {
         'img/icons/marker/circle.svg': msg('option.circle'),
         'img/icons/marker/square.svg': msg('option.square'),
@@ -58,19 +58,22 @@ const LAYER = [
         'img/icons/marker/star.svg': msg('option.star'),
         'img/icons/marker/cross.svg': msg('option.cross'),
       }),
-      numeric('size.fixed', msg('option.size'), { usual: 5 }),
-      text('size.field', msg('option.sizeField'), OF_FIELDS),
-      numeric('size.min', msg('option.leastSize'), { usual: 2 }),
-      numeric('size.max', msg('option.greatestSize'), { usual: 15 }),
-      numeric('opacity', msg('option.opacity'), { usual: 0.4, bounds: [0, 1] }),
+      numeric('size.fixed', msg('option.size'), { defaultValue: 5 }),
+      text('size.field', msg('option.sizeField'), SUGGEST_FIELDS),
+      numeric('size.min', msg('option.leastSize'), { defaultValue: 2 }),
+      numeric('size.max', msg('option.greatestSize'), { defaultValue: 15 }),
+      numeric('opacity', msg('option.opacity'), { defaultValue: 0.4, bounds: [0, 1] }),
       textField('text'),
     ]),
   ),
   ...onlyWhen(
     ['type', 'heatmap'],
-    [text('config.weight.field', msg('option.weightField'), OF_FIELDS), numeric('config.radius', msg('option.radius'), { usual: 5 })],
+    [
+      text('config.weight.field', msg('option.weightField'), SUGGEST_FIELDS),
+      numeric('config.radius', msg('option.radius'), { defaultValue: 5 }),
+    ],
   ),
-  numeric('config.style.lineWidth', msg('option.lineWidth'), { usual: 2, bounds: [1, 20], when: ['type', 'route'] }),
+  numeric('config.style.lineWidth', msg('option.lineWidth'), { defaultValue: 2, bounds: [1, 20], when: ['type', 'route'] }),
   flag('config.showLegend', msg('option.showLegend'), ON),
 ]
 
@@ -102,15 +105,15 @@ const ELEMENT = [
   colour('config.color.fixed', msg('option.textColour')),
   numeric('config.size', msg('option.textSize'), { bounds: [1, 500] }),
   colour('border.color.fixed', msg('option.borderColour')),
-  numeric('border.width', msg('option.borderWidth'), { usual: 0, bounds: [0, 100] }),
+  numeric('border.width', msg('option.borderWidth'), { defaultValue: 0, bounds: [0, 100] }),
   colour('background.color.fixed', msg('option.background')),
-  text('background.color.field', msg('option.colourField'), OF_FIELDS),
+  text('background.color.field', msg('option.colourField'), SUGGEST_FIELDS),
   ...under('placement', [
     numeric('left', msg('option.left')),
     numeric('top', msg('option.top')),
     numeric('width', msg('option.width')),
     numeric('height', msg('option.height')),
-    numeric('rotation', msg('option.rotation'), { usual: 0, bounds: [-360, 360] }),
+    numeric('rotation', msg('option.rotation'), { defaultValue: 0, bounds: [-360, 360] }),
   ]),
   list('connections', msg('option.connections'), CONNECTION, {
     add: [msg('option.addConnection'), () => ({ source: { x: 0, y: -1 }, target: { x: 0, y: 1 }, path: 'straight' })],
@@ -166,7 +169,7 @@ export const SCENES: Record<string, Section[]> = {
         unit('nodes.secondaryStatUnit', msg('option.secondUnitOfNodes')),
         unit('edges.mainStatUnit', msg('option.unitOfEdges')),
         unit('edges.secondaryStatUnit', msg('option.secondUnitOfEdges')),
-        list('nodes.arcs', msg('option.arcs'), [text('field', msg('query.field'), OF_FIELDS), colour('color', msg('option.colour'))], {
+        list('nodes.arcs', msg('option.arcs'), [text('field', msg('query.field'), SUGGEST_FIELDS), colour('color', msg('option.colour'))], {
           add: [msg('query.addField'), () => ({ color: 'green' })],
         }),
       ),

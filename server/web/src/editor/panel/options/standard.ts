@@ -1,4 +1,4 @@
-// Options that many kinds of panel share. Only what shared/panels reads is listed: tests/web/paneloptions.test.mjs tries each.
+// Options shared by many panel types. Only options that shared/panels reads are listed; tests/web/paneloptions.test.mjs checks each one.
 import {
   choice,
   code,
@@ -6,12 +6,12 @@ import {
   flag,
   list,
   numeric,
-  several,
+  multiSelect,
   text,
   under,
   unit,
   verbatim,
-  worded,
+  labelledOptions,
   type Setting,
 } from '../../../queries/form/setting'
 import { msg, type PlainId } from '../../../ui/i18n'
@@ -25,8 +25,8 @@ export const section = (title: PlainId, ...settings: Setting[][]): Section => ({
 export const options = (...settings: Setting[]): Setting[] => under('options', settings)
 export const custom = (...settings: Setting[]): Setting[] => under(`${DEFAULTS}.custom`, settings)
 
-export const ON = { usual: true }
-export const OF_FIELDS = { topic: 'fields' }
+export const ON = { defaultValue: true }
+export const SUGGEST_FIELDS = { topic: 'fields' }
 export const queryFilter = (path: string): Setting =>
   text(path, msg('option.onlyForQueries'), {
     topic: 'queries',
@@ -36,7 +36,7 @@ export const AUTO_ALWAYS_NEVER = { auto: msg('option.auto'), always: msg('option
 export const SORT_ORDERS = { none: msg('query.none'), asc: msg('query.ascending'), desc: msg('query.descending') }
 
 export const CALCULATIONS = [
-  ...worded({
+  ...labelledOptions({
     lastNotNull: msg('option.lastValue'),
     last: msg('option.last'),
     firstNotNull: msg('option.firstValue'),
@@ -82,7 +82,7 @@ export const PANEL_LINKS = section(msg('option.panelLinks'), [links(msg('option.
 export const REPEAT = section(msg('option.repeat'), [
   choice('repeat', msg('option.repeatByVariable'), [['', msg('query.none')]], { topic: 'variables', wide: true }),
   choice('repeatDirection', msg('option.direction'), { h: msg('option.horizontal'), v: msg('option.vertical') }),
-  numeric('maxPerRow', msg('option.mostInRow'), { usual: 4, bounds: [1, 24], when: ['repeatDirection', undefined, 'h'] }),
+  numeric('maxPerRow', msg('option.mostInRow'), { defaultValue: 4, bounds: [1, 24], when: ['repeatDirection', undefined, 'h'] }),
 ])
 
 export const QUERY_OPTIONS = [
@@ -94,7 +94,7 @@ export const QUERY_OPTIONS = [
 ]
 
 const COLOUR_MODES = [
-  ...worded({
+  ...labelledOptions({
     'palette-classic': msg('option.palette'),
     'palette-classic-by-name': msg('option.paletteBySeries'),
     'palette-colorblind': msg('option.paletteForColour'),
@@ -121,7 +121,7 @@ const STEPS = list(
     numeric('value', msg('option.from'), { hint: msg('option.base'), shape: { read: (value) => value, write: (value) => value ?? null } }),
   ],
   {
-    usual: [
+    defaultValue: [
       { color: 'green', value: null },
       { color: 'red', value: 80 },
     ],
@@ -141,14 +141,14 @@ const STEPS = list(
   },
 )
 
-/** The options of fields, but those with the paths in `without`. */
+/** The standard field options, except those whose paths are in `without`. */
 export function standard(colourMode: 'palette-classic' | 'thresholds', without = ''): Section[] {
   const part = (title: PlainId, ...settings: Setting[]): Section =>
     section(
       title,
       under(
         DEFAULTS,
-        settings.filter(({ path }) => !without.split(' ').some((lacking) => `${path}.`.startsWith(`${lacking}.`))),
+        settings.filter(({ path }) => !without.split(' ').some((excluded) => `${path}.`.startsWith(`${excluded}.`))),
       ),
     )
   return [
@@ -161,9 +161,9 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
       text('noValue', msg('option.noValue')),
       text('displayName', msg('option.displayName'), { example: '${__field.labels.host}', wide: true }),
       flag('fieldMinMax', msg('option.minAndMax')),
-      choice('color.mode', msg('option.colourScheme'), COLOUR_MODES, { usual: colourMode, wide: true }),
+      choice('color.mode', msg('option.colourScheme'), COLOUR_MODES, { defaultValue: colourMode, wide: true }),
       colour('color.fixedColor', msg('option.colour'), { when: ['color.mode', 'fixed', 'shades', 'gradient'] }),
-      colour('color.gradientColorTo', msg('option.colourOfLeast'), { usual: 'super-light-blue', when: ['color.mode', 'gradient'] }),
+      colour('color.gradientColorTo', msg('option.colourOfLeast'), { defaultValue: 'super-light-blue', when: ['color.mode', 'gradient'] }),
     ),
     part(
       msg('option.thresholds'),
@@ -180,14 +180,15 @@ export function standard(colourMode: 'palette-classic' | 'thresholds', without =
   ]
 }
 
-const LEGEND_PLACE = [
+const LEGEND_PLACEMENT = [
   flag('showLegend', msg('option.showLegend'), ON),
   choice('displayMode', msg('option.legendMode'), { list: msg('option.list'), table: msg('query.table') }),
   choice('placement', msg('option.legendPlacement'), { bottom: msg('option.bottom'), right: msg('option.right') }),
   numeric('width', msg('option.legendWidth'), { when: ['placement', 'right'] }),
 ]
-export const legendOf = (...more: Setting[]): Section => section(msg('query.legend'), under('options.legend', [...LEGEND_PLACE, ...more]))
-const LEGEND_VALUES = several('calcs', msg('option.legendValues'), { alternatives: CALCULATIONS, wide: true })
+export const legendOf = (...more: Setting[]): Section =>
+  section(msg('query.legend'), under('options.legend', [...LEGEND_PLACEMENT, ...more]))
+const LEGEND_VALUES = multiSelect('calcs', msg('option.legendValues'), { options: CALCULATIONS, wide: true })
 export const LEGEND = legendOf(LEGEND_VALUES)
 export const SORTED_LEGEND = legendOf(
   LEGEND_VALUES,

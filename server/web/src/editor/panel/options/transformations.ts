@@ -1,15 +1,15 @@
-// The forms of transformations. `fresh` are the options of a new one.
+// The transformation forms. `initial` holds the initial options of a new transformation.
 import {
   choice,
   flag,
   list,
   numeric,
   onlyWhen,
-  several,
+  multiSelect,
   text,
   under,
   verbatim,
-  type Alternative,
+  type SettingOption,
   type Setting,
 } from '../../../queries/form/setting'
 import { msg, type PlainId } from '../../../ui/i18n'
@@ -17,18 +17,18 @@ import { objectAt, objectsAt, valueAt, type Json, type JsonObject } from '../../
 import { BUCKETS, HISTOGRAM } from './charts'
 import { FIELD_TYPES, MATCHER } from './matcher'
 import { GAZETTEER, LOCATION } from './scenes'
-import { CALCULATIONS, OF_FIELDS, ON } from './standard'
+import { CALCULATIONS, SUGGEST_FIELDS, ON } from './standard'
 
-/** The names in the data that a transformation gets. */
+/** The names that occur in a transformation's input. */
 export type DataNames = { fields: string[]; labels: string[]; queries: string[] }
-export type Transformation = { title: PlainId; form: Setting[] | ((names: DataNames) => Setting[]); fresh: JsonObject }
+export type Transformation = { title: PlainId; form: Setting[] | ((names: DataNames) => Setting[]); initial: JsonObject }
 
-const step = (title: PlainId, form: Transformation['form'] = [], fresh: JsonObject = {}): Transformation => ({ title, form, fresh })
-const field = (path: string, label: PlainId = msg('query.field')): Setting => text(path, label, OF_FIELDS)
-const calculations = (path: string): Setting => several(path, msg('option.calculations'), { alternatives: CALCULATIONS })
-const OF_LABELS = { topic: 'labels' }
+const step = (title: PlainId, form: Transformation['form'] = [], initial: JsonObject = {}): Transformation => ({ title, form, initial })
+const field = (path: string, label: PlainId = msg('query.field')): Setting => text(path, label, SUGGEST_FIELDS)
+const calculations = (path: string): Setting => multiSelect(path, msg('option.calculations'), { options: CALCULATIONS })
+const SUGGEST_LABELS = { topic: 'labels' }
 
-/** A row for each name, of an object by name. Names that the data lacks at present stay. */
+/** Edits an object keyed by name, with one row per name. Names missing from the current data are kept. */
 const byName = (path: string, label: PlainId, names: string[], items: Setting[], base: JsonObject = {}): Setting =>
   list(path, label, items, {
     shape: {
@@ -48,8 +48,8 @@ function organize({ fields }: DataNames): Setting[] {
       .map((name) => ({ name, rename: valueAt(stored, ['renameByName', name]), exclude: valueAt(stored, ['excludeByName', name]) }))
   }
   const write = (rows: Json | undefined, stored: Json | undefined): Json => {
-    const merged = (member: string, of: (row: JsonObject, at: number) => Json | undefined): JsonObject => ({
-      [member]: { ...objectAt(stored, member), ...Object.fromEntries(objectsAt(rows).map((row, at) => [row['name'], of(row, at)])) },
+    const merged = (fieldName: string, of: (row: JsonObject, at: number) => Json | undefined): JsonObject => ({
+      [fieldName]: { ...objectAt(stored, fieldName), ...Object.fromEntries(objectsAt(rows).map((row, at) => [row['name'], of(row, at)])) },
     })
     return {
       ...objectAt(stored),
@@ -85,17 +85,17 @@ const grouping = ({ fields }: DataNames): Setting[] => [
 
 const operand = (path: string, label: PlainId): Setting =>
   text(path, label, {
-    ...OF_FIELDS,
+    ...SUGGEST_FIELDS,
     shape: { read: (stored) => valueAt(stored, 'matcher.options') ?? valueAt(stored, 'fixed') ?? stored, write: (shown) => shown },
   })
-const running = (path: string, usual: string): Setting[] =>
+const running = (path: string, defaultValue: string): Setting[] =>
   under(path, [
     field('field'),
     choice(
       'reducer',
       msg('option.calculation'),
       { mean: msg('option.mean'), sum: msg('option.total'), stdDev: msg('option.standardDeviation'), variance: msg('option.variance') },
-      { usual },
+      { defaultValue },
     ),
   ])
 
@@ -111,8 +111,8 @@ const CALCULATE = [
   ...onlyWhen(
     ['mode', undefined, 'reduceRow'],
     [
-      several('reduce.include', msg('query.fields'), OF_FIELDS),
-      choice('reduce.reducer', msg('option.calculation'), CALCULATIONS, { usual: 'sum' }),
+      multiSelect('reduce.include', msg('query.fields'), SUGGEST_FIELDS),
+      choice('reduce.reducer', msg('option.calculation'), CALCULATIONS, { defaultValue: 'sum' }),
     ],
   ),
   ...onlyWhen(
@@ -132,7 +132,7 @@ const CALCULATE = [
     ['mode', 'windowFunctions'],
     [
       ...running('window', 'mean'),
-      numeric('window.windowSize', msg('option.size'), { usual: 0.1 }),
+      numeric('window.windowSize', msg('option.size'), { defaultValue: 0.1 }),
       choice('window.windowSizeMode', msg('option.sizeIn'), { percentage: msg('option.shareOfAll'), fixed: msg('option.rows') }),
       choice('window.windowAlignment', msg('option.alignment'), { trailing: msg('option.trailing'), centered: msg('option.centre') }),
     ],
@@ -152,7 +152,7 @@ const WITH_VALUE = {
   notSubstring: msg('option.doesNotContain'),
   regex: msg('option.matches'),
 }
-const freshCondition = (): Json => ({ config: { id: 'greater', options: {} } })
+const newCondition = (): Json => ({ config: { id: 'greater', options: {} } })
 const BY_VALUE = [
   choice('type', msg('option.rows'), { include: msg('option.include'), exclude: msg('option.exclude') }),
   choice('match', msg('option.thatMeet'), { any: msg('option.anyCondition'), all: msg('option.allConditions') }),
@@ -172,7 +172,7 @@ const BY_VALUE = [
         ...onlyWhen(['id', 'between', 'range'], [text('options.from', msg('option.from')), text('options.to', msg('option.to'))]),
       ]),
     ],
-    { add: [msg('alerting.addCondition'), freshCondition] },
+    { add: [msg('alerting.addCondition'), newCondition] },
   ),
 ]
 
@@ -201,11 +201,11 @@ export const TRANSFORMATIONS = new Map(
     organize: step(msg('option.organizeFields'), organize),
     calculateField: step(msg('option.addFieldFrom'), CALCULATE),
     filterFieldsByName: step(msg('option.filterFieldsBy'), [
-      several('include.names', msg('option.include'), OF_FIELDS),
+      multiSelect('include.names', msg('option.include'), SUGGEST_FIELDS),
       text('include.pattern', msg('option.pattern')),
-      several('exclude.names', msg('option.exclude'), OF_FIELDS),
+      multiSelect('exclude.names', msg('option.exclude'), SUGGEST_FIELDS),
     ]),
-    filterByValue: step(msg('option.filterRowsBy'), BY_VALUE, { type: 'include', match: 'any', filters: [freshCondition()] }),
+    filterByValue: step(msg('option.filterRowsBy'), BY_VALUE, { type: 'include', match: 'any', filters: [newCondition()] }),
     filterByRefId: step(msg('option.filterByQuery'), [text('include', msg('option.include'), { topic: 'queries', example: 'A|B' })]),
     reduce: step(
       msg('option.reduce'),
@@ -227,13 +227,13 @@ export const TRANSFORMATIONS = new Map(
       }),
     ]),
     joinByLabels: step(msg('option.joinByLabels'), [
-      text('value', msg('option.labelThatNames'), OF_LABELS),
-      several('join', msg('query.labels'), OF_LABELS),
+      text('value', msg('option.labelThatNames'), SUGGEST_LABELS),
+      multiSelect('join', msg('query.labels'), SUGGEST_LABELS),
     ]),
     groupBy: step(msg('query.groupBy'), grouping),
     groupToNestedTable: step(msg('option.groupToNested'), grouping),
     sortBy: step(msg('option.sortBy'), [field('sort.0.field'), flag('sort.0.desc', msg('query.descending'))]),
-    limit: step(msg('query.limit'), [text('limitField', msg('option.rows'), { usual: '10' })]),
+    limit: step(msg('query.limit'), [text('limitField', msg('option.rows'), { defaultValue: '10' })]),
     renameByRegex: step(
       msg('option.renameByPattern'),
       [text('regex', msg('option.pattern')), text('renamePattern', msg('option.renameTo'))],
@@ -241,8 +241,8 @@ export const TRANSFORMATIONS = new Map(
     ),
     labelsToFields: step(msg('option.labelsToFields'), [
       choice('mode', msg('option.mode'), { columns: msg('query.columns'), rows: msg('option.rows') }),
-      several('keepLabels', msg('query.labels'), OF_LABELS),
-      text('valueLabel', msg('option.labelThatNames'), OF_LABELS),
+      multiSelect('keepLabels', msg('query.labels'), SUGGEST_LABELS),
+      text('valueLabel', msg('option.labelThatNames'), SUGGEST_LABELS),
     ]),
     seriesToRows: step(msg('option.seriesToRows')),
     convertFieldType: step(
@@ -285,7 +285,7 @@ export const TRANSFORMATIONS = new Map(
     formatString: step(msg('option.formatText'), [
       field('stringField'),
       choice('outputFormat', msg('query.format'), [
-        ...'Upper Lower Sentence Title Pascal Camel Snake Kebab'.split(' ').map((name): Alternative => [`${name} Case`]),
+        ...'Upper Lower Sentence Title Pascal Camel Snake Kebab'.split(' ').map((name): SettingOption => [`${name} Case`]),
         ...verbatim('Trim Substring'),
       ]),
       ...onlyWhen(
@@ -299,7 +299,7 @@ export const TRANSFORMATIONS = new Map(
         label: msg('option.label'),
         drop: msg('option.ignored'),
       }),
-      text('frameNameLabel', msg('option.label'), { usual: 'frame', when: ['frameNameMode', 'label'] }),
+      text('frameNameLabel', msg('option.label'), { defaultValue: 'frame', when: ['frameNameMode', 'label'] }),
     ]),
     groupingToMatrix: step(msg('option.groupingToMatrix'), [
       field('columnField', msg('query.columns')),
@@ -315,7 +315,7 @@ export const TRANSFORMATIONS = new Map(
       text('restFieldsName', msg('option.nameOfOthers')),
     ]),
     partitionByValues: step(msg('option.partitionByValues'), [
-      several('fields', msg('query.fields'), OF_FIELDS),
+      multiSelect('fields', msg('query.fields'), SUGGEST_FIELDS),
       flag('naming.asLabels', msg('option.asLabels'), ON),
       flag('keepFields', msg('option.keepFields')),
     ]),

@@ -1,12 +1,12 @@
-// Kinds that show single values, and the table.
-import { choice, flag, numeric, onlyWhen, several, text, under, worded, type Setting } from '../../../queries/form/setting'
+// Options of the single-value panel types and the table.
+import { choice, flag, numeric, onlyWhen, multiSelect, text, under, labelledOptions, type Setting } from '../../../queries/form/setting'
 import { msg } from '../../../ui/i18n'
 import {
   CALCULATIONS,
   custom,
   HIDDEN,
   legendOf,
-  OF_FIELDS,
+  SUGGEST_FIELDS,
   ON,
   options,
   ORIENTATION,
@@ -22,11 +22,11 @@ const VALUES = section(
     flag('values', msg('option.showEveryRow')),
     choice('calcs.0', msg('option.calculation'), CALCULATIONS, { when: ['values', undefined, false] }),
     numeric('limit', msg('query.limit'), { bounds: [1, 5000], when: ['values', true] }),
-    text('fields', msg('query.fields'), { ...OF_FIELDS, example: '/.*/' }),
+    text('fields', msg('query.fields'), { ...SUGGEST_FIELDS, example: '/.*/' }),
   ]),
 )
 
-const figure = (...own: Setting[]): Section[] => [
+const valuePanel = (...own: Setting[]): Section[] => [
   VALUES,
   section(msg('option.display'), options(ORIENTATION, ...own)),
   ...standard('thresholds'),
@@ -47,15 +47,15 @@ const TABLE = [
         md: msg('option.medium'),
         lg: msg('option.large'),
       }),
-      numeric('frameIndex', msg('option.frame'), { usual: 0, bounds: [0, 10_000] }),
-      text('sortBy.0.displayName', msg('query.orderBy'), OF_FIELDS),
+      numeric('frameIndex', msg('option.frame'), { defaultValue: 0, bounds: [0, 10_000] }),
+      text('sortBy.0.displayName', msg('query.orderBy'), SUGGEST_FIELDS),
       flag('sortBy.0.desc', msg('query.descending')),
       flag('footer.show', msg('option.showFooter')),
       ...onlyWhen(
         ['footer.show', true],
         [
-          choice('footer.reducer.0', msg('option.calculation'), CALCULATIONS, { usual: 'sum' }),
-          several('footer.fields', msg('query.fields'), OF_FIELDS),
+          choice('footer.reducer.0', msg('option.calculation'), CALCULATIONS, { defaultValue: 'sum' }),
+          multiSelect('footer.fields', msg('query.fields'), SUGGEST_FIELDS),
         ],
       ),
     ),
@@ -89,8 +89,8 @@ const TABLE = [
   ...standard('thresholds'),
 ]
 
-export const FIGURES: Record<string, Section[]> = {
-  stat: figure(
+export const VALUE_PANELS: Record<string, Section[]> = {
+  stat: valuePanel(
     choice('textMode', msg('query.text'), {
       auto: msg('option.auto'),
       value: msg('query.value'),
@@ -110,12 +110,12 @@ export const FIGURES: Record<string, Section[]> = {
     numeric('text.titleSize', msg('option.sizeOfNames'), { bounds: [1, 200] }),
     VALUE_SIZE,
   ),
-  gauge: figure(
+  gauge: valuePanel(
     flag('showThresholdLabels', msg('option.thresholdLabels')),
     flag('showThresholdMarkers', msg('option.thresholdMarkers'), ON),
     VALUE_SIZE,
   ),
-  bargauge: figure(
+  bargauge: valuePanel(
     choice('displayMode', msg('explore.style'), BAR_MODES),
     choice('valueMode', msg('query.value'), { color: msg('option.colouredText'), text: msg('query.text'), hidden: msg('query.hidden') }),
     choice('namePlacement', msg('query.name'), { auto: msg('option.auto'), hidden: msg('query.hidden') }),
@@ -128,16 +128,16 @@ export const FIGURES: Record<string, Section[]> = {
       msg('option.display'),
       options(
         choice('pieType', msg('explore.style'), { pie: msg('option.pie'), donut: msg('option.donut') }),
-        choice('sort', msg('query.order'), SORT_ORDERS, { usual: 'desc' }),
-        several('displayLabels', msg('query.labels'), {
-          alternatives: worded({ name: msg('query.name'), value: msg('query.value'), percent: msg('option.percentage') }),
+        choice('sort', msg('query.order'), SORT_ORDERS, { defaultValue: 'desc' }),
+        multiSelect('displayLabels', msg('query.labels'), {
+          options: labelledOptions({ name: msg('query.name'), value: msg('query.value'), percent: msg('option.percentage') }),
         }),
       ),
       custom(HIDDEN),
     ),
     legendOf(
-      several('values', msg('option.legendValues'), {
-        alternatives: worded({ value: msg('query.value'), percent: msg('option.percentage') }),
+      multiSelect('values', msg('option.legendValues'), {
+        options: labelledOptions({ value: msg('query.value'), percent: msg('option.percentage') }),
       }),
     ),
     ...standard('palette-classic', 'links'),

@@ -23,7 +23,7 @@ export function AcknowledgeForm({
     <FormDialog
       narrow
       title={t('alerting.acknowledgeTitle')}
-      act={t('alerting.acknowledge')}
+      submitLabel={t('alerting.acknowledge')}
       save={() => acknowledge(alert, terms)}
       onClose={onClose}
       onSaved={() => {

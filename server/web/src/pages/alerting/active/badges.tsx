@@ -1,17 +1,17 @@
-// Why a firing alert sends no notifications, and how to stop those of one that does.
+// Badges that show why a firing alert is suppressed, and actions to silence or acknowledge it.
 import type { JSX } from 'preact'
 import type { ActiveAlert } from '../../../api/alerting'
 import { withQuery } from '../../../api/client'
 import { url } from '../../../app/router'
 import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
-import { silenceAddress } from '../addresses'
+import { silenceUrl } from '../urls'
 
-/** An acknowledgement is one of the silences of its alert. */
+/** An acknowledgement counts as one of the alert's silences. */
 export const isSilenced = (alert: ActiveAlert): boolean => alert.status.silencedBy.length > Number(alert.acknowledged)
 export const isInhibited = (alert: ActiveAlert): boolean => alert.status.inhibitedBy.length > 0
 
-export function Marks({ alert }: { alert: ActiveAlert }): JSX.Element {
+export function SuppressionBadges({ alert }: { alert: ActiveAlert }): JSX.Element {
   const silences = url(withQuery('alerting/silences', { id: alert.status.silencedBy }))
   return (
     <>
@@ -30,7 +30,7 @@ export function Marks({ alert }: { alert: ActiveAlert }): JSX.Element {
   )
 }
 
-export function AlertActs({
+export function AlertActions({
   alert,
   onAcknowledge,
 }: {
@@ -41,7 +41,7 @@ export function AlertActs({
   return (
     <>
       {!alert.acknowledged && <Button small label={t('alerting.acknowledge')} onClick={() => onAcknowledge(alert)} />}
-      <a class="btn small" href={silenceAddress(alert.ruleUid, alert.labels)}>
+      <a class="btn small" href={silenceUrl(alert.ruleUid, alert.labels)}>
         {t('alerting.silence')}
       </a>
     </>

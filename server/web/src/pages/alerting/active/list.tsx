@@ -11,15 +11,27 @@ import { Blank } from '../../../ui/states'
 import { Table, type Column } from '../../../ui/table'
 import { useRouting } from '../forms/choices'
 import { instanceText, RULE_LABELS } from '../labelsets'
-import type { PartProps } from '../page'
-import { actsColumn, AlertName, Filter, finds, Labels, Moment, NoneFits, NotYet, Some, useFilter, useList } from '../parts'
+import type { SubpageProps } from '../subpageprops'
+import {
+  actionsColumn,
+  AlertName,
+  Filter,
+  matchesSearch,
+  Labels,
+  Timestamp,
+  NoMatches,
+  ListPlaceholder,
+  ShowMore,
+  useFilter,
+  useList,
+} from '../parts'
 import { ReceiverName } from '../routing/placeholder'
-import { measuredText, ruleState } from '../words'
+import { measuredText, ruleState } from '../statelabels'
 import { AcknowledgeForm } from './acknowledge'
-import { AlertActs, isInhibited, isSilenced, Marks } from './marks'
+import { AlertActions, isInhibited, isSilenced, SuppressionBadges } from './badges'
 import bellIcon from 'icon:bell'
 
-const EVERY_MS = 5000
+const POLL_INTERVAL_MS = 5000
 
 const isUnsuppressed = (alert: ActiveAlert): boolean => alert.status.silencedBy.length === 0 && !isInhibited(alert)
 
@@ -38,19 +50,19 @@ const textsOf = ({ labels, annotations, receivers }: ActiveAlert): string[] => [
   ...receivers.map((one) => one.name),
 ]
 
-/** Those that nobody has dealt with first, the newest on top. */
+/** Sorts unsuppressed alerts first, then newest first. */
 const byUrgency = (a: ActiveAlert, b: ActiveAlert): number =>
   Number(isUnsuppressed(b)) - Number(isUnsuppressed(a)) ||
   Date.parse(b.startsAt) - Date.parse(a.startsAt) ||
   instanceText(a.labels).localeCompare(instanceText(b.labels))
 
-/** Every alert that fires now, of rules and received. */
-export function ActiveAlerts({ onReady }: PartProps): JSX.Element {
-  const list = useList(listFiring, EVERY_MS, onReady)
+/** All firing alerts, from rules and from external sources. */
+export function ActiveAlerts({ onReady }: SubpageProps): JSX.Element {
+  const list = useList(listFiring, POLL_INTERVAL_MS, onReady)
   const [routing, filter] = [useRouting(), useFilter<Kind>('all')]
-  const [taken, setTaken] = useState<ActiveAlert>()
-  if (!list.value) return <NotYet list={list} />
-  const found = list.value.filter((alert) => finds(filter.text, textsOf(alert)))
+  const [acknowledging, setAcknowledging] = useState<ActiveAlert>()
+  if (!list.value) return <ListPlaceholder list={list} />
+  const found = list.value.filter((alert) => matchesSearch(filter.text, textsOf(alert)))
   const rows = found.filter(KINDS[filter.choice].fits).toSorted(byUrgency)
   const choices = (Object.keys(KINDS) as Kind[]).map((id) => ({
     id,
@@ -66,28 +78,28 @@ export function ActiveAlerts({ onReady }: PartProps): JSX.Element {
             {t('alerting.noActiveAbout')}
           </Blank>
         ) : rows.length === 0 ? (
-          <NoneFits title={t('alerting.noAlertFits')} onClear={filter.clear} />
+          <NoMatches title={t('alerting.noAlertFits')} onClear={filter.clear} />
         ) : (
-          <Some of={rows}>
+          <ShowMore of={rows}>
             {(shown) => (
               <div class="alert-stacked">
                 <Table
                   label={t('alerting.activeAlerts')}
-                  columns={columns(routing, setTaken)}
+                  columns={columns(routing, setAcknowledging)}
                   rows={shown}
                   keyOf={(alert) => alert.ruleUid + alert.fingerprint}
                 />
               </div>
             )}
-          </Some>
+          </ShowMore>
         )}
       </section>
-      {taken && <AcknowledgeForm alert={taken} onClose={() => setTaken(undefined)} onSaved={list.again} />}
+      {acknowledging && <AcknowledgeForm alert={acknowledging} onClose={() => setAcknowledging(undefined)} onSaved={list.again} />}
     </div>
   )
 }
 
-/** Where the button Acknowledge of an e-mail leads: the form, or why there is none. */
+/** The target of the Acknowledge button in an e-mail: the form, or the reason why it is unavailable. */
 function LinkedAlert({ alerts, onSaved }: { alerts: ActiveAlert[]; onSaved: () => void }): JSX.Element | null {
   const [fingerprint, rule] = [place.value.query.get('acknowledge'), place.value.query.get('rule')]
   if (!fingerprint) return null
@@ -109,7 +121,7 @@ const columns = (routing: Routing | undefined, onAcknowledge: (alert: ActiveAler
     cell: (alert) => (
       <span class="alert-marks">
         <StateWord {...ruleState('firing')} />
-        <Marks alert={alert} />
+        <SuppressionBadges alert={alert} />
       </span>
     ),
   },
@@ -140,7 +152,7 @@ const columns = (routing: Routing | undefined, onAcknowledge: (alert: ActiveAler
     number: true,
     cell: (alert) => (
       <span data-caption={t('alerting.since')}>
-        <Moment at={Date.parse(alert.startsAt)} />
+        <Timestamp at={Date.parse(alert.startsAt)} />
       </span>
     ),
   },
@@ -156,5 +168,5 @@ const columns = (routing: Routing | undefined, onAcknowledge: (alert: ActiveAler
       </span>
     ),
   },
-  actsColumn((alert) => <AlertActs alert={alert} onAcknowledge={onAcknowledge} />),
+  actionsColumn((alert) => <AlertActions alert={alert} onAcknowledge={onAcknowledge} />),
 ]

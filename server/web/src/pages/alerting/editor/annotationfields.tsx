@@ -5,28 +5,28 @@ import { ok } from '../../../api/result'
 import { search } from '../../../api/search'
 import { TextField } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
-import { orElse } from '../forms/choices'
-import { AreaField, PickField, type Edits } from '../forms/fields'
+import { withEmptyOption } from '../forms/choices'
+import { TextAreaField, PickField, type ValueProps } from '../forms/fields'
 import { PairFields } from '../forms/repeated'
 import { useLoaded } from '../loading'
-import type { SectionProps } from './sections'
+import type { SectionProps } from './sectionprops'
 import { storedPanels } from './storedpanels'
 
 const WITH_FIELDS = new Set(['summary', 'description', 'runbook_url', '__dashboardUid__', '__panelId__', '__dashboardVariables__'])
 
-const where = (pairs: LabelSet, holds: (name: string, text: string) => boolean): LabelSet =>
-  Object.fromEntries(Object.entries(pairs).filter(([name, text]) => holds(name, text)))
+const filterPairs = (pairs: LabelSet, predicate: (name: string, text: string) => boolean): LabelSet =>
+  Object.fromEntries(Object.entries(pairs).filter(([name, text]) => predicate(name, text)))
 
 /** The annotations of a rule. */
-export function MessageFields({ rule: { annotations }, change, isLong }: SectionProps): JSX.Element {
-  const set = (part: LabelSet): void => change({ annotations: where({ ...annotations, ...part }, (_, text) => text !== '') })
-  const edits = (name: string): Edits<string> => ({ value: annotations[name] ?? '', onValue: (text) => set({ [name]: text }) })
+export function AnnotationFields({ rule: { annotations }, change, isAdvanced }: SectionProps): JSX.Element {
+  const set = (part: LabelSet): void => change({ annotations: filterPairs({ ...annotations, ...part }, (_, text) => text !== '') })
+  const edits = (name: string): ValueProps<string> => ({ value: annotations[name] ?? '', onValue: (text) => set({ [name]: text }) })
   return (
     <>
-      <AreaField prose label={t('alerting.summary')} help={t('alerting.summaryHelp')} {...edits('summary')} />
-      <AreaField prose label={t('alerting.description')} {...edits('description')} />
+      <TextAreaField prose label={t('alerting.summary')} help={t('alerting.summaryHelp')} {...edits('summary')} />
+      <TextAreaField prose label={t('alerting.description')} {...edits('description')} />
       <TextField label={t('alerting.runbookAddress')} {...edits('runbook_url')} />
-      {isLong && (
+      {isAdvanced && (
         <>
           <PanelLink
             dashboard={{
@@ -39,8 +39,8 @@ export function MessageFields({ rule: { annotations }, change, isLong }: Section
             legend={t('alerting.annotations')}
             noun={t('alerting.annotation')}
             add={t('alerting.addAnnotation')}
-            value={where(annotations, (name) => !WITH_FIELDS.has(name))}
-            onValue={(others) => change({ annotations: { ...others, ...where(annotations, (name) => WITH_FIELDS.has(name)) } })}
+            value={filterPairs(annotations, (name) => !WITH_FIELDS.has(name))}
+            onValue={(others) => change({ annotations: { ...others, ...filterPairs(annotations, (name) => WITH_FIELDS.has(name)) } })}
           />
         </>
       )}
@@ -48,7 +48,7 @@ export function MessageFields({ rule: { annotations }, change, isLong }: Section
   )
 }
 
-function PanelLink({ dashboard, panel }: { dashboard: Edits<string>; panel: Edits<string> }): JSX.Element {
+function PanelLink({ dashboard, panel }: { dashboard: ValueProps<string>; panel: ValueProps<string> }): JSX.Element {
   const hits = useLoaded('dashboards', (signal) => search({ type: 'dash-db', limit: 5000 }, signal)).value ?? []
   const stored = useLoaded<StoredDashboard | null>(dashboard.value, async (signal) =>
     dashboard.value ? getDashboard(dashboard.value, signal) : ok(null),
@@ -58,7 +58,7 @@ function PanelLink({ dashboard, panel }: { dashboard: Edits<string>; panel: Edit
       <PickField
         label={t('alerting.dashboard')}
         {...dashboard}
-        options={orElse(
+        options={withEmptyOption(
           t('alerting.none'),
           hits.map((hit) => ({ value: hit.uid, text: hit.title })),
         )}

@@ -3,12 +3,21 @@ import type { Condition, Evaluator, Expression, Step } from '../../../api/alertr
 import { record, unknown } from '../../../api/decode'
 import { Check } from '../../../ui/field'
 import { t, type PlainId } from '../../../ui/i18n'
-import { AreaField, DurationField, JsonField, NumberField, PickField, plainChoices, wordedChoices, type Edits } from '../forms/fields'
+import {
+  TextAreaField,
+  DurationField,
+  JsonField,
+  NumberField,
+  PickField,
+  plainChoices,
+  labelledChoices,
+  type ValueProps,
+} from '../forms/fields'
 import { Repeated } from '../forms/repeated'
-import { classicCondition, expressionOf, inputOf, limitsOf } from './steps'
-import { CLASSIC_COMPARISONS, CLASSIC_REDUCERS, COMPARISONS, DOWNSAMPLERS, GAP_MODES, JOINS, REDUCERS, UPSAMPLERS } from './stepwords'
+import { classicCondition, expressionOf, inputOf, thresholdsOf } from './steps'
+import { CLASSIC_COMPARISONS, CLASSIC_REDUCERS, COMPARISONS, DOWNSAMPLERS, GAP_MODES, JOINS, REDUCERS, UPSAMPLERS } from './steplabels'
 
-type Props = Edits<Expression> & { inputs: string[] }
+type Props = ValueProps<Expression> & { inputs: string[] }
 
 const OPPOSITES = [
   ['gt', 'lt'],
@@ -30,15 +39,15 @@ function EvaluatorFields({
   label,
   limit,
   kinds = COMPARISONS,
-}: Edits<Evaluator> & { label: string; limit: string; kinds?: Record<string, PlainId> }): JSX.Element {
-  const limits = limitsOf(value)
+}: ValueProps<Evaluator> & { label: string; limit: string; kinds?: Record<string, PlainId> }): JSX.Element {
+  const limits = thresholdsOf(value)
   return (
     <>
       <PickField
         label={label}
         value={value.type}
-        onValue={(type) => onValue({ type, params: limitsOf({ ...value, type }) })}
-        options={wordedChoices(kinds)}
+        onValue={(type) => onValue({ type, params: thresholdsOf({ ...value, type }) })}
+        options={labelledChoices(kinds)}
       />
       {limits.map((one, index) => (
         <NumberField
@@ -52,8 +61,8 @@ function EvaluatorFields({
   )
 }
 
-/** `children` say what is compared. */
-export function ThresholdFields({ value, onValue, children }: Edits<Expression> & { children: ComponentChildren }): JSX.Element {
+/** `children` render the input that is compared. */
+export function ThresholdFields({ value, onValue, children }: ValueProps<Expression> & { children: ComponentChildren }): JSX.Element {
   const condition = value.conditions?.[0] ?? { evaluator: { type: 'gt', params: [0] } }
   const { evaluator, unloadEvaluator } = condition
   const change = (part: Partial<Condition>): void => onValue({ ...value, conditions: [{ ...condition, ...part }] })
@@ -89,12 +98,12 @@ export function ThresholdFields({ value, onValue, children }: Edits<Expression> 
   )
 }
 
-export const ReducerField = ({ value, onValue }: Edits<Expression>): JSX.Element => (
+export const ReducerField = ({ value, onValue }: ValueProps<Expression>): JSX.Element => (
   <PickField
     label={t('alerting.take')}
     value={value.reducer ?? ''}
     onValue={(reducer) => onValue({ ...value, reducer })}
-    options={wordedChoices(REDUCERS)}
+    options={labelledChoices(REDUCERS)}
   />
 )
 
@@ -121,7 +130,7 @@ function ReduceFields(props: Props): JSX.Element {
         onValue={(next) =>
           onValue({ ...value, settings: next ? { mode: next, ...(next === 'replaceNN' && { replaceWithValue }) } : undefined })
         }
-        options={wordedChoices(GAP_MODES)}
+        options={labelledChoices(GAP_MODES)}
       />
       {mode === 'replaceNN' && (
         <NumberField
@@ -144,13 +153,13 @@ function ResampleFields(props: Props): JSX.Element {
         label={t('alerting.take')}
         value={value.downsampler ?? ''}
         onValue={(downsampler) => onValue({ ...value, downsampler })}
-        options={wordedChoices(DOWNSAMPLERS)}
+        options={labelledChoices(DOWNSAMPLERS)}
       />
       <PickField
         label={t('alerting.gaps')}
         value={value.upsampler ?? ''}
         onValue={(upsampler) => onValue({ ...value, upsampler })}
-        options={wordedChoices(UPSAMPLERS)}
+        options={labelledChoices(UPSAMPLERS)}
       />
     </div>
   )
@@ -161,7 +170,7 @@ const ClassicFields = ({ value, onValue, inputs }: Props): JSX.Element => (
     legend={t('alerting.classicAbout')}
     add={t('alerting.addCondition')}
     drop={t('alerting.remove')}
-    fresh={classicCondition(inputs[0] ?? '')}
+    initial={classicCondition(inputs[0] ?? '')}
     value={value.conditions ?? []}
     onValue={(conditions) => onValue({ ...value, conditions })}
   >
@@ -173,7 +182,7 @@ const ClassicFields = ({ value, onValue, inputs }: Props): JSX.Element => (
               label={t('alerting.join')}
               value={one.operator?.type ?? 'and'}
               onValue={(type) => change({ ...one, operator: { type } })}
-              options={wordedChoices(JOINS)}
+              options={labelledChoices(JOINS)}
             />
           </div>
         )}
@@ -187,7 +196,7 @@ const ClassicFields = ({ value, onValue, inputs }: Props): JSX.Element => (
           label={t('alerting.take')}
           value={one.reducer?.type ?? 'avg'}
           onValue={(type) => change({ ...one, reducer: { type } })}
-          options={wordedChoices(CLASSIC_REDUCERS)}
+          options={labelledChoices(CLASSIC_REDUCERS)}
         />
         <EvaluatorFields
           label={t('alerting.firesWhen')}
@@ -201,7 +210,7 @@ const ClassicFields = ({ value, onValue, inputs }: Props): JSX.Element => (
   </Repeated>
 )
 
-export function ExpressionFields({ value: step, onValue: onStep, inputs }: Edits<Step> & { inputs: string[] }): JSX.Element {
+export function ExpressionFields({ value: step, onValue: onStep, inputs }: ValueProps<Step> & { inputs: string[] }): JSX.Element {
   const value = expressionOf(step) ?? { type: '' }
   const onValue = (model: Step['model']): void => onStep({ ...step, model })
   const props: Props = { value, onValue, inputs }
@@ -220,7 +229,7 @@ export function ExpressionFields({ value: step, onValue: onStep, inputs }: Edits
       )
     case 'math':
       return (
-        <AreaField
+        <TextAreaField
           label={t('alerting.formula')}
           help={t('alerting.formulaHelp')}
           value={value.expression ?? ''}

@@ -1,51 +1,51 @@
 import type { JSX } from 'preact'
-import { findTakers, type RouteQuestion, type Taker } from '../../../api/alertrouting'
+import { findRouteMatches, type RouteRequest, type RouteMatch } from '../../../api/alertrouting'
 import { previewRule, type Preview, type Rule } from '../../../api/alertrules'
 import { ok, type Result } from '../../../api/result'
 import { Banner } from '../../../ui/banner'
 import { Card } from '../../../ui/card'
 import { countText } from '../../../ui/format'
-import { readable, t } from '../../../ui/i18n'
-import { useAnswer } from '../../../ui/typing'
+import { t } from '../../../ui/i18n'
+import { useDebouncedRequest } from '../../../ui/typing'
 import { useRouting } from '../forms/choices'
 import { RULE_LABELS } from '../labelsets'
-import { Answered, Rows } from '../parts'
-import { Takers } from '../routing/grouping'
+import { RequestState, Rows } from '../parts'
+import { RouteMatches } from '../routing/grouping'
 import { instanceColumns } from '../rules/instancecolumns'
 import { QueryChart } from './querychart'
-import { isExpression, isUnwritten, ownRoutes } from './steps'
+import { isExpression, isQueryEmpty, ownRoutes } from './steps'
 
-/** Alerts whose way is looked up; each takes a request. */
-const MOST_ROUTED = 10
+/** The maximum number of alerts whose routing is previewed. Each needs one request. */
+const MAX_ROUTED = 10
 
-async function takersOfAll(questions: RouteQuestion[], signal: AbortSignal): Promise<Result<Taker[]>> {
-  const takers = new Map<string, Taker>()
-  for (const answer of await Promise.all(questions.map((one) => findTakers(one, signal)))) {
-    if (!answer.ok) return answer
-    for (const taker of answer.value) takers.set(`${taker.path} ${taker.receiver}`, taker)
+async function findAllRouteMatches(requests: RouteRequest[], signal: AbortSignal): Promise<Result<RouteMatch[]>> {
+  const routeMatches = new Map<string, RouteMatch>()
+  for (const response of await Promise.all(requests.map((one) => findRouteMatches(one, signal)))) {
+    if (!response.ok) return response
+    for (const routeMatch of response.value) routeMatches.set(`${routeMatch.path} ${routeMatch.receiver}`, routeMatch)
   }
-  return ok([...takers.values()])
+  return ok([...routeMatches.values()])
 }
 
-function routeQuestions(rule: Rule, instances: Preview['instances']): RouteQuestion[] {
-  const alerts = (instances.length > 0 ? instances.slice(0, MOST_ROUTED) : [rule]).map(({ labels }) => ({
+function routeRequests(rule: Rule, instances: Preview['instances']): RouteRequest[] {
+  const alerts = (instances.length > 0 ? instances.slice(0, MAX_ROUTED) : [rule]).map(({ labels }) => ({
     labels: { alertname: rule.alert_name ?? rule.title, ...labels },
     ruleUid: rule.uid,
-    folderUid: rule.folderUID, // the node adds its label, which may be a path
+    folderUid: rule.folderUID, // the server adds the folder label, which may be a path
   }))
   const own = ownRoutes(rule).map((route) => ({ labels: {}, ...alerts[0], notification_settings: route }))
   return own.length > 0 || rule.notification_routes ? own : alerts
 }
 
-/** What the rule that is being written finds now, and who would be notified. */
+/** Previews the current result of the edited rule, and the contact points that would be notified. */
 export function RulePreview({ rule }: { rule: Rule }): JSX.Element {
   const queries = rule.data.filter((step) => !isExpression(step))
   const title = rule.title || t('alerting.newRule')
-  const preview = useAnswer<Rule, Preview | null>({ ...rule, title }, async (asked, signal) =>
-    rule.record || queries.some(isUnwritten) ? ok(null) : previewRule(asked, signal),
+  const preview = useDebouncedRequest<Rule, Preview | null>({ ...rule, title }, async (requested, signal) =>
+    rule.record || queries.some(isQueryEmpty) ? ok(null) : previewRule(requested, signal),
   )
   const instances = preview.value?.instances ?? []
-  const takers = useAnswer(routeQuestions({ ...rule, title }, instances), takersOfAll)
+  const routeMatches = useDebouncedRequest(routeRequests({ ...rule, title }, instances), findAllRouteMatches)
   const routing = useRouting()
   const firing = instances.filter((one) => one.state.startsWith('Alerting') || one.state.startsWith('Pending')).length
   return (
@@ -64,12 +64,12 @@ export function RulePreview({ rule }: { rule: Rule }): JSX.Element {
             <QueryChart rule={rule} step={step} />
           </div>
         ))}
-        <Answered to={preview}>
+        <RequestState to={preview}>
           {(found) =>
             found &&
             (found.error ? (
               <Banner state="warning" word={t('alerting.failsWord')}>
-                {readable(found.error)}
+                {found.error}
               </Banner>
             ) : (
               <div class="alert-scroll" tabIndex={0}>
@@ -77,16 +77,18 @@ export function RulePreview({ rule }: { rule: Rule }): JSX.Element {
               </div>
             ))
           }
-        </Answered>
+        </RequestState>
       </Card>
       {!rule.record && (
         <Card
           title={t('alerting.whoIsTold')}
-          aside={instances.length > MOST_ROUTED && <span class="soft caption">{t('alerting.ofFirst', MOST_ROUTED)}</span>}
+          aside={instances.length > MAX_ROUTED && <span class="soft caption">{t('alerting.ofFirst', MAX_ROUTED)}</span>}
         >
-          <Answered to={takers}>
-            {(found) => (found.length > 0 ? <Takers of={found} routing={routing} /> : <p class="card-body soft">{t('alerting.nobody')}</p>)}
-          </Answered>
+          <RequestState to={routeMatches}>
+            {(found) =>
+              found.length > 0 ? <RouteMatches of={found} routing={routing} /> : <p class="card-body soft">{t('alerting.nobody')}</p>
+            }
+          </RequestState>
         </Card>
       )}
     </div>

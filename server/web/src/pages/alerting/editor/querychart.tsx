@@ -13,20 +13,20 @@ import { Tips } from '../../../panels/tips'
 import { t } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
 import { graphOf } from '../../../queries/frameviews'
-import { useAnswer } from '../../../ui/typing'
-import { Answered } from '../parts'
-import { conditionsOn, isInstant, isUnwritten, limitsOf, withInstant } from './steps'
+import { useDebouncedRequest } from '../../../ui/typing'
+import { RequestState } from '../parts'
+import { conditionsOn, isInstant, isQueryEmpty, thresholdsOf, withInstant } from './steps'
 import chartIcon from 'icon:chart-line'
 import '../../../panels/panels.css'
 
-const LEAST_SECONDS = 3600
+const MIN_SECONDS = 3600
 const POINTS = 300
-const stay = (): void => {}
+const noop = (): void => {}
 
 async function graphOfQuery(step: Step, signal: AbortSignal): Promise<Result<TimeSeriesBody | null>> {
   const to = Date.now()
-  const looksBack = step.relativeTimeRange?.from ?? 0
-  const from = to - 1000 * (isInstant(step) || looksBack === 0 ? Math.max(LEAST_SECONDS, looksBack) : looksBack)
+  const rangeSeconds = step.relativeTimeRange?.from ?? 0
+  const from = to - 1000 * (isInstant(step) || rangeSeconds === 0 ? Math.max(MIN_SECONDS, rangeSeconds) : rangeSeconds)
   const query = {
     ...(isInstant(step) ? withInstant(step, false) : step).model,
     refId: 'A',
@@ -35,14 +35,14 @@ async function graphOfQuery(step: Step, signal: AbortSignal): Promise<Result<Tim
     maxDataPoints: POINTS,
     intervalMs: Math.max(Number(step.model['intervalMs']) || 0, Math.ceil((to - from) / POINTS / 1000) * 1000),
   }
-  const answer = await runQuery({ from: String(from), to: String(to), queries: [query] }, signal)
-  return answer.ok ? ok(graphOf(answer.value, { from, to }) ?? null) : answer
+  const response = await runQuery({ from: String(from), to: String(to), queries: [query] }, signal)
+  return response.ok ? ok(graphOf(response.value, { from, to }) ?? null) : response
 }
 
-/** The axis reaches to the limits, however far the values are from them. */
-function withLimits(graph: TimeSeriesBody, conditions: Condition[]): TimeSeriesBody {
+/** Extends the axis to include the thresholds, however far they are from the values. */
+function withThresholds(graph: TimeSeriesBody, conditions: Condition[]): TimeSeriesBody {
   const lines = (evaluator: Evaluator | undefined, colour: string) =>
-    (evaluator ? limitsOf(evaluator) : []).map((value) => ({ value, colour, axis: 'y', mode: 'line' as const, dashed: true }))
+    (evaluator ? thresholdsOf(evaluator) : []).map((value) => ({ value, colour, axis: 'y', mode: 'line' as const, dashed: true }))
   const thresholds = conditions.flatMap((one) => [...lines(one.evaluator, 'red'), ...lines(one.unloadEvaluator, 'green')])
   if (thresholds.length === 0) return graph
   const values = thresholds.map((one) => one.value)
@@ -54,18 +54,18 @@ function withLimits(graph: TimeSeriesBody, conditions: Condition[]): TimeSeriesB
   }
 }
 
-/** A query of a rule over the recent past, with the values at which it fires and recovers. */
+/** Charts a rule's query over the recent past, with its firing and recovery thresholds. */
 export function QueryChart({ rule, step }: { rule: Rule; step: Step }): JSX.Element {
   const minute = Math.floor(Date.now() / 60_000)
-  const graph = useAnswer({ step, minute }, async (_, signal) => (isUnwritten(step) ? ok(null) : graphOfQuery(step, signal)))
+  const graph = useDebouncedRequest({ step, minute }, async (_, signal) => (isQueryEmpty(step) ? ok(null) : graphOfQuery(step, signal)))
   const none = useSignal([])
-  const environment = useMemo(() => createEnvironment(timeZone, none, { select: stay, zoomIn: stay, zoomOut: stay }), [])
+  const environment = useMemo(() => createEnvironment(timeZone, none, { select: noop, zoomIn: noop, zoomOut: noop }), [])
   const conditions = conditionsOn(rule, step.refId)
-  const body = useMemo(() => graph.value && withLimits(graph.value, conditions), [graph.value, JSON.stringify(conditions)])
+  const body = useMemo(() => graph.value && withThresholds(graph.value, conditions), [graph.value, JSON.stringify(conditions)])
   return (
     <PanelContext.Provider value={environment}>
       <div class="alert-chart">
-        <Answered to={graph}>
+        <RequestState to={graph}>
           {() =>
             body ? (
               <TimeSeriesPanel body={body} title={t('alerting.queryNamed', step.refId)} panelKey={step.refId} />
@@ -73,11 +73,11 @@ export function QueryChart({ rule, step }: { rule: Rule; step: Step }): JSX.Elem
               <Blank
                 state="unknown"
                 icon={chartIcon}
-                title={isUnwritten(step) || graph.loading ? t('alerting.chartLater') : t('panel.noData')}
+                title={isQueryEmpty(step) || graph.loading ? t('alerting.chartLater') : t('panel.noData')}
               />
             )
           }
-        </Answered>
+        </RequestState>
       </div>
       <Tips />
     </PanelContext.Provider>

@@ -5,7 +5,7 @@ import { SelectField, TextField } from '../../../ui/field'
 import { msg, t, type PlainId } from '../../../ui/i18n'
 import { later } from '../../../ui/later'
 import { sourceChoices, sourceOf } from '../forms/choices'
-import { JsonField, PickField, SecondsField, wordedChoices, type Edits } from '../forms/fields'
+import { JsonField, PickField, SecondsField, labelledChoices, type ValueProps } from '../forms/fields'
 import { QueryText } from './querytext'
 import { isInstant, languageOf, newQuery, withInstant } from './steps'
 
@@ -18,21 +18,21 @@ const SCENARIOS: Record<string, PlainId> = {
 
 const useSourceForm = later(() => import('./sourceform'))
 
-/** The text stays when the other source speaks the same language. */
+/** Keeps the query text if the new data source uses the same language. */
 function withSource(step: Step, uid: string): Step {
   const { type } = sourceOf(uid)
-  const fresh = newQuery(step.refId, uid, type)
+  const blankQuery = newQuery(step.refId, uid, type)
   const before = sourceOf(step.datasourceUid).type
-  const isAlike = before ? languageOf(before) === languageOf(type) : Object.keys(fresh.model).some((name) => name in step.model)
-  return isAlike ? { ...step, datasourceUid: uid, model: { ...step.model, datasource: { uid, type } } } : fresh
+  const isAlike = before ? languageOf(before) === languageOf(type) : Object.keys(blankQuery.model).some((name) => name in step.model)
+  return isAlike ? { ...step, datasourceUid: uid, model: { ...step.model, datasource: { uid, type } } } : blankQuery
 }
 
 export function QueryFields({
   value: step,
   onValue,
-  isLong,
+  isAdvanced,
   error,
-}: Edits<Step> & { isLong: boolean; error: string | undefined }): JSX.Element {
+}: ValueProps<Step> & { isAdvanced: boolean; error: string | undefined }): JSX.Element {
   const { model } = step
   const { type } = sourceOf(step.datasourceUid)
   const language = languageOf(type)
@@ -45,14 +45,14 @@ export function QueryFields({
   )
   return (
     <>
-      <SourceFields value={step} onValue={onValue} isLong={isLong} />
+      <SourceFields value={step} onValue={onValue} isAdvanced={isAdvanced} />
       {language === 'test' ? (
         <div class="alert-fields">
           <PickField
             label={t('alerting.scenario')}
             value={String(model['scenarioId'] ?? 'random_walk')}
             onValue={(scenarioId) => change({ scenarioId })}
-            options={wordedChoices(SCENARIOS)}
+            options={labelledChoices(SCENARIOS)}
           />
           {model['scenarioId'] === 'csv_metric_values' && (
             <TextField
@@ -70,7 +70,7 @@ export function QueryFields({
       ) : (
         <QueryText value={step} onValue={onValue} error={error} />
       )}
-      {isLong && !isBuilt && (
+      {isAdvanced && !isBuilt && (
         <details class="alert-more">
           <summary>{t('alerting.moreSettings')}</summary>
           {json}
@@ -80,7 +80,7 @@ export function QueryFields({
   )
 }
 
-function SourceFields({ value: step, onValue, isLong }: Edits<Step> & { isLong: boolean }): JSX.Element {
+function SourceFields({ value: step, onValue, isAdvanced }: ValueProps<Step> & { isAdvanced: boolean }): JSX.Element {
   const range = step.relativeTimeRange ?? { from: 0, to: 0 }
   const language = languageOf(sourceOf(step.datasourceUid).type)
   return (
@@ -96,17 +96,17 @@ function SourceFields({ value: step, onValue, isLong }: Edits<Step> & { isLong: 
           label={t('alerting.asksFor')}
           value={isInstant(step) ? 'instant' : 'range'}
           onValue={(kind) => onValue(withInstant(step, kind === 'instant'))}
-          options={wordedChoices({ instant: msg('alerting.instant'), range: msg('alerting.range') })}
+          options={labelledChoices({ instant: msg('alerting.instant'), range: msg('alerting.range') })}
         />
       )}
-      {(isLong || !isInstant(step)) && (
+      {(isAdvanced || !isInstant(step)) && (
         <SecondsField
           label={t('alerting.lookBack')}
           value={range.from}
           onValue={(from) => onValue({ ...step, relativeTimeRange: { ...range, from } })}
         />
       )}
-      {isLong && (
+      {isAdvanced && (
         <SecondsField
           label={t('alerting.leavesOut')}
           value={range.to}

@@ -1,11 +1,12 @@
 import type { JSX } from 'preact'
 import type { Step } from '../../../api/alertrules'
-import { CodeField, CodeVocabulary, type CodeLanguage } from '../../../queries/codefield'
+import { CodeVocabulary, type CodeLanguage } from '../../../queries/code/codeprops'
+import { CodeField } from '../../../queries/codefield'
 import { LOGQL } from '../../../queries/languages/loki'
 import { NO_SCOPE } from '../../../queries/scope'
-import { refOf, sourceBehind } from '../../../queries/sources'
+import { refOf, resolveSource } from '../../../queries/sources'
 import { t } from '../../../ui/i18n'
-import type { Edits } from '../forms/fields'
+import type { ValueProps } from '../forms/fields'
 import { queryText } from './steps'
 
 const LANGUAGES: Record<string, [CodeLanguage, example: string]> = {
@@ -13,9 +14,9 @@ const LANGUAGES: Record<string, [CodeLanguage, example: string]> = {
   influxdb: ['sql', 'SELECT mean("value") FROM "cpu" WHERE $timeFilter GROUP BY time(1m)'],
 }
 
-/** The text of a rule's query. PromQL and LogQL are completed from the data source. */
-export function QueryText({ value: step, onValue, error }: Edits<Step> & { error: string | undefined }): JSX.Element {
-  const source = sourceBehind(refOf(step.datasourceUid), NO_SCOPE)
+/** The text of a rule's query. PromQL and LogQL get completions from the data source. */
+export function QueryText({ value: step, onValue, error }: ValueProps<Step> & { error: string | undefined }): JSX.Element {
+  const source = resolveSource(refOf(step.datasourceUid), NO_SCOPE)
   const [language, example] = LANGUAGES[source.type] ?? ['promql', 'rate(http_requests_total[5m])']
   const words = async (before: string, whole: string): Promise<string[]> => (await LOGQL.words?.(source, before, whole)) ?? []
   const change = (text: string): void =>

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useId, useState } from 'preact/hooks'
-import { findRules, type Rule, type RuleDraft, type RuleRows } from '../../../api/alertrules'
+import { findRules, type RuleDraft, type RuleRows } from '../../../api/alertrules'
 import { createFolder } from '../../../api/folders'
 import { ok } from '../../../api/result'
 import { may } from '../../../app/session'
@@ -9,28 +9,23 @@ import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
 import { lengthText } from '../../../ui/format'
 import { msg, t } from '../../../ui/i18n'
-import { orElse, pointChoices, sourceChoices, sourceOf, useFolders, useRouting } from '../forms/choices'
+import { withEmptyOption, contactPointChoices, sourceChoices, sourceOf, useFolders, useRouting } from '../forms/choices'
 import { durationOf, secondsOf } from '../forms/durations'
-import { DurationField, NumberField, PickField, SecondsField, wordedChoices, type Edits } from '../forms/fields'
+import { DurationField, NumberField, PickField, SecondsField, labelledChoices, type ValueProps } from '../forms/fields'
 import { PairFields, Repeated } from '../forms/repeated'
 import { FormDialog } from '../../../ui/saving'
 import { useLoaded } from '../loading'
-import { Switch } from '../parts'
+import { SegmentedControl } from '../parts'
 import { GroupingFields } from '../routing/grouping'
-import { MessageFields } from './messagefields'
-import { LongSteps, ShortSteps } from './stepfields'
+import { AnnotationFields } from './annotationfields'
+import { AdvancedSteps, SimpleSteps } from './stepfields'
 import { ownRoutes, withRecording } from './steps'
+import type { SectionProps } from './sectionprops'
 
-export type SectionProps = {
-  rule: Rule
-  change: (part: Partial<Rule>) => void
-  isLong: boolean
-  /** Saving was tried: fields that are still empty say so. */
-  isChecked: boolean
-}
 type Folders = ReturnType<typeof useFolders>
 
-const needed = (text: string, isChecked: boolean): string | undefined => (isChecked && !text.trim() ? t('alerting.nameMissing') : undefined)
+const requiredError = (text: string, showErrors: boolean): string | undefined =>
+  showErrors && !text.trim() ? t('alerting.nameMissing') : undefined
 
 const Section = ({ title, children }: { title: string; children: ComponentChildren }): JSX.Element => (
   <section class="card alert-section">
@@ -41,13 +36,13 @@ const Section = ({ title, children }: { title: string; children: ComponentChildr
   </section>
 )
 
-/** The rule form, in the order in which people think of a rule. */
+/** The sections of the rule form. */
 export function Sections({
   value: draft,
   onValue,
   folders,
   ...mode
-}: Edits<RuleDraft> & Pick<SectionProps, 'isLong' | 'isChecked'> & { folders: Folders }): JSX.Element {
+}: ValueProps<RuleDraft> & Pick<SectionProps, 'isAdvanced' | 'showErrors'> & { folders: Folders }): JSX.Element {
   const { rule } = draft
   const props: SectionProps = { ...mode, rule, change: (part) => onValue({ ...draft, rule: { ...rule, ...part } }) }
   return (
@@ -55,13 +50,15 @@ export function Sections({
       <Section title={t('alerting.name')}>
         <NameFields {...props} />
       </Section>
-      <Section title={t('alerting.queryAndCondition')}>{mode.isLong ? <LongSteps {...props} /> : <ShortSteps {...props} />}</Section>
+      <Section title={t('alerting.queryAndCondition')}>
+        {mode.isAdvanced ? <AdvancedSteps {...props} /> : <SimpleSteps {...props} />}
+      </Section>
       <Section title={t('alerting.folderAndLabels')}>
-        <PlaceFields {...props} folders={folders} />
+        <LocationFields {...props} folders={folders} />
       </Section>
       <Section title={t('alerting.health')}>
         <GroupFields {...props} value={draft} onValue={onValue} />
-        {mode.isLong && <EvaluationFields {...props} />}
+        {mode.isAdvanced && <EvaluationFields {...props} />}
       </Section>
       {!rule.record && (
         <>
@@ -69,7 +66,7 @@ export function Sections({
             <ReceiverFields {...props} />
           </Section>
           <Section title={t('alerting.messageText')}>
-            <MessageFields {...props} />
+            <AnnotationFields {...props} />
           </Section>
         </>
       )}
@@ -77,7 +74,7 @@ export function Sections({
   )
 }
 
-function NameFields({ rule, change, isChecked }: SectionProps): JSX.Element {
+function NameFields({ rule, change, showErrors }: SectionProps): JSX.Element {
   const { record } = rule
   return (
     <>
@@ -86,10 +83,10 @@ function NameFields({ rule, change, isChecked }: SectionProps): JSX.Element {
           label={t('alerting.name')}
           value={rule.title}
           onValue={(title) => change({ title })}
-          error={needed(rule.title, isChecked)}
+          error={requiredError(rule.title, showErrors)}
           autocomplete="off"
         />
-        <Switch
+        <SegmentedControl
           label={t('alerting.kind')}
           choice={record ? 'record' : 'alert'}
           onChoice={(kind) => change(withRecording(rule, kind === 'record'))}
@@ -107,14 +104,14 @@ function NameFields({ rule, change, isChecked }: SectionProps): JSX.Element {
             placeholder="job:requests:rate5m"
             value={record.metric}
             onValue={(metric) => change({ record: { ...record, metric } })}
-            error={needed(record.metric, isChecked)}
+            error={requiredError(record.metric, showErrors)}
             spellcheck={false}
           />
           <PickField
             label={t('alerting.writtenTo')}
             value={record.target_datasource_uid ?? ''}
             onValue={(uid) => change({ record: { ...record, target_datasource_uid: uid || undefined } })}
-            options={orElse(
+            options={withEmptyOption(
               t('alerting.default'),
               sourceChoices().filter((one) => /prometheus|victoria/.test(sourceOf(one.value).type)),
             )}
@@ -125,7 +122,7 @@ function NameFields({ rule, change, isChecked }: SectionProps): JSX.Element {
   )
 }
 
-function PlaceFields({ rule, change, isChecked, folders }: SectionProps & { folders: Folders }): JSX.Element {
+function LocationFields({ rule, change, showErrors, folders }: SectionProps & { folders: Folders }): JSX.Element {
   const [name, setName] = useState<string>()
   return (
     <>
@@ -136,7 +133,7 @@ function PlaceFields({ rule, change, isChecked, folders }: SectionProps & { fold
           value={rule.folderUID}
           onValue={(folderUID) => change({ folderUID })}
           options={folders.choices}
-          error={isChecked && !rule.folderUID ? t('alerting.folderMissing') : undefined}
+          error={showErrors && !rule.folderUID ? t('alerting.folderMissing') : undefined}
         />
         {may('folders:create') && <Button label={t('alerting.newFolder')} onClick={() => setName('')} />}
       </div>
@@ -159,8 +156,11 @@ function PlaceFields({ rule, change, isChecked, folders }: SectionProps & { fold
   )
 }
 
-/** The interval belongs to the group: a rule that joins one takes its interval, and changing it says who else is meant. */
-function GroupFields({ rule, change, isChecked, value: draft, onValue }: SectionProps & Edits<RuleDraft>): JSX.Element {
+/**
+ * The interval belongs to the group. A rule that joins a group takes its interval, and changing the interval shows which other rules are
+ * affected.
+ */
+function GroupFields({ rule, change, showErrors, value: draft, onValue }: SectionProps & ValueProps<RuleDraft>): JSX.Element {
   const id = useId()
   const { folderUID: folderUid, ruleGroup: group } = rule
   const inFolder =
@@ -183,7 +183,7 @@ function GroupFields({ rule, change, isChecked, value: draft, onValue }: Section
           list={id}
           value={group}
           onValue={(ruleGroup) => change({ ruleGroup })}
-          error={needed(group, isChecked)}
+          error={requiredError(group, showErrors)}
           autocomplete="off"
         />
         <SecondsField
@@ -214,7 +214,7 @@ function GroupFields({ rule, change, isChecked, value: draft, onValue }: Section
   )
 }
 
-const ON_TROUBLE = { Alerting: msg('alerting.firing'), OK: msg('alerting.normal'), KeepLast: msg('alerting.keepLast') }
+const FAILURE_STATES = { Alerting: msg('alerting.firing'), OK: msg('alerting.normal'), KeepLast: msg('alerting.keepLast') }
 
 const EvaluationFields = ({ rule, change }: SectionProps): JSX.Element => (
   <>
@@ -238,13 +238,13 @@ const EvaluationFields = ({ rule, change }: SectionProps): JSX.Element => (
             label={t('alerting.onNoData')}
             value={rule.noDataState}
             onValue={(noDataState) => change({ noDataState })}
-            options={wordedChoices({ NoData: msg('alerting.noData'), ...ON_TROUBLE })}
+            options={labelledChoices({ NoData: msg('alerting.noData'), ...FAILURE_STATES })}
           />
           <PickField
             label={t('alerting.onError')}
             value={rule.execErrState}
             onValue={(execErrState) => change({ execErrState })}
-            options={wordedChoices({ Error: msg('alerting.error'), ...ON_TROUBLE })}
+            options={labelledChoices({ Error: msg('alerting.error'), ...FAILURE_STATES })}
           />
         </div>
       </>
@@ -253,7 +253,7 @@ const EvaluationFields = ({ rule, change }: SectionProps): JSX.Element => (
   </>
 )
 
-function ReceiverFields({ rule, change, isLong }: SectionProps): JSX.Element {
+function ReceiverFields({ rule, change, isAdvanced }: SectionProps): JSX.Element {
   const routing = useRouting()
   const own = rule.notification_settings
   if (rule.notification_routes)
@@ -262,7 +262,7 @@ function ReceiverFields({ rule, change, isLong }: SectionProps): JSX.Element {
         legend={t('alerting.contactPoints')}
         add={t('alerting.addPoint')}
         drop={t('alerting.remove')}
-        fresh={{ receiver: '' }}
+        initial={{ receiver: '' }}
         value={ownRoutes(rule)}
         onValue={(routes) => change({ notification_settings: undefined, notification_routes: routes.length > 0 ? routes : undefined })}
       >
@@ -271,7 +271,7 @@ function ReceiverFields({ rule, change, isLong }: SectionProps): JSX.Element {
             label={t('alerting.contactPoint')}
             value={route.receiver}
             onValue={(receiver) => onRoute({ ...route, receiver })}
-            options={pointChoices(routing)}
+            options={contactPointChoices(routing)}
           />
         )}
       </Repeated>
@@ -282,9 +282,9 @@ function ReceiverFields({ rule, change, isLong }: SectionProps): JSX.Element {
         label={t('alerting.contactPoint')}
         value={own?.receiver ?? ''}
         onValue={(receiver) => change({ notification_settings: receiver ? { ...own, receiver } : undefined })}
-        options={orElse(t('alerting.byPolicies'), pointChoices(routing))}
+        options={withEmptyOption(t('alerting.byPolicies'), contactPointChoices(routing))}
       />
-      {own && isLong && (
+      {own && isAdvanced && (
         <GroupingFields
           value={own}
           onValue={(next) => change({ notification_settings: next })}

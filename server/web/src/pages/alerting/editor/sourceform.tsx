@@ -4,10 +4,10 @@ import type { JsonObject } from '../../../editor/json'
 import { QueryEditor } from '../../../queries/queryeditor'
 import { refOf } from '../../../queries/sources'
 import { Glyph } from '../../../ui/glyph'
-import type { Edits } from '../forms/fields'
+import type { ValueProps } from '../forms/fields'
 
-/** A query of a rule, in the form that panels have for its source. */
-export default function SourceForm({ value: step, onValue, error }: Edits<Step> & { error: string | undefined }): JSX.Element {
+/** Edits a rule's query with the panel query editor for its data source. */
+export default function SourceForm({ value: step, onValue, error }: ValueProps<Step> & { error: string | undefined }): JSX.Element {
   return (
     <div class="field query-alone" tabIndex={-1} aria-invalid={error !== undefined}>
       <QueryEditor

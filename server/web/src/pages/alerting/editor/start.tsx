@@ -1,4 +1,4 @@
-// What the rule form begins with.
+// The initial content of the rule form.
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { getRule, ruleDecoder, type Rule, type RuleDraft } from '../../../api/alertrules'
@@ -7,16 +7,16 @@ import { place, type Place } from '../../../app/router'
 import { t } from '../../../ui/i18n'
 import { NotPermitted } from '../../notpermitted'
 import { sourceChoices, sourceOf } from '../forms/choices'
-import type { PartProps } from '../page'
+import type { SubpageProps } from '../subpageprops'
 import { useList } from '../parts'
 import { RuleMissing } from '../rules/rulepage'
 import { RuleEditor } from './editor'
-import { newQuery, ruleOn, withRecording } from './steps'
+import { newQuery, newThresholdRule, withRecording } from './steps'
 
-const USUAL_SECONDS = 60
+const DEFAULT_SECONDS = 60
 
-/** The rule that a chart's menu has put into the address. */
-function ruleOfAddress(hash: string): Rule | undefined {
+/** Reads the rule that a panel menu put into the URL fragment. */
+function ruleFromUrl(hash: string): Rule | undefined {
   try {
     const read = ruleDecoder(JSON.parse(decodeURIComponent(hash.replace('#', ''))), '')
     return read.ok ? read.value : undefined
@@ -37,11 +37,12 @@ async function firstDraft({ path, query, hash }: Place, signal: AbortSignal): Pr
     })
   }
   const source = sourceChoices()[0]?.value ?? ''
-  const rule = ruleOfAddress(hash) ?? withRecording(ruleOn([newQuery('A', source, sourceOf(source).type)]), path.endsWith('recording'))
-  return ok({ rule, intervalSeconds: USUAL_SECONDS, version: 0 })
+  const rule =
+    ruleFromUrl(hash) ?? withRecording(newThresholdRule([newQuery('A', source, sourceOf(source).type)]), path.endsWith('recording'))
+  return ok({ rule, intervalSeconds: DEFAULT_SECONDS, version: 0 })
 }
 
-export function NewRule({ onReady }: PartProps): JSX.Element {
+export function NewRule({ onReady }: SubpageProps): JSX.Element {
   const [here] = useState(place.peek())
   const first = useList((signal) => firstDraft(here, signal), 0, onReady)
   return first.value ? (
@@ -51,7 +52,7 @@ export function NewRule({ onReady }: PartProps): JSX.Element {
   )
 }
 
-export function EditRule({ uid, onReady }: PartProps & { uid: string }): JSX.Element {
+export function EditRule({ uid, onReady }: SubpageProps & { uid: string }): JSX.Element {
   const stored = useList((signal) => getRule(uid, signal), 0, onReady)
   if (!stored.value) return <RuleMissing list={stored} />
   if (stored.value.rule.provenance) return <NotPermitted>{t('alerting.provisionedRule')}</NotPermitted>

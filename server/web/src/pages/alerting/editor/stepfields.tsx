@@ -4,15 +4,15 @@ import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
 import { Menu } from '../../../ui/menu'
 import { sourceChoices, sourceOf } from '../forms/choices'
-import { PickField, plainChoices, wordedChoices } from '../forms/fields'
+import { PickField, plainChoices, labelledChoices } from '../forms/fields'
 import { ExpressionFields, ReducerField, ThresholdFields } from './expressionfields'
 import { QueryFields } from './queryfields'
-import type { SectionProps } from './sections'
+import type { SectionProps } from './sectionprops'
 import {
   expressionOf,
   isExpression,
   isInstant,
-  isUnwritten,
+  isQueryEmpty,
   newExpression,
   newQuery,
   nextRefId,
@@ -20,16 +20,16 @@ import {
   withResampledRanges,
   withResult,
 } from './steps'
-import { EXPRESSION_KINDS, wordFor } from './stepwords'
+import { EXPRESSION_KINDS, labelFor } from './steplabels'
 import chevronDownIcon from 'icon:chevron-down'
 import plusIcon from 'icon:plus'
 import xIcon from 'icon:x'
 
-const queryError = (step: Step, isChecked: boolean): string | undefined =>
-  isChecked && isUnwritten(step) ? t('alerting.queryMissing') : undefined
+const queryError = (step: Step, showErrors: boolean): string | undefined =>
+  showErrors && isQueryEmpty(step) ? t('alerting.queryMissing') : undefined
 
-/** One query and what is asked of its value. */
-export function ShortSteps({ rule, change, isChecked }: SectionProps): JSX.Element {
+/** The simple form: one query and one condition on its value. */
+export function SimpleSteps({ rule, change, showErrors }: SectionProps): JSX.Element {
   const [query, reduce, threshold] = [rule.data[0], expressionOf(rule.data[1]), expressionOf(rule.data[2])]
   const setModel =
     (index: number) =>
@@ -40,8 +40,8 @@ export function ShortSteps({ rule, change, isChecked }: SectionProps): JSX.Eleme
     <>
       {query && (
         <QueryFields
-          isLong={false}
-          error={queryError(query, isChecked)}
+          isAdvanced={false}
+          error={queryError(query, showErrors)}
           value={query}
           onValue={(next) => change({ data: rule.data.with(0, next) })}
         />
@@ -57,8 +57,8 @@ export function ShortSteps({ rule, change, isChecked }: SectionProps): JSX.Eleme
   )
 }
 
-/** Any number of queries and expressions, one of which decides. */
-export function LongSteps({ rule, change: changeRule, isChecked }: SectionProps): JSX.Element {
+/** The advanced form: any number of queries and expressions, one of which is the alert condition. */
+export function AdvancedSteps({ rule, change: changeRule, showErrors }: SectionProps): JSX.Element {
   const change = (part: Pick<Rule, 'data'>): void => changeRule({ ...part, data: withResampledRanges(part.data) })
   const { data } = rule
   const names = data.map((step) => step.refId)
@@ -76,13 +76,13 @@ export function LongSteps({ rule, change: changeRule, isChecked }: SectionProps)
           <StepBox
             key={step.refId}
             step={step}
-            decides={step.refId === resultOf(rule)}
+            isCondition={step.refId === resultOf(rule)}
             onRemove={() => change({ data: data.toSpliced(index, 1) })}
           >
             {isExpression(step) ? (
               <ExpressionFields {...edits} inputs={names.toSpliced(index, 1)} />
             ) : (
-              <QueryFields {...edits} isLong error={queryError(step, isChecked)} />
+              <QueryFields {...edits} isAdvanced error={queryError(step, showErrors)} />
             )}
           </StepBox>
         )
@@ -96,7 +96,7 @@ export function LongSteps({ rule, change: changeRule, isChecked }: SectionProps)
         <Menu
           align="start"
           label={t('alerting.addExpression')}
-          items={wordedChoices(EXPRESSION_KINDS).map(({ value, text }) => ({ label: text, run: () => addExpression(value) }))}
+          items={labelledChoices(EXPRESSION_KINDS).map(({ value, text }) => ({ label: text, run: () => addExpression(value) }))}
           trigger={(button) => <Button {...button} icon={plusIcon} after={chevronDownIcon} label={t('alerting.addExpression')} />}
         />
       </div>
@@ -112,13 +112,13 @@ export function LongSteps({ rule, change: changeRule, isChecked }: SectionProps)
   )
 }
 
-type BoxProps = { step: Step; decides: boolean; onRemove: () => void; children: ComponentChildren }
+type BoxProps = { step: Step; isCondition: boolean; onRemove: () => void; children: ComponentChildren }
 
-const StepBox = ({ step, decides, onRemove, children }: BoxProps): JSX.Element => (
+const StepBox = ({ step, isCondition, onRemove, children }: BoxProps): JSX.Element => (
   <div class="alert-box stack" role="group" aria-label={step.refId}>
     <div class="row">
-      <span class={decides ? 'badge info' : 'badge'}>{step.refId}</span>
-      <h3 class="grow">{isExpression(step) ? wordFor(EXPRESSION_KINDS, String(step.model['type'])) : t('explore.query')}</h3>
+      <span class={isCondition ? 'badge info' : 'badge'}>{step.refId}</span>
+      <h3 class="grow">{isExpression(step) ? labelFor(EXPRESSION_KINDS, String(step.model['type'])) : t('explore.query')}</h3>
       <Button kind="ghost" small icon={xIcon} name={t('alerting.removeNamed', step.refId)} onClick={onRemove} />
     </div>
     {children}

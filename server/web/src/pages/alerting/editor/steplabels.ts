@@ -1,22 +1,27 @@
-// What expressions and their settings are called.
+// Display names of expressions and their settings.
 import type { Evaluator, Step } from '../../../api/alertrules'
 import { msg, t, type PlainId } from '../../../ui/i18n'
-import { expressionOf, inputOf, limitsOf } from './steps'
+import { expressionOf, inputOf, thresholdsOf } from './steps'
 
-type Words = Record<string, PlainId>
+type LabelIds = Record<string, PlainId>
 
-export const EXPRESSION_KINDS: Words = {
+export const EXPRESSION_KINDS: LabelIds = {
   reduce: msg('alerting.reduce'),
   math: msg('alerting.math'),
   threshold: msg('alerting.threshold'),
   resample: msg('alerting.resample'),
   classic_conditions: msg('alerting.classic'),
 }
-const USUAL: Words = { last: msg('alerting.last'), min: msg('alerting.min'), max: msg('alerting.max'), sum: msg('alerting.sum') }
-export const DOWNSAMPLERS: Words = { ...USUAL, mean: msg('alerting.mean') }
-export const REDUCERS: Words = { ...DOWNSAMPLERS, median: msg('alerting.median'), count: msg('alerting.count') }
-export const CLASSIC_REDUCERS: Words = {
-  ...USUAL,
+const COMMON_REDUCERS: LabelIds = {
+  last: msg('alerting.last'),
+  min: msg('alerting.min'),
+  max: msg('alerting.max'),
+  sum: msg('alerting.sum'),
+}
+export const DOWNSAMPLERS: LabelIds = { ...COMMON_REDUCERS, mean: msg('alerting.mean') }
+export const REDUCERS: LabelIds = { ...DOWNSAMPLERS, median: msg('alerting.median'), count: msg('alerting.count') }
+export const CLASSIC_REDUCERS: LabelIds = {
+  ...COMMON_REDUCERS,
   avg: msg('alerting.mean'),
   median: msg('alerting.median'),
   count: msg('alerting.count'),
@@ -26,9 +31,9 @@ export const CLASSIC_REDUCERS: Words = {
   percent_diff: msg('alerting.percentDiff'),
   percent_diff_abs: msg('alerting.percentDiffAbs'),
 }
-export const UPSAMPLERS: Words = { fillna: msg('alerting.leaveEmpty'), pad: msg('alerting.pad'), backfilling: msg('alerting.backfill') }
-export const GAP_MODES: Words = { '': msg('alerting.strict'), dropNN: msg('alerting.dropGaps'), replaceNN: msg('alerting.replaceGaps') }
-export const COMPARISONS: Words = {
+export const UPSAMPLERS: LabelIds = { fillna: msg('alerting.leaveEmpty'), pad: msg('alerting.pad'), backfilling: msg('alerting.backfill') }
+export const GAP_MODES: LabelIds = { '': msg('alerting.strict'), dropNN: msg('alerting.dropGaps'), replaceNN: msg('alerting.replaceGaps') }
+export const COMPARISONS: LabelIds = {
   gt: msg('alerting.above'),
   lt: msg('alerting.below'),
   within_range: msg('alerting.inRange'),
@@ -40,14 +45,14 @@ export const COMPARISONS: Words = {
   within_range_included: msg('alerting.inRangeOrOn'),
   outside_range_included: msg('alerting.outOfRangeOrOn'),
 }
-export const CLASSIC_COMPARISONS: Words = { ...COMPARISONS, no_value: msg('alerting.noValue') }
-export const JOINS: Words = { and: msg('alerting.and'), or: msg('alerting.or'), 'logic-or': msg('alerting.logicOr') }
+export const CLASSIC_COMPARISONS: LabelIds = { ...COMPARISONS, no_value: msg('alerting.noValue') }
+export const JOINS: LabelIds = { and: msg('alerting.and'), or: msg('alerting.or'), 'logic-or': msg('alerting.logicOr') }
 
-export const wordFor = (words: Words, name = ''): string => (Object.hasOwn(words, name) && words[name] ? t(words[name]) : name)
-const compared = (what: string, evaluator: Evaluator): string =>
-  `${what} ${wordFor(CLASSIC_COMPARISONS, evaluator.type)} ${limitsOf(evaluator).join(' … ')}`
+export const labelFor = (words: LabelIds, name = ''): string => (Object.hasOwn(words, name) && words[name] ? t(words[name]) : name)
+const comparisonText = (what: string, evaluator: Evaluator): string =>
+  `${what} ${labelFor(CLASSIC_COMPARISONS, evaluator.type)} ${thresholdsOf(evaluator).join(' … ')}`
 
-/** An expression in one line. */
+/** A one-line summary of an expression. */
 export function expressionText(step: Step): string {
   const model = expressionOf(step)
   const [input, conditions] = [inputOf(model), model?.conditions ?? []]
@@ -55,22 +60,22 @@ export function expressionText(step: Step): string {
     case 'math':
       return model.expression ?? ''
     case 'reduce':
-      return t('alerting.reduced', wordFor(REDUCERS, model.reducer), input)
+      return t('alerting.reduced', labelFor(REDUCERS, model.reducer), input)
     case 'resample':
-      return t('alerting.resampled', wordFor(REDUCERS, model.downsampler), input, model.window ?? '')
+      return t('alerting.resampled', labelFor(REDUCERS, model.downsampler), input, model.window ?? '')
     case 'threshold':
       return conditions
         .map(({ evaluator, unloadEvaluator }) =>
           unloadEvaluator
-            ? t('alerting.untilRecovered', compared(input, evaluator), compared(input, unloadEvaluator))
-            : compared(input, evaluator),
+            ? t('alerting.untilRecovered', comparisonText(input, evaluator), comparisonText(input, unloadEvaluator))
+            : comparisonText(input, evaluator),
         )
         .join()
     case 'classic_conditions':
       return conditions
         .flatMap((one) => [
-          wordFor(JOINS, one.operator?.type ?? 'and'),
-          compared(t('alerting.reduced', wordFor(CLASSIC_REDUCERS, one.reducer?.type), one.query?.params[0] ?? ''), one.evaluator),
+          labelFor(JOINS, one.operator?.type ?? 'and'),
+          comparisonText(t('alerting.reduced', labelFor(CLASSIC_REDUCERS, one.reducer?.type), one.query?.params[0] ?? ''), one.evaluator),
         ])
         .slice(1)
         .join(' ')

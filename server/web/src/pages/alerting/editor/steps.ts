@@ -1,14 +1,14 @@
-// The queries and expressions of a rule, and how they hang together.
+// The queries and expressions of a rule, and their dependencies.
 import { expressionDecoder, type Condition, type Evaluator, type Expression, type Rule, type Step } from '../../../api/alertrules'
 import { COUNT_OVER_TIME, languageName } from '../../../queries/sourcetypes'
 
 const EXPRESSIONS = '__expr__'
-const LOOKS_BACK = { from: 600, to: 0 }
+const DEFAULT_TIME_RANGE = { from: 600, to: 0 }
 
 export const isExpression = (step: Step): boolean => step.datasourceUid === EXPRESSIONS || step.datasourceUid === '-100'
 const writtenIn = (model: Step['model']): unknown => model['rawSql'] ?? model['expr'] ?? model['query'] ?? model['target']
 export const queryText = ({ model }: Step): string => String(writtenIn(model) ?? model['measurement'] ?? model['scenarioId'] ?? '')
-export const isUnwritten = ({ model }: Step): boolean =>
+export const isQueryEmpty = ({ model }: Step): boolean =>
   !model['measurement'] && !model['scenarioId'] && !model['metrics'] && String(writtenIn(model)).trim() === ''
 export const isInstant = ({ model, queryType }: Step): boolean =>
   (model['instant'] === true && model['range'] !== true) || (model['queryType'] ?? queryType) === 'instant'
@@ -18,7 +18,7 @@ export function withInstant(step: Step, instant: boolean): Step {
   return { ...step, ...kind, model: { ...step.model, ...kind, instant, range: !instant } }
 }
 
-/** Undefined for a query, and for an expression that the form has no fields for. */
+/** Returns undefined for a query, and for an expression type that the form does not support. */
 export function expressionOf(step: Step | undefined): Expression | undefined {
   const read = step && isExpression(step) ? expressionDecoder(step.model, '') : undefined
   return read?.ok ? read.value : undefined
@@ -54,7 +54,7 @@ export function languageOf(type: string): keyof typeof NEW_MODELS {
 }
 
 export function newQuery(refId: string, datasourceUid: string, type: string): Step {
-  return { refId, datasourceUid, relativeTimeRange: LOOKS_BACK, model: NEW_MODELS[languageOf(type)] }
+  return { refId, datasourceUid, relativeTimeRange: DEFAULT_TIME_RANGE, model: NEW_MODELS[languageOf(type)] }
 }
 
 export const classicCondition = (input: string): Condition => ({
@@ -75,8 +75,8 @@ export function newExpression(refId: string, type: string, expression: string, l
   return { refId, datasourceUid: EXPRESSIONS, model: { type, ...models[type] } }
 }
 
-/** A rule that fires when the last value of the first step is above a limit. */
-export function ruleOn(steps: Step[], limit = 0): Rule {
+/** Creates a rule that fires when the last value of the first step is above `limit`. */
+export function newThresholdRule(steps: Step[], limit = 0): Rule {
   const reduce = newExpression(nextRefId(steps), 'reduce', steps[0]?.refId ?? '')
   const threshold = newExpression(nextRefId([...steps, reduce]), 'threshold', reduce.refId, limit)
   return {
@@ -93,8 +93,8 @@ export function ruleOn(steps: Step[], limit = 0): Rule {
   }
 }
 
-/** Whether the short form can show all steps: one query, reduced, then compared. */
-export function fitsShortForm(rule: Rule): boolean {
+/** Whether the simple form can show all steps: one query, a reduce expression and a threshold. */
+export function fitsSimpleForm(rule: Rule): boolean {
   const [query, second, third, ...more] = rule.data
   if (!query || isExpression(query) || more.length > 0) return false
   const [reduce, threshold] = [expressionOf(second), expressionOf(third)]
@@ -103,10 +103,10 @@ export function fitsShortForm(rule: Rule): boolean {
   return threshold?.type === 'threshold' && inputOf(threshold) === second?.refId && rule.condition === third?.refId
 }
 
-/** A recording rule writes the value that an alert rule compares. */
+/** A recording rule records the value that an alert rule would compare. */
 export function withRecording(rule: Rule, records: boolean): Rule {
   if (records === Boolean(rule.record)) return rule
-  const isShort = fitsShortForm(rule)
+  const isShort = fitsSimpleForm(rule)
   if (records) {
     const data = isShort ? rule.data.slice(0, 2) : rule.data
     const from = (isShort && data[1]?.refId) || rule.condition
@@ -129,33 +129,33 @@ export function withRecording(rule: Rule, records: boolean): Rule {
   }
 }
 
-export const limitsOf = ({ type, params }: Evaluator): number[] =>
+export const thresholdsOf = ({ type, params }: Evaluator): number[] =>
   type === 'no_value' ? [] : type.includes('range') ? [params[0] ?? 0, params[1] ?? 0] : [params[0] ?? 0]
 
-const KEEP_THE_SCALE = new Set(['last', 'mean', 'avg', 'min', 'max', 'median'])
+const SCALE_PRESERVING = new Set(['last', 'mean', 'avg', 'min', 'max', 'median'])
 
-/** The conditions that compare the values of a query themselves, and so can be drawn over it. */
+/** The conditions that compare a query's values directly, and can therefore be drawn on its chart. */
 export function conditionsOn(rule: Rule, refId: string): Condition[] {
   const expressions = rule.data.map((step) => ({ step, model: expressionOf(step) }))
   const alike = new Set([refId])
   for (const name of alike)
     for (const { step, model } of expressions)
-      if (inputOf(model) === name && KEEP_THE_SCALE.has((model?.type === 'reduce' ? model.reducer : model?.downsampler) ?? ''))
+      if (inputOf(model) === name && SCALE_PRESERVING.has((model?.type === 'reduce' ? model.reducer : model?.downsampler) ?? ''))
         alike.add(step.refId)
   return expressions.flatMap(({ model }) =>
     (model?.conditions ?? []).filter((one) =>
       model?.type === 'classic_conditions'
-        ? alike.has(one.query?.params[0] ?? '') && KEEP_THE_SCALE.has(one.reducer?.type ?? '')
+        ? alike.has(one.query?.params[0] ?? '') && SCALE_PRESERVING.has(one.reducer?.type ?? '')
         : model?.type === 'threshold' && alike.has(inputOf(model)),
     ),
   )
 }
 
-/** A rule that was the alert of a panel has a route for each of its channels. */
+/** A rule migrated from a legacy panel alert has one route per notification channel. */
 export const ownRoutes = (rule: Rule): NonNullable<Rule['notification_routes']> =>
   [rule.notification_settings ?? [], rule.notification_routes ?? []].flat()
 
-/** Resampling runs over a range of its own, which is kept that of the query it reads. */
+/** A resample expression has its own time range, which is kept equal to that of its input query. */
 export function withResampledRanges(steps: Step[]): Step[] {
   const queries = steps.filter((step) => !isExpression(step))
   return steps.map((step) => {

@@ -6,19 +6,19 @@ import { isRecord } from '../../../api/decode'
 import { fail, ok, type Result } from '../../../api/result'
 import { t } from '../../../ui/i18n'
 import { durationOf, secondsOf } from '../forms/durations'
-import { AreaField, type Edits } from '../forms/fields'
+import { TextAreaField, type ValueProps } from '../forms/fields'
 
-/** What the node keeps by itself is not shown. */
-const UNSHOWN = { id: undefined, uid: undefined, orgID: undefined, updated: undefined, provenance: undefined }
+/** Fields managed by the server are hidden. */
+const HIDDEN_FIELDS = { id: undefined, uid: undefined, orgID: undefined, updated: undefined, provenance: undefined }
 
 export const yamlOf = ({ rule: { title, ...rule }, intervalSeconds }: RuleDraft): string =>
-  stringify({ title, interval: durationOf(intervalSeconds), ...rule, ...UNSHOWN }, { lineWidth: 0, aliasDuplicateObjects: false })
+  stringify({ title, interval: durationOf(intervalSeconds), ...rule, ...HIDDEN_FIELDS }, { lineWidth: 0, aliasDuplicateObjects: false })
 
-/** The draft that a text describes, or what is wrong with the text. */
+/** Parses YAML into a draft, or returns an error message. */
 export function draftOfYaml(text: string, before: RuleDraft): Result<RuleDraft, string> {
   let document: unknown
   try {
-    // By way of JSON, which refuses an alias that holds itself.
+    // The round trip through JSON rejects circular YAML aliases.
     document = JSON.parse(JSON.stringify(parse(text, { merge: true, logLevel: 'error' })))
   } catch (problem) {
     return fail((problem instanceof Error ? problem.message : String(problem)).replace(/:?\n.*/s, ''))
@@ -36,8 +36,8 @@ export function draftOfYaml(text: string, before: RuleDraft): Result<RuleDraft, 
   })
 }
 
-/** The same draft as the form shows. A chunk of its own: the YAML library is as large as all alerting pages. */
-export default function YamlView({ value, onValue }: Edits<RuleDraft>): JSX.Element {
+/** Edits the form's draft as YAML. It is a separate chunk because the YAML library is as large as all alerting pages together. */
+export default function YamlView({ value, onValue }: ValueProps<RuleDraft>): JSX.Element {
   const [text, setText] = useState(() => yamlOf(value))
   const [error, setError] = useState<string>()
   const onText = (next: string): void => {
@@ -48,7 +48,7 @@ export default function YamlView({ value, onValue }: Edits<RuleDraft>): JSX.Elem
   }
   return (
     <div class="card card-body">
-      <AreaField label={t('alerting.asYaml')} rows={32} value={text} onValue={onText} error={error} />
+      <TextAreaField label={t('alerting.asYaml')} rows={32} value={text} onValue={onText} error={error} />
     </div>
   )
 }

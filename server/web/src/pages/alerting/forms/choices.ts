@@ -1,4 +1,4 @@
-// What selects of the alerting pages offer.
+// Options for the select fields of the alerting pages.
 import { getConfig, type Routing } from '../../../api/alertrouting'
 import { search } from '../../../api/search'
 import { settings } from '../../../app/session'
@@ -11,7 +11,7 @@ export function useFolders(): { choices: Choices; again: () => void } {
   return { choices: folderOptions(folderTree(value)), again }
 }
 
-/** Data sources whose queries the node executes; the default one first, built-in ones last. */
+/** The data sources that the server can query: the default first, and built-in ones last. */
 export function sourceChoices(): Choices {
   const executed = settings.value?.dashboardCapabilities?.datasources ?? []
   return Object.values(settings.value?.datasources ?? {})
@@ -24,5 +24,5 @@ export const sourceOf = (uid: string): { name: string; type: string } =>
   Object.values(settings.value?.datasources ?? {}).find((source) => source.uid === uid) ?? { name: uid, type: '' }
 
 export const useRouting = (): Routing | undefined => useLoaded('config', getConfig).value?.alertmanager_config
-export const pointChoices = (routing: Routing | undefined): Choices => plainChoices(routing?.receivers.map((one) => one.name) ?? [])
-export const orElse = (text: string, choices: Choices): Choices => [{ value: '', text }, ...choices]
+export const contactPointChoices = (routing: Routing | undefined): Choices => plainChoices(routing?.receivers.map((one) => one.name) ?? [])
+export const withEmptyOption = (text: string, choices: Choices): Choices => [{ value: '', text }, ...choices]

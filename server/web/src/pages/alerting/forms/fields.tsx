@@ -1,4 +1,4 @@
-// Fields whose value is more than a line of text.
+// Form fields for structured values.
 import type { JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import type { Matcher } from '../../../api/alerting'
@@ -12,15 +12,15 @@ import { parseNumber } from '../../../ui/typednumber'
 import { matcherText, parseMatchers } from '../matchers'
 import { durationOf, secondsOf } from './durations'
 
-export type Edits<T> = { value: T; onValue: (value: T) => void }
-type About = { label: string; help?: string; placeholder?: string }
+export type ValueProps<T> = { value: T; onValue: (value: T) => void }
+type FieldLabels = { label: string; help?: string; placeholder?: string }
 export type Choices = { value: string; text: string }[]
 
 export const plainChoices = (values: string[]): Choices => values.map((value) => ({ value, text: value }))
-export const wordedChoices = (words: Record<string, PlainId>): Choices =>
+export const labelledChoices = (words: Record<string, PlainId>): Choices =>
   Object.entries(words).map(([value, id]) => ({ value, text: t(id) }))
 
-/** A select that also shows a stored value which is not among its choices. */
+/** A select that also shows a stored value that is not among its options. */
 export function PickField({ options, ...field }: Parameters<typeof SelectField>[0]): JSX.Element {
   const isKnown = options.some((one) => one.value === field.value)
   return (
@@ -28,17 +28,17 @@ export function PickField({ options, ...field }: Parameters<typeof SelectField>[
   )
 }
 
-export function AreaField({
+export function TextAreaField({
   value,
   onValue,
   rows = 2,
   placeholder,
   prose,
   onBlur,
-  ...about
-}: About & Edits<string> & { rows?: number; prose?: boolean; error?: string | undefined; onBlur?: () => void }): JSX.Element {
+  ...labels
+}: FieldLabels & ValueProps<string> & { rows?: number; prose?: boolean; error?: string | undefined; onBlur?: () => void }): JSX.Element {
   return (
-    <Field {...about}>
+    <Field {...labels}>
       {(ids) => (
         <textarea
           {...ids}
@@ -55,11 +55,14 @@ export function AreaField({
   )
 }
 
-type ParsedProps<T> = About &
-  Edits<T> & { show: (value: T) => string; parse: (text: string) => T | undefined; expected?: string; rows?: number }
+type ParsedProps<T> = FieldLabels &
+  ValueProps<T> & { show: (value: T) => string; parse: (text: string) => T | undefined; expected?: string; rows?: number }
 
-/** Passes on a text that parses. Any other text shows what is expected and restores the value from before the typing, not its valid beginning. */
-export function ParsedField<T>({ value, onValue, show, parse, expected, rows, ...about }: ParsedProps<T>): JSX.Element {
+/**
+ * Reports the value whenever the text parses. Invalid text shows the expected format and restores the value from before editing, not the
+ * last valid prefix.
+ */
+export function ParsedField<T>({ value, onValue, show, parse, expected, rows, ...labels }: ParsedProps<T>): JSX.Element {
   const shown = show(value)
   const [typed, setTyped] = useState({ text: shown, means: shown, isRead: true })
   const isCurrent = typed.means === shown
@@ -72,7 +75,7 @@ export function ParsedField<T>({ value, onValue, show, parse, expected, rows, ..
     if (read !== undefined || show(next) !== shown) onValue(next)
   }
   const field = {
-    ...about,
+    ...labels,
     value: isCurrent ? typed.text : shown,
     onValue: onText,
     onBlur: () => {
@@ -80,21 +83,21 @@ export function ParsedField<T>({ value, onValue, show, parse, expected, rows, ..
     },
     error: isCurrent && !typed.isRead ? expected : undefined,
   }
-  return rows ? <AreaField {...field} rows={rows} /> : <TextField {...field} autocomplete="off" spellcheck={false} />
+  return rows ? <TextAreaField {...field} rows={rows} /> : <TextField {...field} autocomplete="off" spellcheck={false} />
 }
 
-export const NumberField = (props: About & Edits<number>): JSX.Element => (
+export const NumberField = (props: FieldLabels & ValueProps<number>): JSX.Element => (
   <ParsedField {...props} show={String} parse={parseNumber} expected={t('alerting.numberExpected')} />
 )
 
-export const SecondsField = (props: About & Edits<number>): JSX.Element => (
+export const SecondsField = (props: FieldLabels & ValueProps<number>): JSX.Element => (
   <ParsedField {...props} show={durationOf} parse={secondsOf} expected={t('alerting.durationExpected')} />
 )
 
-/** May stay empty. */
-export const DurationField = ({ value, onValue, ...about }: About & Edits<string | undefined>): JSX.Element => (
+/** An optional duration. */
+export const DurationField = ({ value, onValue, ...labels }: FieldLabels & ValueProps<string | undefined>): JSX.Element => (
   <ParsedField
-    {...about}
+    {...labels}
     value={value ?? ''}
     onValue={(text) => onValue(text || undefined)}
     show={String}
@@ -109,9 +112,9 @@ export const commaSeparated = (text: string): string[] =>
     .map((one) => one.trim())
     .filter(Boolean)
 
-export const ListField = ({ value, onValue, ...about }: About & Edits<string[] | undefined>): JSX.Element => (
+export const ListField = ({ value, onValue, ...labels }: FieldLabels & ValueProps<string[] | undefined>): JSX.Element => (
   <ParsedField
-    {...about}
+    {...labels}
     value={value ?? []}
     onValue={(list) => onValue(list.length > 0 ? list : undefined)}
     show={(list) => list.join(', ')}
@@ -119,7 +122,7 @@ export const ListField = ({ value, onValue, ...about }: About & Edits<string[] |
   />
 )
 
-export const SelectorField = (props: About & Edits<Matcher[]>): JSX.Element => (
+export const SelectorField = (props: FieldLabels & ValueProps<Matcher[]>): JSX.Element => (
   <ParsedField
     placeholder="team=core, severity=critical"
     {...props}
@@ -129,7 +132,7 @@ export const SelectorField = (props: About & Edits<Matcher[]>): JSX.Element => (
   />
 )
 
-export function JsonField<T>({ decoder, ...props }: About & Edits<T> & { decoder: Decoder<T> }): JSX.Element {
+export function JsonField<T>({ decoder, ...props }: FieldLabels & ValueProps<T> & { decoder: Decoder<T> }): JSX.Element {
   const parse = (text: string): T | undefined => {
     try {
       const read = decoder(JSON.parse(text), '')
@@ -143,23 +146,23 @@ export function JsonField<T>({ decoder, ...props }: About & Edits<T> & { decoder
   )
 }
 
-/** `03:12` is the last time that the clock said so. */
-function momentOf(text: string): number | undefined {
+/** A time of day such as `03:12` means its most recent occurrence. */
+function parsePastTime(text: string): number | undefined {
   const context = { now: Date.now(), zone: timeZone.value }
   if (!/^\d\d?:\d\d(:\d\d)?$/.test(text)) return resolveTime(text, context) ?? undefined
   const today = resolveTime(`${dateText(context.now, context.zone)} ${text.replace(/^\d:/, '0$&')}`, context) ?? undefined
   return today && today > context.now ? addTime(today, -1, 'd', context.zone) : today
 }
 
-/** A moment of the past; empty is now. */
-export const MomentField = ({ value, onValue }: Edits<number | undefined>): JSX.Element => (
+/** A time in the past. Empty means now. */
+export const PastTimeField = ({ value, onValue }: ValueProps<number | undefined>): JSX.Element => (
   <ParsedField
     label={t('alerting.at')}
     placeholder={t('alerting.atExamples')}
     value={value ?? 0}
     onValue={(at) => onValue(at || undefined)}
     show={(at) => (at ? dateTimeText(at, timeZone.value) : '')}
-    parse={(text) => (text === '' || text === 'now' ? 0 : momentOf(text))}
+    parse={(text) => (text === '' || text === 'now' ? 0 : parsePastTime(text))}
     expected={t('alerting.momentExpected')}
   />
 )

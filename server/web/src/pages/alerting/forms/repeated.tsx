@@ -1,4 +1,4 @@
-// Fields that stand several times.
+// Repeatable groups of fields.
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { LabelSet } from '../../../api/alertcalls'
@@ -7,24 +7,24 @@ import { Button } from '../../../ui/button'
 import { SelectField, TextField } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
 import { matcherOf, operatorOf, OPERATORS, withOperator } from '../matchers'
-import { AreaField, plainChoices, type Edits } from './fields'
+import { TextAreaField, plainChoices, type ValueProps } from './fields'
 import plusIcon from 'icon:plus'
 import xIcon from 'icon:x'
 
-type RepeatedProps<T> = Edits<T[]> & {
+type RepeatedProps<T> = ValueProps<T[]> & {
   legend: string
   add: string
   drop: string
-  fresh: T
+  initial: T
   boxed?: boolean
   children: (item: T, onItem: (item: T) => void, index: number) => ComponentChildren
 }
 
-/** The focus goes to a row that was added, and to the button below when one was removed. */
-export function Repeated<T>({ value, onValue, legend, add, drop, fresh, boxed, children }: RepeatedProps<T>): JSX.Element {
+/** Focuses a newly added row, or the Add button after a row is removed. */
+export function Repeated<T>({ value, onValue, legend, add, drop, initial, boxed, children }: RepeatedProps<T>): JSX.Element {
   const box = useRef<HTMLFieldSetElement>(null)
   const before = useRef(value.length)
-  // Rows are known by their place: after a removal they are made anew, so that none inherits what another showed.
+  // Rows are keyed by index, so they are remounted after a removal. Otherwise a row would inherit another row's state.
   const [removals, setRemovals] = useState(0)
   useLayoutEffect(() => {
     if (value.length !== before.current)
@@ -50,16 +50,16 @@ export function Repeated<T>({ value, onValue, legend, add, drop, fresh, boxed, c
           />
         </div>
       ))}
-      <Button small icon={plusIcon} label={add} onClick={() => onValue([...value, fresh])} />
+      <Button small icon={plusIcon} label={add} onClick={() => onValue([...value, initial])} />
     </fieldset>
   )
 }
 
 const VERBATIM = { autocomplete: 'off', spellcheck: false }
 
-export function MatcherFields(props: Edits<Matcher[]> & { legend: string }): JSX.Element {
+export function MatcherFields(props: ValueProps<Matcher[]> & { legend: string }): JSX.Element {
   return (
-    <Repeated {...props} add={t('alerting.addMatcher')} drop={t('alerting.removeMatcher')} fresh={matcherOf([])}>
+    <Repeated {...props} add={t('alerting.addMatcher')} drop={t('alerting.removeMatcher')} initial={matcherOf([])}>
       {(matcher, change) => (
         <>
           <TextField
@@ -85,14 +85,14 @@ export function MatcherFields(props: Edits<Matcher[]> & { legend: string }): JSX
   )
 }
 
-/** Labels or annotations. The rows are its own, since one that is half typed has no place in the value. */
+/** Edits labels or annotations. The rows are local state, because the value cannot represent an incomplete row. */
 export function PairFields({
   value,
   onValue,
   noun = t('alerting.label'),
   add = t('alerting.addLabel'),
   legend,
-}: Edits<LabelSet> & { legend: string; noun?: string; add?: string }): JSX.Element {
+}: ValueProps<LabelSet> & { legend: string; noun?: string; add?: string }): JSX.Element {
   const [rows, setRows] = useState(Object.entries(value))
   const onRows = (next: [string, string][]): void => {
     setRows(next)
@@ -103,7 +103,7 @@ export function PairFields({
     return rows.findIndex(([other]) => other.trim() === name) < index ? t('alerting.nameTaken') : undefined
   }
   return (
-    <Repeated<[string, string]> value={rows} onValue={onRows} legend={legend} add={add} drop={t('alerting.remove')} fresh={['', '']}>
+    <Repeated<[string, string]> value={rows} onValue={onRows} legend={legend} add={add} drop={t('alerting.remove')} initial={['', '']}>
       {([name, text], change, index) => (
         <>
           <TextField
@@ -113,7 +113,7 @@ export function PairFields({
             error={problem(name.trim(), text, index)}
             {...VERBATIM}
           />
-          <AreaField prose rows={1} label={t('alerting.value')} value={text} onValue={(next) => change([name, next])} />
+          <TextAreaField prose rows={1} label={t('alerting.value')} value={text} onValue={(next) => change([name, next])} />
         </>
       )}
     </Repeated>

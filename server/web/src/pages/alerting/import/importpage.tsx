@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { importFiles, importLegacy, type TakenOver } from '../../../api/alertimport'
+import { importFiles, importLegacy, type ImportResult } from '../../../api/alertimport'
 import { announce } from '../../../ui/announce'
 import { ask } from '../../../ui/ask'
 import { Button } from '../../../ui/button'
@@ -8,25 +8,25 @@ import { Card } from '../../../ui/card'
 import { t } from '../../../ui/i18n'
 import { toast } from '../../../ui/toast'
 import { FormError, useSending } from '../../../ui/saving'
-import type { PartProps } from '../page'
-import { TakeoverReport } from './report'
+import type { SubpageProps } from '../subpageprops'
+import { ImportReport } from './report'
 import { UploadForm } from './uploadform'
 
-/** Takes over the files of Prometheus and Alertmanager, and the alerts within dashboards. */
-export function ImportPart({ onReady }: PartProps): JSX.Element {
-  const [report, setReport] = useState<TakenOver>()
+/** Imports Prometheus and Alertmanager files, and legacy dashboard alerts. */
+export function ImportPage({ onReady }: SubpageProps): JSX.Element {
+  const [report, setReport] = useState<ImportResult>()
   useEffect(onReady, [])
   if (report)
     return (
       <Card title={t('alerting.taken')} aside={<Button small label={t('alerting.importMore')} onClick={() => setReport(undefined)} />}>
-        <TakeoverReport of={report} />
+        <ImportReport of={report} />
       </Card>
     )
   return (
     <UploadForm
       title={t('alerting.fromFiles')}
       about={t('alerting.importAbout')}
-      act={t('alerting.import')}
+      submitLabel={t('alerting.import')}
       run={importFiles}
       joinsRoutes
       onDone={(done) => {
@@ -34,16 +34,16 @@ export function ImportPart({ onReady }: PartProps): JSX.Element {
         announce(t('alerting.taken'))
       }}
     >
-      <Legacy />
+      <LegacyAlertImport />
     </UploadForm>
   )
 }
 
-function Legacy(): JSX.Element {
+function LegacyAlertImport(): JSX.Element {
   const { busy, error, send } = useSending()
-  const [title, effect, act] = [t('alerting.fromDashboards'), t('alerting.legacyAbout'), t('alerting.legacyImport')]
+  const [title, effect, action] = [t('alerting.fromDashboards'), t('alerting.legacyAbout'), t('alerting.legacyImport')]
   const run = async (): Promise<void> => {
-    if (await ask({ title, effect, act })) send(importLegacy(), (made) => toast(t('alerting.rulesMade', made.length)))
+    if (await ask({ title, effect, act: action })) send(importLegacy(), (created) => toast(t('alerting.rulesMade', created.length)))
   }
   return (
     <Card title={title}>
@@ -51,7 +51,7 @@ function Legacy(): JSX.Element {
         <p class="soft">{effect}</p>
         <FormError error={error} />
         <p>
-          <Button busy={busy} label={act} onClick={() => void run()} />
+          <Button busy={busy} label={action} onClick={() => void run()} />
         </p>
       </div>
     </Card>

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact'
-import type { TakenOver } from '../../../api/alertimport'
+import type { ImportResult } from '../../../api/alertimport'
 import { countText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
-import { readable, t } from '../../../ui/i18n'
-import { Some } from '../parts'
+import { t } from '../../../ui/i18n'
+import { ShowMore } from '../parts'
 
-export const Figures = ({ of }: { of: [string, number][] }): JSX.Element => (
+export const Statistics = ({ of }: { of: [string, number][] }): JSX.Element => (
   <dl class="alert-figures card-body">
     {of.map(([name, count]) => (
       <div key={name}>
@@ -16,11 +16,11 @@ export const Figures = ({ of }: { of: [string, number][] }): JSX.Element => (
   </dl>
 )
 
-/** What files hold, and what of each is not taken over; those with errors first. */
-export function TakeoverReport({ of }: { of: TakenOver }): JSX.Element {
+/** Lists the content of each file and what is not imported. Files with errors come first. */
+export function ImportReport({ of }: { of: ImportResult }): JSX.Element {
   return (
     <>
-      <Figures
+      <Statistics
         of={[
           [t('alerting.rules'), of.rules],
           [t('alerting.recordingRules'), of.recordingRules],
@@ -46,16 +46,16 @@ export function TakeoverReport({ of }: { of: TakenOver }): JSX.Element {
                   <StateWord state="ok" word={t('alerting.whole')} />
                 )}
               </p>
-              {error && <p>{readable(error)}</p>}
-              <Some of={notes}>
+              {error && <p>{error}</p>}
+              <ShowMore of={notes}>
                 {(shown) =>
                   shown.map((note, at) => (
                     <p key={at}>
-                      <code class="soft">{note.place}</code> {readable(note.text)}
+                      <code class="soft">{note.place}</code> {note.text}
                     </p>
                   ))
                 }
-              </Some>
+              </ShowMore>
             </li>
           ))}
       </ul>

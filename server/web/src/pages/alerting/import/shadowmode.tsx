@@ -1,6 +1,13 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { endTrial, getTrial, startTrial, turnTrial, type StartedTrial, type Unpaired } from '../../../api/alertimport'
+import {
+  endShadowMode,
+  getShadowComparison,
+  startShadowMode,
+  switchShadowMode,
+  type ShadowSetup,
+  type UnpairedNotification,
+} from '../../../api/alertimport'
 import { timeZone } from '../../../app/session'
 import { ask } from '../../../ui/ask'
 import { Banner } from '../../../ui/banner'
@@ -11,43 +18,43 @@ import { exactText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
 import { toast } from '../../../ui/toast'
-import { told } from '../../../ui/saving'
-import type { PartProps } from '../page'
-import { Code, Labels, Moment, NotYet, Rows, useList } from '../parts'
-import { messageKind } from '../words'
-import { Figures, TakeoverReport } from './report'
+import { reportResult } from '../../../ui/saving'
+import type { SubpageProps } from '../subpageprops'
+import { Code, Labels, Timestamp, ListPlaceholder, Rows, useList } from '../parts'
+import { notificationKind } from '../statelabels'
+import { Statistics, ImportReport } from './report'
 import { UploadForm } from './uploadform'
 import copyIcon from 'icon:copy'
 
-const EVERY_MS = 5000
+const POLL_INTERVAL_MS = 5000
 
-/** The node says the token once; it is kept while this page is loaded. */
-const started = signal<StartedTrial | undefined>(undefined)
+/** The server returns the token only once, so it is kept until the page is reloaded. */
+const shadowSetup = signal<ShadowSetup | undefined>(undefined)
 
-/** Runs beside the old system on the same alerts, sends nothing, and compares. */
-export function Trial({ onReady }: PartProps): JSX.Element {
-  const trial = useList(getTrial, EVERY_MS, onReady)
-  if (!trial.value) return <NotYet list={trial} />
-  const { state, startedAt, paired, waiting, onlyOurs, onlyTheirs } = trial.value
+/** Shadow mode: runs alongside the old system on the same alerts, sends nothing, and compares the notifications. */
+export function ShadowMode({ onReady }: SubpageProps): JSX.Element {
+  const comparison = useList(getShadowComparison, POLL_INTERVAL_MS, onReady)
+  if (!comparison.value) return <ListPlaceholder list={comparison} />
+  const { state, startedAt, paired, waiting, onlyOurs, onlyTheirs } = comparison.value
   if (state === 'none')
     return (
       <UploadForm
         title={t('alerting.trialTitle')}
         about={t('alerting.trialAbout')}
-        act={t('alerting.startTrial')}
-        run={startTrial}
-        onDone={(answer) => {
-          started.value = answer
-          trial.again()
+        submitLabel={t('alerting.startTrial')}
+        run={startShadowMode}
+        onDone={(response) => {
+          shadowSetup.value = response
+          comparison.again()
         }}
       />
     )
   return (
     <div class="stack">
-      <Stage isReal={state === 'real'} onChanged={trial.again} />
-      {started.value && <Wiring of={started.value} />}
+      <ShadowControls isPromoted={state === 'real'} onChanged={comparison.again} />
+      {shadowSetup.value && <SetupInstructions of={shadowSetup.value} />}
       <Card title={t('alerting.compared', exactText(startedAt, timeZone.value))}>
-        <Figures
+        <Statistics
           of={[
             [t('alerting.paired'), paired],
             [t('alerting.awaited'), waiting],
@@ -60,42 +67,42 @@ export function Trial({ onReady }: PartProps): JSX.Element {
         <Differences title={t('alerting.onlyOurs')} rows={onlyOurs} />
         <Differences title={t('alerting.onlyTheirs')} rows={onlyTheirs} />
       </div>
-      {started.value && (
+      {shadowSetup.value && (
         <Card title={t('alerting.taken')}>
-          <TakeoverReport of={started.value.report} />
+          <ImportReport of={shadowSetup.value.report} />
         </Card>
       )}
     </div>
   )
 }
 
-function Stage({ isReal, onChanged }: { isReal: boolean; onChanged: () => void }): JSX.Element {
+function ShadowControls({ isPromoted, onChanged }: { isPromoted: boolean; onChanged: () => void }): JSX.Element {
   const end = async (): Promise<void> => {
-    const effect = isReal ? t('alerting.endRealEffect') : t('alerting.endTrialEffect')
-    if (await ask({ title: t('alerting.endTrial'), effect, act: t('alerting.end'), danger: true }))
-      await told(endTrial(), t('alerting.ended'), () => {
-        started.value = undefined
+    const effect = isPromoted ? t('alerting.endRealEffect') : t('alerting.endTrialEffect')
+    if (await ask({ title: t('alerting.endTrial'), effect, act: t('alerting.endTrial'), danger: true }))
+      await reportResult(endShadowMode(), t('alerting.ended'), () => {
+        shadowSetup.value = undefined
         onChanged()
       })
   }
-  const acts = (
-    <span class="row wrap alert-acts">
+  const actions = (
+    <span class="row wrap alert-actions">
       <Button label={t('alerting.endTrial')} onClick={() => void end()} />
       <Button
-        kind={isReal ? 'plain' : 'primary'}
-        label={isReal ? t('alerting.revert') : t('alerting.promote')}
-        onClick={() => void told(turnTrial(isReal ? 'revert' : 'promote'), t('alerting.saved'), onChanged)}
+        kind={isPromoted ? 'plain' : 'primary'}
+        label={isPromoted ? t('alerting.revert') : t('alerting.promote')}
+        onClick={() => void reportResult(switchShadowMode(isPromoted ? 'revert' : 'promote'), t('alerting.saved'), onChanged)}
       />
     </span>
   )
   return (
-    <Banner state={isReal ? 'ok' : 'info'} word={isReal ? t('alerting.realWord') : t('alerting.runningWord')} act={acts}>
-      {isReal ? t('alerting.real') : t('alerting.running')}
+    <Banner state={isPromoted ? 'ok' : 'info'} word={isPromoted ? t('alerting.realWord') : t('alerting.runningWord')} act={actions}>
+      {isPromoted ? t('alerting.real') : t('alerting.running')}
     </Banner>
   )
 }
 
-const Wiring = ({ of }: { of: StartedTrial }): JSX.Element => (
+const SetupInstructions = ({ of }: { of: ShadowSetup }): JSX.Element => (
   <Card title={t('alerting.wiring')}>
     <p class="alert-intro soft">{t('alerting.wiringAbout')}</p>
     <div class="card-body alert-halves">
@@ -117,15 +124,15 @@ const Wiring = ({ of }: { of: StartedTrial }): JSX.Element => (
   </Card>
 )
 
-const Differences = ({ title, rows }: { title: string; rows: Unpaired[] }): JSX.Element => (
+const Differences = ({ title, rows }: { title: string; rows: UnpairedNotification[] }): JSX.Element => (
   <Card title={title}>
     <Rows
       label={title}
       rows={rows}
       none={t('alerting.noDifference')}
       columns={[
-        { id: 'at', title: t('alerting.at'), cell: (one) => <Moment at={one.at} /> },
-        { id: 'kind', title: t('alerting.kind'), hide: 'phone', cell: (one) => <StateWord {...messageKind({ kind: one.status })} /> },
+        { id: 'at', title: t('alerting.at'), cell: (one) => <Timestamp at={one.at} /> },
+        { id: 'kind', title: t('alerting.kind'), hide: 'phone', cell: (one) => <StateWord {...notificationKind({ kind: one.status })} /> },
         { id: 'receiver', title: t('alerting.receiver'), cell: (one) => one.receiver },
         { id: 'labels', title: t('alerting.about'), cell: (one) => <Labels of={one.labels} /> },
       ]}

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { importFiles, type TakenOver, type Upload } from '../../../api/alertimport'
+import { importFiles, type ImportResult, type Upload } from '../../../api/alertimport'
 import { ok, type Result } from '../../../api/result'
 import { ask } from '../../../ui/ask'
 import { Button } from '../../../ui/button'
@@ -9,17 +9,17 @@ import { Field, SelectField } from '../../../ui/field'
 import { msg, t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
 import { languageOf } from '../editor/steps'
-import { orElse, sourceChoices, sourceOf, useFolders } from '../forms/choices'
-import { AreaField, wordedChoices, type Edits } from '../forms/fields'
-import { FormError, refusal, useSending } from '../../../ui/saving'
-import { useAnswer } from '../../../ui/typing'
-import { Answered } from '../parts'
-import { TakeoverReport } from './report'
+import { withEmptyOption, sourceChoices, sourceOf, useFolders } from '../forms/choices'
+import { TextAreaField, labelledChoices, type ValueProps } from '../forms/fields'
+import { FormError, validationFailure, useSending } from '../../../ui/saving'
+import { useDebouncedRequest } from '../../../ui/typing'
+import { RequestState } from '../parts'
+import { ImportReport } from './report'
 import xIcon from 'icon:x'
 
 type Files = Upload['files']
 
-/** The bytes as they are: the node tells their encoding. */
+/** Sends the raw bytes; the server detects the encoding. */
 const bytesOf = (file: File): Promise<Result<Files[number]>> =>
   new Promise((resolve) => {
     const reader = new FileReader()
@@ -27,7 +27,7 @@ const bytesOf = (file: File): Promise<Result<Files[number]>> =>
       resolve(
         typeof reader.result === 'string'
           ? ok({ name: file.name, contentBase64: reader.result.split(',')[1] ?? '' })
-          : refusal(t('alerting.unreadable', file.name)),
+          : validationFailure(t('alerting.unreadable', file.name)),
       ),
     )
     reader.readAsDataURL(file)
@@ -38,29 +38,30 @@ async function readAll(chosen: File[]): Promise<Result<Files>> {
   return read.find((one) => !one.ok) ?? ok(read.flatMap((one) => (one.ok ? [one.value] : [])))
 }
 
-/** Those that imported rules may ask. Files without rules need none. */
-const ruleSources = (): ReturnType<typeof orElse> =>
-  orElse(
+/** The data sources that imported rules can query. Files without rules need none. */
+const ruleSources = (): ReturnType<typeof withEmptyOption> =>
+  withEmptyOption(
     t('alerting.default'),
     sourceChoices().filter((one) => languageOf(sourceOf(one.value).type) === 'expr' && one.value !== 'self'),
   )
 
-const isConfirmed = async ({ routes }: Upload, act: string): Promise<boolean> =>
-  routes !== 'replace' || ask({ title: t('alerting.routesReplace'), effect: t('alerting.routesReplaceHelp'), act, danger: true })
+const isConfirmed = async ({ routes }: Upload, submitLabel: string): Promise<boolean> =>
+  routes !== 'replace' ||
+  ask({ title: t('alerting.routesReplace'), effect: t('alerting.routesReplaceHelp'), act: submitLabel, danger: true })
 
 type Props<T> = {
   title: string
   about: string
-  act: string
+  submitLabel: string
   run: (upload: Upload) => Promise<Result<T>>
   onDone: (value: T) => void
-  /** Offers the choice of how routes join the policy tree. */
+  /** Lets the user choose how imported routes join the policy tree. */
   joinsRoutes?: boolean
   children?: ComponentChildren
 }
 
-/** Files of another system, and what would be taken over of them before anything is. */
-export function UploadForm<T>({ title, about, act, run, onDone, joinsRoutes, children }: Props<T>): JSX.Element {
+/** Uploads another system's files and previews the import before running it. */
+export function UploadForm<T>({ title, about, submitLabel, run, onDone, joinsRoutes, children }: Props<T>): JSX.Element {
   const [files, setFiles] = useState<Files>([])
   const [pasted, setPasted] = useState('')
   const sources = ruleSources()
@@ -89,14 +90,14 @@ export function UploadForm<T>({ title, about, act, run, onDone, joinsRoutes, chi
               {(ids) => <input {...ids} type="file" multiple onChange={(event) => add(event.currentTarget)} />}
             </Field>
             <FileChips value={files} onValue={setFiles} />
-            <AreaField label={t('alerting.pasted')} rows={6} value={pasted} onValue={setPasted} />
+            <TextAreaField label={t('alerting.pasted')} rows={6} value={pasted} onValue={setPasted} />
             <div class="alert-fields">
               <SelectField label={t('explore.source')} value={datasourceUid} onValue={setSource} options={sources} />
               <SelectField
                 label={t('alerting.folder')}
                 value={folderUid}
                 onValue={setFolder}
-                options={orElse(t('alerting.default'), folders.choices)}
+                options={withEmptyOption(t('alerting.default'), folders.choices)}
               />
             </div>
             {joinsRoutes && <RoutesField value={routes} onValue={setRoutes} />}
@@ -105,9 +106,9 @@ export function UploadForm<T>({ title, about, act, run, onDone, joinsRoutes, chi
               <Button
                 kind="primary"
                 busy={busy}
-                label={act}
+                label={submitLabel}
                 disabledReason={upload.files.length > 0 ? undefined : t('alerting.filesMissing')}
-                onClick={async () => (await isConfirmed(upload, act)) && send(run(upload), onDone)}
+                onClick={async () => (await isConfirmed(upload, submitLabel)) && send(run(upload), onDone)}
               />
             </p>
           </div>
@@ -121,16 +122,16 @@ export function UploadForm<T>({ title, about, act, run, onDone, joinsRoutes, chi
 
 const JOINS = { merge: msg('alerting.routesMerge'), separate: msg('alerting.routesSeparate'), replace: msg('alerting.routesReplace') }
 
-function RoutesField(edits: Edits<string>): JSX.Element {
+function RoutesField(edits: ValueProps<string>): JSX.Element {
   const helps: Record<string, string> = {
     merge: t('alerting.routesMergeHelp'),
     separate: t('alerting.routesSeparateHelp'),
     replace: t('alerting.routesReplaceHelp'),
   }
-  return <SelectField label={t('alerting.importedRoutes')} help={helps[edits.value]} options={wordedChoices(JOINS)} {...edits} />
+  return <SelectField label={t('alerting.importedRoutes')} help={helps[edits.value]} options={labelledChoices(JOINS)} {...edits} />
 }
 
-const FileChips = ({ value: files, onValue: setFiles }: Edits<Files>): JSX.Element => (
+const FileChips = ({ value: files, onValue: setFiles }: ValueProps<Files>): JSX.Element => (
   <>
     {files.length > 0 && (
       <div class="alert-labels">
@@ -152,14 +153,14 @@ const FileChips = ({ value: files, onValue: setFiles }: Edits<Files>): JSX.Eleme
 )
 
 function DryRun({ upload }: { upload: Upload }): JSX.Element {
-  const report = useAnswer<Upload, TakenOver | null>(upload, async (asked, signal) =>
-    asked.files.length > 0 ? importFiles({ ...asked, dryRun: true }, signal) : ok(null),
+  const report = useDebouncedRequest<Upload, ImportResult | null>(upload, async (requested, signal) =>
+    requested.files.length > 0 ? importFiles({ ...requested, dryRun: true }, signal) : ok(null),
   )
   return (
     <Card title={t('alerting.wouldTake')}>
-      <Answered to={report}>
-        {(found) => (found ? <TakeoverReport of={found} /> : <p class="card-body soft">{t('alerting.reportLater')}</p>)}
-      </Answered>
+      <RequestState to={report}>
+        {(found) => (found ? <ImportReport of={found} /> : <p class="card-body soft">{t('alerting.reportLater')}</p>)}
+      </RequestState>
     </Card>
   )
 }

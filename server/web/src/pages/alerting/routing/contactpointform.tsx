@@ -5,10 +5,10 @@ import { unknown } from '../../../api/decode'
 import type { Result } from '../../../api/result'
 import { Button } from '../../../ui/button'
 import { Check, TextField } from '../../../ui/field'
-import { readable, t } from '../../../ui/i18n'
+import { t } from '../../../ui/i18n'
 import { toast } from '../../../ui/toast'
-import { orElse } from '../forms/choices'
-import { AreaField, DurationField, JsonField, PickField, plainChoices, type Edits } from '../forms/fields'
+import { withEmptyOption } from '../forms/choices'
+import { TextAreaField, DurationField, JsonField, PickField, plainChoices, type ValueProps } from '../forms/fields'
 import { Repeated } from '../forms/repeated'
 import { FormDialog } from '../../../ui/saving'
 import { nameError } from './configedit'
@@ -21,12 +21,12 @@ type Props = {
   first: ContactPoint
   names: string[]
   notifiers: Notifier[]
-  save: (point: ContactPoint) => Promise<Result<unknown>>
+  save: (contactPoint: ContactPoint) => Promise<Result<unknown>>
   onClose: () => void
 }
 
-/** A contact point with its integrations. The node says which settings each type has. */
-export function PointForm({ first, names, notifiers, save, onClose }: Props): JSX.Element {
+/** Edits a contact point and its integrations. The server defines the settings of each integration type. */
+export function ContactPointForm({ first, names, notifiers, save, onClose }: Props): JSX.Element {
   const [name, setName] = useState(first.name)
   const [integrations, setIntegrations] = useState(first.grafana_managed_receiver_configs)
   const types = notifiers
@@ -53,7 +53,7 @@ export function PointForm({ first, names, notifiers, save, onClose }: Props): JS
         legend={t('alerting.integrations')}
         add={t('alerting.addIntegration')}
         drop={t('alerting.remove')}
-        fresh={NEW_INTEGRATION}
+        initial={NEW_INTEGRATION}
         value={integrations}
         onValue={setIntegrations}
       >
@@ -77,9 +77,9 @@ export function PointForm({ first, names, notifiers, save, onClose }: Props): JS
   )
 }
 
-const OF_DELIVERY = new Set(['delivery', 'fallbackAfter', 'fallbackTo'])
-/** Of a type that requires none of its settings, since there are several ways to reach it. */
-const FIRST_FEW = 3
+const DELIVERY_SETTINGS = new Set(['delivery', 'fallbackAfter', 'fallbackTo'])
+/** How many settings to show for a type that has no required settings because it can be configured in several ways. */
+const INITIALLY_SHOWN = 3
 
 const withSetting = (integration: Integration, name: string, setting: unknown): Integration => ({
   ...integration,
@@ -91,11 +91,12 @@ function SettingFields({
   onValue,
   notifier,
   others,
-}: Edits<Integration> & { notifier: Notifier | undefined; others: string[] }): JSX.Element {
+}: ValueProps<Integration> & { notifier: Notifier | undefined; others: string[] }): JSX.Element {
   const own = (notifier?.options ?? []).filter(
-    ({ propertyName, showWhen }) => !OF_DELIVERY.has(propertyName) && (!showWhen?.field || value.settings[showWhen.field] === showWhen.is),
+    ({ propertyName, showWhen }) =>
+      !DELIVERY_SETTINGS.has(propertyName) && (!showWhen?.field || value.settings[showWhen.field] === showWhen.is),
   )
-  const main = own.some((one) => one.required) ? own.filter((one) => one.required) : own.slice(0, FIRST_FEW)
+  const main = own.some((one) => one.required) ? own.filter((one) => one.required) : own.slice(0, INITIALLY_SHOWN)
   const field = (option: NotifierOption): JSX.Element =>
     option.secure ? (
       <SecretField key={option.propertyName} option={option} value={value} onValue={onValue} />
@@ -123,9 +124,9 @@ function SettingFields({
   )
 }
 
-function OptionField({ option, value, onValue }: Edits<unknown> & { option: NotifierOption }): JSX.Element {
+function OptionField({ option, value, onValue }: ValueProps<unknown> & { option: NotifierOption }): JSX.Element {
   const { placeholder, element } = option
-  const [label, help] = [readable(option.label), readable(option.description)]
+  const { label, description: help } = option
   if (element === 'checkbox')
     return (
       <div>
@@ -144,22 +145,22 @@ function OptionField({ option, value, onValue }: Edits<unknown> & { option: Noti
       />
     )
   return element === 'textarea' || field.value.includes('\n') ? (
-    <AreaField {...field} placeholder={placeholder} />
+    <TextAreaField {...field} placeholder={placeholder} />
   ) : (
     <TextField {...field} placeholder={placeholder} required={option.required} autocomplete="off" spellcheck={false} />
   )
 }
 
-/** A stored secret never comes back; it stays until somebody clears it. */
+/** The server never returns a stored secret. The secret is kept until the user clears it. */
 function SecretField({
   option: { label, description, propertyName: name, required, element },
   value,
   onValue,
-}: Edits<Integration> & { option: NotifierOption }): JSX.Element {
+}: ValueProps<Integration> & { option: NotifierOption }): JSX.Element {
   if (value.secureFields?.[name])
     return (
       <div class="alert-fields">
-        <TextField disabled label={readable(label)} value={t('alerting.secretStored')} onValue={() => {}} />
+        <TextField disabled label={label} value={t('alerting.secretStored')} onValue={() => {}} />
         <Button
           label={t('alerting.clearSecret')}
           onClick={() => onValue({ ...value, secureFields: { ...value.secureFields, [name]: false } })}
@@ -167,13 +168,13 @@ function SecretField({
       </div>
     )
   const field = {
-    label: readable(label),
-    help: readable(description),
+    label,
+    help: description,
     value: value.secureSettings?.[name] ?? '',
     onValue: (secret: string) => onValue({ ...value, secureSettings: { ...value.secureSettings, [name]: secret } }),
   }
   return element === 'textarea' ? (
-    <AreaField {...field} />
+    <TextAreaField {...field} />
   ) : (
     <TextField {...field} type="password" required={required} autocomplete="new-password" />
   )
@@ -204,7 +205,7 @@ function DeliveryFields({ value, onValue, notifier, others }: Parameters<typeof 
         <PickField
           label={t('alerting.fallbackTo')}
           {...edits('fallbackTo')}
-          options={orElse(t('alerting.nextIntegration'), plainChoices(others))}
+          options={withEmptyOption(t('alerting.nextIntegration'), plainChoices(others))}
         />
       </div>
     </div>

@@ -16,27 +16,27 @@ import { url } from '../../../app/router'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { StateWord } from '../../../ui/glyph'
-import { readable, t } from '../../../ui/i18n'
+import { t } from '../../../ui/i18n'
 import { useLoaded, usePolled } from '../loading'
-import type { PartProps } from '../page'
-import { Filter, finds, Moment, NoneFits, NotYet, Some, useList } from '../parts'
-import { PointDelivery } from '../undelivered'
-import { attemptOutcome } from '../words'
-import { editConfig, mayRoute, putAt, withRouting, type ConfigEdit } from './configedit'
-import { EntryActs } from './entryacts'
+import type { SubpageProps } from '../subpageprops'
+import { Filter, matchesSearch, Timestamp, NoMatches, ListPlaceholder, ShowMore, useList } from '../parts'
+import { ContactPointDelivery } from '../undelivered'
+import { attemptOutcome } from '../statelabels'
+import { editConfig, mayEditRouting, putAt, withRouting, type ConfigEdit } from './configedit'
+import { EntryActions } from './entryactions'
 import { hasPlaceholder, PlaceholderWarning } from './placeholder'
-import { NEW_INTEGRATION, PointForm } from './pointform'
-import type { ConfigProps } from './policies'
+import { NEW_INTEGRATION, ContactPointForm } from './contactpointform'
+import type { ConfigProps } from './configprops'
 import { allPolicies, mapPolicies } from './policypaths'
 import { TestButton } from './testbutton'
 import plusIcon from 'icon:plus'
 
-const EVERY_MS = 10_000
+const POLL_INTERVAL_MS = 10_000
 
-export const integrationsOf = (point: ContactPoint): Integration[] => point.grafana_managed_receiver_configs
+export const integrationsOf = (contactPoint: ContactPoint): Integration[] => contactPoint.grafana_managed_receiver_configs
 
-/** A new name is taken over by the policies and fallbacks that use the old one. */
-const pointEdit = (name: string, next: ContactPoint | undefined): ConfigEdit => ({
+/** Renaming also updates the policies and fallbacks that use the old name. */
+const contactPointEdit = (name: string, next: ContactPoint | undefined): ConfigEdit => ({
   part: (config) => config.alertmanager_config.receivers.find((one) => one.name === name),
   apply: (config) => {
     const { receivers, route } = config.alertmanager_config
@@ -55,57 +55,57 @@ const pointEdit = (name: string, next: ContactPoint | undefined): ConfigEdit => 
   },
 })
 
-/** Where messages go, how the last one fared, and who sends there. */
-export function ContactPoints({ onReady }: PartProps): JSX.Element {
+/** The contact points, their last delivery status, and the rules and policies that use them. */
+export function ContactPoints({ onReady }: SubpageProps): JSX.Element {
   const config = useList(getConfig, 0, onReady)
   const notifiers = useLoaded('notifiers', listNotifiers).value ?? []
-  const deliveries = usePolled(listDeliveries, EVERY_MS, String(config.at)).value
+  const deliveries = usePolled(listDeliveries, POLL_INTERVAL_MS, String(config.at)).value
   const [edited, setEdited] = useState<ContactPoint>()
   const [text, setText] = useState('')
-  if (!config.value) return <NotYet list={config} />
+  if (!config.value) return <ListPlaceholder list={config} />
   const routing = config.value.alertmanager_config
-  const found = routing.receivers.filter((point) => finds(text, [point.name, ...integrationsOf(point).map((one) => one.type)]))
+  const found = routing.receivers.filter((one) => matchesSearch(text, [one.name, ...integrationsOf(one).map(({ type }) => type)]))
+  const create = (): void => setEdited({ name: '', grafana_managed_receiver_configs: [NEW_INTEGRATION] })
   return (
     <div class="stack">
       <div class="row wrap">
         <div class="grow">
           <Filter label={t('alerting.searchPoints')} text={text} onText={setText} choices={[]} choice="" onChoice={() => {}} />
         </div>
-        {mayRoute() && (
-          <Button
-            kind="primary"
-            icon={plusIcon}
-            label={t('alerting.newPoint')}
-            onClick={() => setEdited({ name: '', grafana_managed_receiver_configs: [NEW_INTEGRATION] })}
-          />
-        )}
+        {mayEditRouting() && <Button kind="primary" icon={plusIcon} label={t('alerting.newPoint')} onClick={create} />}
       </div>
-      {found.length === 0 && <NoneFits title={t('alerting.noPointFits')} onClear={() => setText('')} />}
-      <Some of={found}>
+      {found.length === 0 && <NoMatches title={t('alerting.noPointFits')} onClear={() => setText('')} />}
+      <ShowMore of={found}>
         {(shown) => (
           <div class="alert-cards">
-            {shown.map((point) => (
-              <PointCard key={point.name} point={point} config={config} routing={routing} onEdit={() => setEdited(point)}>
-                {integrationsOf(point).map((one, index) => (
+            {shown.map((contactPoint) => (
+              <ContactPointCard
+                key={contactPoint.name}
+                point={contactPoint}
+                config={config}
+                routing={routing}
+                onEdit={() => setEdited(contactPoint)}
+              >
+                {integrationsOf(contactPoint).map((one, index) => (
                   <IntegrationLine
                     key={one.uid}
-                    name={point.name}
+                    name={contactPoint.name}
                     integration={one}
                     notifier={notifiers.find(({ type }) => type === one.type)}
-                    last={deliveries?.find(({ name }) => name === point.name)?.integrations[index]}
+                    last={deliveries?.find(({ name }) => name === contactPoint.name)?.integrations[index]}
                   />
                 ))}
-              </PointCard>
+              </ContactPointCard>
             ))}
           </div>
         )}
-      </Some>
+      </ShowMore>
       {edited && (
-        <PointForm
+        <ContactPointForm
           first={edited}
           names={routing.receivers.map((one) => one.name)}
           notifiers={notifiers}
-          save={(next) => editConfig(config, pointEdit(edited.name, next))}
+          save={(next) => editConfig(config, contactPointEdit(edited.name, next))}
           onClose={() => setEdited(undefined)}
         />
       )}
@@ -113,22 +113,22 @@ export function ContactPoints({ onReady }: PartProps): JSX.Element {
   )
 }
 
-/** Each count has the node look through all rules, so they are asked one after another. */
-let counting: Promise<unknown> = Promise.resolve()
+/** Each count makes the server scan all rules, so the requests run one at a time. */
+let pendingCount: Promise<unknown> = Promise.resolve()
 function rulesOf(receiver: string, signal: AbortSignal): Promise<Result<RuleRows>> {
-  const counted = counting.then(() => findRules({ receiver, limit: 1 }, signal))
-  counting = counted
+  const counted = pendingCount.then(() => findRules({ receiver, limit: 1 }, signal))
+  pendingCount = counted
   return counted
 }
 
-function PointCard({
-  point,
+function ContactPointCard({
+  point: contactPoint,
   config,
   routing,
   onEdit,
   children,
 }: ConfigProps & { point: ContactPoint; onEdit: () => void; children: ComponentChildren }): JSX.Element {
-  const { name } = point
+  const { name } = contactPoint
   const rules = useLoaded(name, (signal) => rulesOf(name, signal)).value?.total
   const policies = allPolicies(routing.route).filter((one) => one.receiver === name).length
   const backed = routing.receivers.filter((other) => integrationsOf(other).some((one) => one.settings['fallbackTo'] === name))
@@ -137,18 +137,18 @@ function PointCard({
     <Card
       title={name}
       aside={
-        <EntryActs
+        <EntryActions
           name={name}
-          provenance={integrationsOf(point).find((one) => one.provenance)?.provenance}
+          provenance={integrationsOf(contactPoint).find((one) => one.provenance)?.provenance}
           isUsed={isUsed}
           onEdit={onEdit}
-          onDelete={() => editConfig(config, pointEdit(name, undefined))}
+          onDelete={() => editConfig(config, contactPointEdit(name, undefined))}
         />
       }
     >
       <ul class="alert-entries">
-        <PointDelivery name={name} />
-        {integrationsOf(point).length > 0 ? children : <li class="soft">{t('alerting.noIntegrations')}</li>}
+        <ContactPointDelivery name={name} />
+        {integrationsOf(contactPoint).length > 0 ? children : <li class="soft">{t('alerting.noIntegrations')}</li>}
         <li>
           <p class="alert-facts">
             <span class="soft">{isUsed || rules === undefined ? t('alerting.usedBy') : t('alerting.unused')}</span>
@@ -185,19 +185,19 @@ function IntegrationLine({ name, integration, notifier, last }: LineProps): JSX.
         {notifier?.deliverable === false ? (
           <StateWord state="warning" word={t('alerting.sendsNothing')} />
         ) : (
-          mayRoute() && <TestButton name={name} integration={integration} />
+          mayEditRouting() && <TestButton name={name} integration={integration} />
         )}
       </div>
       <p class="row wrap caption">
         <span class="soft">{t('alerting.lastDelivery')}</span>
-        {last ? at > 0 ? <Moment at={at} /> : t('alerting.noneYet') : t('alerting.unsure')}
+        {last ? at > 0 ? <Timestamp at={at} /> : t('alerting.noneYet') : t('alerting.unsure')}
         {at > 0 && <StateWord {...attemptOutcome({ outcome: last?.lastNotifyAttemptError ? 'failed' : 'delivered' })} />}
-        <span class="soft">{readable(last?.lastNotifyAttemptError ?? '')}</span>
+        <span class="soft">{last?.lastNotifyAttemptError ?? ''}</span>
       </p>
       {hasPlaceholder(integration) && <PlaceholderWarning />}
       {warnings?.map((warning) => (
         <p key={warning} class="caption alert-warning">
-          <StateWord state="warning" word={readable(warning)} />
+          <StateWord state="warning" word={warning} />
         </p>
       ))}
       {fallbackAfter ? (

@@ -2,9 +2,9 @@ import type { JSX } from 'preact'
 import type { Result } from '../../../api/result'
 import { Button } from '../../../ui/button'
 import { t } from '../../../ui/i18n'
-import { askToDelete, told } from '../../../ui/saving'
+import { confirmDelete, reportResult } from '../../../ui/saving'
 import { Provisioned } from '../parts'
-import { mayRoute } from './configedit'
+import { mayEditRouting } from './configedit'
 
 type Props = {
   name: string
@@ -14,11 +14,11 @@ type Props = {
   onDelete: () => Promise<Result<unknown>>
 }
 
-/** Edit and Delete of a part of the routing, for those who may; else where it comes from. */
-export function EntryActs({ name, provenance, isUsed, onEdit, onDelete }: Props): JSX.Element {
-  if (provenance || !mayRoute()) return <Provisioned by={provenance} />
+/** Edit and Delete buttons for a configuration entry, or its provenance if the user cannot edit it. */
+export function EntryActions({ name, provenance, isUsed, onEdit, onDelete }: Props): JSX.Element {
+  if (provenance || !mayEditRouting()) return <Provisioned by={provenance} />
   const drop = async (): Promise<void> => {
-    if (await askToDelete(name, t('alerting.deleteEffect'))) await told(onDelete(), t('alerting.deleted'))
+    if (await confirmDelete(name, t('alerting.deleteEffect'))) await reportResult(onDelete(), t('alerting.deleted'))
   }
   return (
     <span class="row tight">

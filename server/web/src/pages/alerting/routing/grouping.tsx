@@ -1,12 +1,12 @@
-// When and in which groups alerts are told: of a policy, or of a rule that names its contact point.
+// Grouping and timing options of a policy, or of a rule that selects its own contact point.
 import type { JSX } from 'preact'
-import type { Routing, Taker, Timing } from '../../../api/alertrouting'
+import type { Routing, RouteMatch, MuteTiming } from '../../../api/alertrouting'
 import type { Grouping } from '../../../api/alertrules'
 import { Check } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
 import { durationOf } from '../forms/durations'
-import { DurationField, ListField, type Edits } from '../forms/fields'
+import { DurationField, ListField, type ValueProps } from '../forms/fields'
 import { shownLabels } from '../labelsets'
 import { isPlaceholder, PlaceholderWarning } from './placeholder'
 import arrowRightIcon from 'icon:arrow-right'
@@ -15,13 +15,18 @@ export function GroupingFields<T extends Grouping>({
   value,
   onValue,
   inherited,
-  timings,
-}: Edits<T> & { inherited: Grouping; timings: Timing[] }): JSX.Element {
-  const duration = (name: 'group_wait' | 'group_interval' | 'repeat_interval', label: string, help: string, usual: string): JSX.Element => (
+  timings: muteTimings,
+}: ValueProps<T> & { inherited: Grouping; timings: MuteTiming[] }): JSX.Element {
+  const duration = (
+    name: 'group_wait' | 'group_interval' | 'repeat_interval',
+    label: string,
+    help: string,
+    defaultValue: string,
+  ): JSX.Element => (
     <DurationField
       label={label}
       help={help}
-      placeholder={inherited[name] ?? usual}
+      placeholder={inherited[name] ?? defaultValue}
       value={value[name]}
       onValue={(next) => onValue({ ...value, [name]: next })}
     />
@@ -31,7 +36,7 @@ export function GroupingFields<T extends Grouping>({
     return (
       <fieldset class="alert-repeated">
         <legend>{legend}</legend>
-        {timings.map((one) => (
+        {muteTimings.map((one) => (
           <Check
             key={one.name}
             label={one.name}
@@ -56,7 +61,7 @@ export function GroupingFields<T extends Grouping>({
         {duration('group_interval', t('alerting.groupInterval'), t('alerting.groupIntervalHelp'), '5m')}
         {duration('repeat_interval', t('alerting.repeatInterval'), t('alerting.repeatIntervalHelp'), '4h')}
       </div>
-      {timings.length > 0 && (
+      {muteTimings.length > 0 && (
         <div class="alert-halves">
           {ticks('mute_time_intervals', t('alerting.mutedDuring'))}
           {ticks('active_time_intervals', t('alerting.activeDuring'))}
@@ -66,7 +71,7 @@ export function GroupingFields<T extends Grouping>({
   )
 }
 
-/** What is set of it, in a line. */
+/** A one-line summary of the options that are set. */
 export function GroupingFacts({ of }: { of: Grouping }): JSX.Element | null {
   const facts = [
     [t('alerting.groupBy'), of.group_by?.join(', ')],
@@ -90,8 +95,8 @@ export function GroupingFacts({ of }: { of: Grouping }): JSX.Element | null {
 export const policyName = (path: number[]): string =>
   path.length === 0 ? t('alerting.rootPolicy') : t('alerting.policyNumbered', path.map((index) => index + 1).join('.'))
 
-/** The contact points that an alert reaches, and by which way. */
-export const Takers = ({ of, routing }: { of: Taker[]; routing: Routing | undefined }): JSX.Element => (
+/** The contact points that an alert is routed to, with the matching policies. */
+export const RouteMatches = ({ of, routing }: { of: RouteMatch[]; routing: Routing | undefined }): JSX.Element => (
   <ul class="alert-entries" aria-live="polite">
     {of.map((one, index) => (
       <li key={index}>

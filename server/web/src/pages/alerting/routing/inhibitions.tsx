@@ -9,15 +9,15 @@ import { t } from '../../../ui/i18n'
 import type { Live } from '../../../ui/uselive'
 import { ListField } from '../forms/fields'
 import { MatcherFields } from '../forms/repeated'
-import { FormDialog, refusal } from '../../../ui/saving'
+import { FormDialog, validationFailure } from '../../../ui/saving'
 import { matcherOf, matcherText, namedMatchers, parseMatchers } from '../matchers'
-import { actsColumn, Chips, Rows } from '../parts'
-import { editConfig, mayRoute, putAt, withRouting, type ConfigEdit } from './configedit'
-import { EntryActs } from './entryacts'
-import type { ConfigProps } from './policies'
+import { actionsColumn, Chips, Rows } from '../parts'
+import { editConfig, mayEditRouting, putAt, withRouting, type ConfigEdit } from './configedit'
+import { EntryActions } from './entryactions'
+import type { ConfigProps } from './configprops'
 import plusIcon from 'icon:plus'
 
-/** Alertmanager has three spellings for the matchers of a side. */
+/** Alertmanager has three syntaxes for the source and target matchers. */
 function sideOf(rule: Inhibition, side: 'source' | 'target'): Matcher[] {
   const ofMap = (map: Record<string, unknown> | undefined, operator: string): Matcher[] =>
     Object.entries(map ?? {}).map(([name, value]) => matcherOf([name, operator, String(value)]))
@@ -28,7 +28,7 @@ function sideOf(rule: Inhibition, side: 'source' | 'target'): Matcher[] {
   ]
 }
 
-/** Inhibit rules have no name: one is known by what it says. */
+/** Inhibition rules have no name, so they are identified by their content. */
 function inhibitionEdit(before: Inhibition, next: Inhibition | undefined): ConfigEdit {
   const placeIn = (config: Config): number =>
     config.alertmanager_config.inhibit_rules.findIndex((one) => JSON.stringify(one) === JSON.stringify(before))
@@ -43,7 +43,7 @@ export function Inhibitions({ config, routing }: ConfigProps): JSX.Element {
   return (
     <Card
       title={t('alerting.inhibitions')}
-      aside={mayRoute() && <Button small icon={plusIcon} label={t('alerting.newInhibition')} onClick={() => setEdited({})} />}
+      aside={mayEditRouting() && <Button small icon={plusIcon} label={t('alerting.newInhibition')} onClick={() => setEdited({})} />}
     >
       <Rows
         label={t('alerting.inhibitions')}
@@ -58,8 +58,8 @@ export function Inhibitions({ config, routing }: ConfigProps): JSX.Element {
             hide: 'phone',
             cell: (one) => <span class="alert-why">{one.equal?.join(', ')}</span>,
           },
-          actsColumn<Inhibition>((one) => (
-            <EntryActs
+          actionsColumn<Inhibition>((one) => (
+            <EntryActions
               name={sideOf(one, 'source').map(matcherText).join(', ')}
               onEdit={() => setEdited(one)}
               onDelete={() => editConfig(config, inhibitionEdit(one, undefined))}
@@ -80,7 +80,7 @@ function InhibitionForm({ config, first, onClose }: { config: Live<Config>; firs
   const [equal, setEqual] = useState(first.equal)
   const next = { source_matchers: namedMatchers(source).map(matcherText), target_matchers: namedMatchers(target).map(matcherText), equal }
   const save = async (): Promise<Result<unknown>> =>
-    next.source_matchers.length > 0 ? editConfig(config, inhibitionEdit(first, next)) : refusal(t('alerting.sourceMissing'))
+    next.source_matchers.length > 0 ? editConfig(config, inhibitionEdit(first, next)) : validationFailure(t('alerting.sourceMissing'))
   return (
     <FormDialog title={t('alerting.inhibition')} save={save} onClose={onClose}>
       <MatcherFields legend={t('alerting.whileFiring')} value={source} onValue={setSource} />

@@ -10,7 +10,10 @@ function leavingLink(event: MouseEvent): HTMLAnchorElement | undefined {
   return link.origin === location.origin && link.pathname !== location.pathname ? link : undefined
 }
 
-/** While policies are unsaved, a link to another page asks first. Back and the keys cannot be held, so a toast follows them. */
+/**
+ * Asks for confirmation before a link leaves unsaved policies. Back and keyboard shortcuts cannot be intercepted, so they show a toast
+ * instead.
+ */
 export function useLeavingWarning(isUnsaved: boolean): void {
   const warns = useRef(false)
   warns.current = isUnsaved
@@ -26,8 +29,8 @@ export function useLeavingWarning(isUnsaved: boolean): void {
     document.addEventListener('click', onClick, true)
     return () => {
       document.removeEventListener('click', onClick, true)
-      const act = { label: t('alerting.backToPolicies'), run: () => navigate('alerting/routes') }
-      if (warns.current) toast(t('alerting.policiesUnsavedWord'), { state: 'warning', act })
+      const action = { label: t('alerting.backToPolicies'), run: () => navigate('alerting/routes') }
+      if (warns.current) toast(t('alerting.policiesUnsavedWord'), { state: 'warning', act: action })
     }
   }, [])
 }

@@ -1,29 +1,29 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { periodsOf, type Period, type Timing } from '../../../api/alertrouting'
+import { timeIntervalsOf, type TimeInterval, type MuteTiming } from '../../../api/alertrouting'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
-import { orElse } from '../forms/choices'
-import { commaSeparated, ListField, ParsedField, PickField, plainChoices, type Edits } from '../forms/fields'
+import { withEmptyOption } from '../forms/choices'
+import { commaSeparated, ListField, ParsedField, PickField, plainChoices, type ValueProps } from '../forms/fields'
 import { Repeated } from '../forms/repeated'
 import { FormDialog } from '../../../ui/saving'
-import { actsColumn, Rows } from '../parts'
-import { editConfig, mayRoute, nameError, putAt, withRouting, type ConfigEdit } from './configedit'
-import { EntryActs } from './entryacts'
-import type { ConfigProps } from './policies'
+import { actionsColumn, Rows } from '../parts'
+import { editConfig, mayEditRouting, nameError, putAt, withRouting, type ConfigEdit } from './configedit'
+import { EntryActions } from './entryactions'
+import type { ConfigProps } from './configprops'
 import { allPolicies, mapPolicies } from './policypaths'
 import plusIcon from 'icon:plus'
 
-type Times = NonNullable<Period['times']>
+type Times = NonNullable<TimeInterval['times']>
 
 const timesText = (times: Times): string => times.map((one) => `${one.start_time}-${one.end_time}`).join(', ')
-const periodText = (one: Period): string =>
+const timeIntervalText = (one: TimeInterval): string =>
   [one.weekdays, one.days_of_month, one.months, one.years, timesText(one.times ?? []), one.location].flat().filter(Boolean).join(', ') ||
   t('alerting.always')
 
-/** A span over midnight is stored as its two halves. */
+/** A range that crosses midnight is stored as two ranges. */
 export function parseTimes(text: string): Times | undefined {
   const times: Times = []
   for (const part of commaSeparated(text)) {
@@ -39,7 +39,7 @@ export function parseTimes(text: string): Times | undefined {
   return times
 }
 
-const timingEdit = (name: string, next: Timing | undefined): ConfigEdit => ({
+const muteTimingEdit = (name: string, next: MuteTiming | undefined): ConfigEdit => ({
   part: (config) => config.alertmanager_config.mute_time_intervals.find((one) => one.name === name),
   apply: (config) => {
     const { mute_time_intervals: all, route } = config.alertmanager_config
@@ -59,14 +59,14 @@ const timingEdit = (name: string, next: Timing | undefined): ConfigEdit => ({
   },
 })
 
-export function Timings({ config, routing }: ConfigProps): JSX.Element {
-  const [edited, setEdited] = useState<Timing>()
+export function MuteTimings({ config, routing }: ConfigProps): JSX.Element {
+  const [edited, setEdited] = useState<MuteTiming>()
   const used = new Set(allPolicies(routing.route).flatMap((one) => [one.mute_time_intervals, one.active_time_intervals].flat()))
   return (
     <Card
       title={t('alerting.timings')}
       aside={
-        mayRoute() && (
+        mayEditRouting() && (
           <Button small icon={plusIcon} label={t('alerting.newTiming')} onClick={() => setEdited({ name: '', time_intervals: [{}] })} />
         )
       }
@@ -80,30 +80,30 @@ export function Timings({ config, routing }: ConfigProps): JSX.Element {
           {
             id: 'when',
             title: t('alerting.when'),
-            cell: (one) => <span class="alert-why">{periodsOf(one).map(periodText).join('; ')}</span>,
+            cell: (one) => <span class="alert-why">{timeIntervalsOf(one).map(timeIntervalText).join('; ')}</span>,
           },
-          actsColumn<Timing>((one) => (
-            <EntryActs
+          actionsColumn<MuteTiming>((one) => (
+            <EntryActions
               {...one}
               isUsed={used.has(one.name)}
               onEdit={() => setEdited(one)}
-              onDelete={() => editConfig(config, timingEdit(one.name, undefined))}
+              onDelete={() => editConfig(config, muteTimingEdit(one.name, undefined))}
             />
           )),
         ]}
       />
-      {edited && <TimingForm config={config} routing={routing} first={edited} onClose={() => setEdited(undefined)} />}
+      {edited && <MuteTimingForm config={config} routing={routing} first={edited} onClose={() => setEdited(undefined)} />}
     </Card>
   )
 }
 
-function TimingForm({ config, routing, first, onClose }: ConfigProps & { first: Timing; onClose: () => void }): JSX.Element {
+function MuteTimingForm({ config, routing, first, onClose }: ConfigProps & { first: MuteTiming; onClose: () => void }): JSX.Element {
   const [name, setName] = useState(first.name)
-  const [periods, setPeriods] = useState(periodsOf(first))
+  const [intervals, setIntervals] = useState(timeIntervalsOf(first))
   return (
     <FormDialog
       title={first.name ? t('alerting.editNamed', first.name) : t('alerting.newTiming')}
-      save={() => editConfig(config, timingEdit(first.name, { name: name.trim(), time_intervals: periods }))}
+      save={() => editConfig(config, muteTimingEdit(first.name, { name: name.trim(), time_intervals: intervals }))}
       onClose={onClose}
     >
       <TextField
@@ -117,22 +117,22 @@ function TimingForm({ config, routing, first, onClose }: ConfigProps & { first: 
           routing.mute_time_intervals.map((one) => one.name),
         )}
       />
-      <Repeated<Period>
+      <Repeated<TimeInterval>
         boxed
         legend={t('alerting.periods')}
         add={t('alerting.addPeriod')}
         drop={t('alerting.remove')}
-        fresh={{}}
-        value={periods}
-        onValue={setPeriods}
+        initial={{}}
+        value={intervals}
+        onValue={setIntervals}
       >
-        {(one, change) => <PeriodFields value={one} onValue={change} />}
+        {(one, change) => <TimeIntervalFields value={one} onValue={change} />}
       </Repeated>
     </FormDialog>
   )
 }
 
-const PeriodFields = ({ value: one, onValue: change }: Edits<Period>): JSX.Element => (
+const TimeIntervalFields = ({ value: one, onValue: change }: ValueProps<TimeInterval>): JSX.Element => (
   <>
     <div class="alert-fields">
       <ParsedField
@@ -154,7 +154,7 @@ const PeriodFields = ({ value: one, onValue: change }: Edits<Period>): JSX.Eleme
         label={t('alerting.zone')}
         value={one.location ?? ''}
         onValue={(location) => change({ ...one, location: location || undefined })}
-        options={orElse('UTC', plainChoices(Intl.supportedValuesOf('timeZone')))}
+        options={withEmptyOption('UTC', plainChoices(Intl.supportedValuesOf('timeZone')))}
       />
     </div>
     <div class="alert-fields">

@@ -1,4 +1,4 @@
-// A new organisation's contact point has an address that belongs to nobody.
+// The default contact point of a new organisation has a placeholder e-mail address.
 import type { JSX } from 'preact'
 import type { Integration, Routing } from '../../../api/alertrouting'
 import { url } from '../../../app/router'
@@ -8,7 +8,7 @@ import { t } from '../../../ui/i18n'
 export const hasPlaceholder = ({ type, settings }: Integration): boolean =>
   type === 'email' && /^\s*<?example@email\.com>?\s*$/.test(String(settings['addresses']))
 
-/** Whether the contact point of that name has nothing but the placeholder. */
+/** Whether the named contact point contains only the placeholder address. */
 export function isPlaceholder(name: string | undefined, routing: Routing | undefined): boolean {
   const integrations = routing?.receivers.find((one) => one.name === name)?.grafana_managed_receiver_configs ?? []
   return integrations.length > 0 && integrations.every(hasPlaceholder)

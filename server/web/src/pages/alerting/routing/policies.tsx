@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Matcher } from '../../../api/alerting'
-import { findTakers, getConfig, type Config, type Policy, type Routing } from '../../../api/alertrouting'
+import { findRouteMatches, getConfig, type Config, type Policy, type Routing } from '../../../api/alertrouting'
 import { ok, type ApiError } from '../../../api/result'
 import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
@@ -10,41 +10,41 @@ import { Check } from '../../../ui/field'
 import { t } from '../../../ui/i18n'
 import { Menu, type MenuItem } from '../../../ui/menu'
 import { toast } from '../../../ui/toast'
-import type { Live } from '../../../ui/uselive'
-import { orElse, pointChoices } from '../forms/choices'
-import { PickField, SelectorField, type Edits } from '../forms/fields'
+import { withEmptyOption, contactPointChoices } from '../forms/choices'
+import { PickField, SelectorField, type ValueProps } from '../forms/fields'
 import { MatcherFields } from '../forms/repeated'
-import { askToDiscard, FormDialog, FormError, useSending } from '../../../ui/saving'
-import { useAnswer, useDraft } from '../../../ui/typing'
+import { confirmDiscard, FormDialog, FormError, useSending } from '../../../ui/saving'
+import { useDebouncedRequest, useDraft } from '../../../ui/typing'
 import { matcherOf, namedMatchers, tripleOf } from '../matchers'
-import type { PartProps } from '../page'
-import { Answered, NotYet, Provisioned, useList } from '../parts'
-import { RehearseButton } from '../rehearsal'
-import { editConfig, mayRoute, withRouting } from './configedit'
-import { GroupingFields, policyName, Takers } from './grouping'
+import type { SubpageProps } from '../subpageprops'
+import { RequestState, ListPlaceholder, Provisioned, useList } from '../parts'
+import { BacktestButton } from '../backtest'
+import { editConfig, mayEditRouting, withRouting } from './configedit'
+import { GroupingFields, policyName, RouteMatches } from './grouping'
 import { Inhibitions } from './inhibitions'
-import { useLeavingWarning } from './leaving'
-import { changedAt, handedDown, movedAt, ownSettingsText, policyAt } from './policypaths'
+import { useLeavingWarning } from './leavewarning'
+import { updatePolicyAt, inheritedSettings, movePolicyAt, ownSettingsText, policyAt } from './policypaths'
 import { PolicyTree, type Branch } from './policytree'
-import { Timings } from './timings'
+import { MuteTimings } from './mutetimings'
+import type { ConfigProps } from './configprops'
 import moreIcon from 'icon:ellipsis-vertical'
 
-export type ConfigProps = { config: Live<Config>; routing: Routing }
-
-/** Who is told of which alert, when not, and which alerts hold back others. */
-export function Policies({ onReady }: PartProps): JSX.Element {
+/** Notification policies, mute timings and inhibition rules. */
+export function Policies({ onReady }: SubpageProps): JSX.Element {
   const config = useList(getConfig, 0, onReady)
-  return config.value ? <Workbench config={config} routing={config.value.alertmanager_config} /> : <NotYet list={config} />
+  return config.value ? <PolicyEditor config={config} routing={config.value.alertmanager_config} /> : <ListPlaceholder list={config} />
 }
 
-/** Edits gather in a draft, which is asked and rehearsed as a whole before it is saved. */
-function Workbench({ config, routing }: ConfigProps): JSX.Element {
+/** Edits are collected in a draft, which can be tested and backtested as a whole before it is saved. */
+function PolicyEditor({ config, routing }: ConfigProps): JSX.Element {
   const [draft, setDraft] = useDraft<{ root: Policy; base: Config | undefined }>('policies')
   const [labels, setLabels] = useState<Matcher[]>([])
   const { busy, error, send } = useSending()
   const root = draft?.root ?? routing.route
-  const question = { labels: Object.fromEntries(labels.map((one) => [one.name, one.value])), ...(draft && { policies: root }) }
-  const takers = useAnswer(question, async (asked, signal) => (labels.length > 0 ? findTakers(asked, signal) : ok([])))
+  const routeRequest = { labels: Object.fromEntries(labels.map((one) => [one.name, one.value])), ...(draft && { policies: root }) }
+  const routeMatches = useDebouncedRequest(routeRequest, async (request, signal) =>
+    labels.length > 0 ? findRouteMatches(request, signal) : ok([]),
+  )
   useLeavingWarning(draft !== undefined)
   const isUnsaved = (policy: Policy, path: number[]): boolean =>
     ownSettingsText(policy) !== ownSettingsText(policyAt(routing.route, path) ?? { receiver: '?' })
@@ -64,8 +64,8 @@ function Workbench({ config, routing }: ConfigProps): JSX.Element {
         toast(t('alerting.saved'))
       },
     )
-  const acts = (branch: Branch): JSX.Element => (
-    <PolicyActs branch={branch} routing={routing} value={root} onValue={(next) => setDraft({ root: next, base })} />
+  const actions = (branch: Branch): JSX.Element => (
+    <PolicyActions branch={branch} routing={routing} value={root} onValue={(next) => setDraft({ root: next, base })} />
   )
   return (
     <div class="stack">
@@ -76,8 +76,8 @@ function Workbench({ config, routing }: ConfigProps): JSX.Element {
             root={root}
             routing={routing}
             isUnsaved={isUnsaved}
-            takers={(!takers.error && takers.value) || []}
-            acts={mayRoute() && !root.provenance ? acts : undefined}
+            routeMatches={(!routeMatches.error && routeMatches.value) || []}
+            actions={mayEditRouting() && !root.provenance ? actions : undefined}
           />
         </Card>
         <div class="stack">
@@ -85,9 +85,9 @@ function Workbench({ config, routing }: ConfigProps): JSX.Element {
             <div class="card-body">
               <SelectorField label={t('alerting.itsLabels')} value={labels} onValue={setLabels} />
             </div>
-            <Answered to={takers}>{(found) => <Takers of={found} routing={routing} />}</Answered>
+            <RequestState to={routeMatches}>{(found) => <RouteMatches of={found} routing={routing} />}</RequestState>
           </Card>
-          <Timings config={config} routing={routing} />
+          <MuteTimings config={config} routing={routing} />
           <Inhibitions config={config} routing={routing} />
         </div>
       </div>
@@ -104,17 +104,17 @@ const DraftBar = ({ root, busy, error, onSave, onDiscard }: BarProps): JSX.Eleme
     <Banner state="warning" word={t('alerting.policiesUnsavedWord')}>
       {t('alerting.policiesUnsaved')}
     </Banner>
-    <Button label={t('alerting.discard')} onClick={async () => (await askToDiscard()) && onDiscard()} />
-    <RehearseButton edit={{ policies: root }} />
+    <Button label={t('alerting.discard')} onClick={async () => (await confirmDiscard()) && onDiscard()} />
+    <BacktestButton edit={{ policies: root }} />
     <Button kind="primary" busy={busy} label={t('alerting.savePolicies')} onClick={onSave} />
   </div>
 )
 
-function PolicyActs({ branch, routing, value: root, onValue }: Edits<Policy> & { branch: Branch; routing: Routing }): JSX.Element {
+function PolicyActions({ branch, routing, value: root, onValue }: ValueProps<Policy> & { branch: Branch; routing: Routing }): JSX.Element {
   const { policy, path, inherited, isLast } = branch
   const [open, setOpen] = useState<'edit' | 'add'>()
-  const put = (next: Policy): void => onValue(changedAt(root, path, () => next))
-  const move = (label: string, by?: number): MenuItem => ({ label, danger: !by, run: () => onValue(movedAt(root, path, by)) })
+  const put = (next: Policy): void => onValue(updatePolicyAt(root, path, () => next))
+  const move = (label: string, by?: number): MenuItem => ({ label, danger: !by, run: () => onValue(movePolicyAt(root, path, by)) })
   const moves = [
     ...(path.at(-1) ? [move(t('alerting.moveUp'), -1)] : []),
     ...(isLast ? [] : [move(t('alerting.moveDown'), 1)]),
@@ -139,7 +139,7 @@ function PolicyActs({ branch, routing, value: root, onValue }: Edits<Policy> & {
           {...form}
           policy={{ object_matchers: [[]] }}
           path={[...path, children.length]}
-          inherited={handedDown(policy, inherited)}
+          inherited={inheritedSettings(policy, inherited)}
           onSaved={(child) => put({ ...policy, routes: [...children, child] })}
         />
       )}
@@ -156,7 +156,7 @@ function PolicyForm({ policy: first, path, inherited, routing, onClose, onSaved 
   return (
     <FormDialog
       title={policyName(path)}
-      act={t('alerting.addToDraft')}
+      submitLabel={t('alerting.addToDraft')}
       save={() => ok({ ...policy, object_matchers: namedMatchers(matchers).map(tripleOf) })}
       onSaved={onSaved}
       onClose={onClose}
@@ -166,7 +166,11 @@ function PolicyForm({ policy: first, path, inherited, routing, onClose, onSaved 
         label={t('alerting.contactPoint')}
         value={policy.receiver ?? ''}
         onValue={(receiver) => setPolicy({ ...policy, receiver: receiver || undefined })}
-        options={isRoot ? pointChoices(routing) : orElse(t('alerting.asAbove', inherited.receiver ?? ''), pointChoices(routing))}
+        options={
+          isRoot
+            ? contactPointChoices(routing)
+            : withEmptyOption(t('alerting.asAbove', inherited.receiver ?? ''), contactPointChoices(routing))
+        }
       />
       {!isRoot && (
         <Check

@@ -1,9 +1,9 @@
-// Policies by their path: the indexes of children from the root down.
+// Addresses policies by path: the child indexes from the root.
 import type { Policy } from '../../../api/alertrouting'
 
 export const allPolicies = (policy: Policy): Policy[] => [policy, ...(policy.routes ?? []).flatMap(allPolicies)]
 
-/** What a policy itself says, without its children, for comparing. */
+/** Serialises a policy without its children, for comparison. */
 export const ownSettingsText = (policy: Policy): string =>
   JSON.stringify(
     Object.entries({ ...policy, routes: undefined })
@@ -19,23 +19,23 @@ export const mapPolicies = (policy: Policy, change: (policy: Policy) => Policy):
   routes: policy.routes?.map((child) => mapPolicies(child, change)),
 })
 
-export function changedAt(policy: Policy, [first, ...rest]: number[], change: (policy: Policy) => Policy): Policy {
+export function updatePolicyAt(policy: Policy, [first, ...rest]: number[], change: (policy: Policy) => Policy): Policy {
   return first === undefined
     ? change(policy)
-    : { ...policy, routes: policy.routes?.map((child, index) => (index === first ? changedAt(child, rest, change) : child)) }
+    : { ...policy, routes: policy.routes?.map((child, index) => (index === first ? updatePolicyAt(child, rest, change) : child)) }
 }
 
-/** Moves a policy among its siblings; without `by` it is removed. */
-export function movedAt(root: Policy, path: number[], by?: number): Policy {
+/** Moves a policy among its siblings, or removes it if `by` is undefined. */
+export function movePolicyAt(root: Policy, path: number[], by?: number): Policy {
   const index = path.at(-1) ?? 0
-  return changedAt(root, path.slice(0, -1), ({ routes = [], ...parent }) => {
+  return updatePolicyAt(root, path.slice(0, -1), ({ routes = [], ...parent }) => {
     const others = routes.toSpliced(index, 1)
     return { ...parent, routes: by ? others.toSpliced(index + by, 0, ...routes.slice(index, index + 1)) : others }
   })
 }
 
-/** What holds for the children of a policy that say nothing. Timings are not handed down. */
-export const handedDown = (policy: Policy, above: Policy): Policy => ({
+/** The settings that a policy's children inherit. Mute timings and active timings are not inherited. */
+export const inheritedSettings = (policy: Policy, above: Policy): Policy => ({
   receiver: policy.receiver || above.receiver,
   group_by: policy.group_by ?? above.group_by,
   group_wait: policy.group_wait ?? above.group_wait,

@@ -1,34 +1,34 @@
 import type { ComponentChildren, JSX } from 'preact'
-import type { Policy, Routing, Taker } from '../../../api/alertrouting'
+import type { Policy, Routing, RouteMatch } from '../../../api/alertrouting'
 import { t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
 import { matcherOf, matcherText } from '../matchers'
 import { Chips } from '../parts'
 import { GroupingFacts, policyName } from './grouping'
 import { ReceiverName } from './placeholder'
-import { handedDown } from './policypaths'
+import { inheritedSettings } from './policypaths'
 import arrowRightIcon from 'icon:arrow-right'
 
 export type Branch = { policy: Policy; path: number[]; inherited: Policy; isLast: boolean }
 type Extras = {
   routing?: Routing
   isUnsaved?: (policy: Policy, path: number[]) => boolean
-  takers?: Taker[]
-  acts?: ((branch: Branch) => ComponentChildren) | undefined
+  routeMatches?: RouteMatch[]
+  actions?: ((branch: Branch) => ComponentChildren) | undefined
 }
 
-/** Policies in the order in which an alert tries them. */
+/** The policy tree, in matching order. */
 export const PolicyTree = ({ root, ...extras }: Extras & { root: Policy }): JSX.Element => (
   <ul class="alert-tree card-body scroll-x">
-    <Twig branch={{ policy: root, path: [], inherited: {}, isLast: true }} {...extras} />
+    <PolicyNode branch={{ policy: root, path: [], inherited: {}, isLast: true }} {...extras} />
   </ul>
 )
 
-function Twig({ branch, ...extras }: Extras & { branch: Branch }): JSX.Element {
+function PolicyNode({ branch, ...extras }: Extras & { branch: Branch }): JSX.Element {
   const { policy, path } = branch
   const { routes = [], object_matchers: matchers = [] } = policy
-  const inherited = handedDown(policy, branch.inherited)
-  const takes = extras.takers?.some((one) => String(one.path) === String(path))
+  const inherited = inheritedSettings(policy, branch.inherited)
+  const takes = extras.routeMatches?.some((one) => String(one.path) === String(path))
   return (
     <li>
       <div class={takes ? 'alert-policy takes' : 'alert-policy'} role="group" aria-label={policyName(path)}>
@@ -50,12 +50,12 @@ function Twig({ branch, ...extras }: Extras & { branch: Branch }): JSX.Element {
           </p>
           <GroupingFacts of={policy} />
         </div>
-        {extras.acts?.(branch)}
+        {extras.actions?.(branch)}
       </div>
       {routes.length > 0 && (
         <ul>
           {routes.map((child, index) => (
-            <Twig
+            <PolicyNode
               key={index}
               branch={{ policy: child, path: [...path, index], inherited, isLast: index === routes.length - 1 }}
               {...extras}

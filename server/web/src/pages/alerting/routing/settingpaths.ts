@@ -1,4 +1,4 @@
-// The node names a setting such as `http_config.oauth2.client_id`; other tools store it within nested objects, and both count.
+// The server uses dotted setting names such as `http_config.oauth2.client_id`. Other tools store nested objects. Both forms are accepted.
 type Settings = Record<string, unknown>
 
 function nested(settings: Settings, name: string): { outer: string; inner: string; object: Settings } | undefined {

@@ -6,24 +6,24 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { TextField } from '../../../ui/field'
 import { Glyph, StateWord } from '../../../ui/glyph'
-import { readable, t } from '../../../ui/i18n'
+import { t } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
 import type { Live } from '../../../ui/uselive'
-import { AreaField } from '../forms/fields'
+import { TextAreaField } from '../forms/fields'
 import { FormDialog } from '../../../ui/saving'
-import { useAnswer } from '../../../ui/typing'
-import type { PartProps } from '../page'
-import { Answered, Chips, Code, NotYet, useList } from '../parts'
-import { editConfig, mayRoute, nameError, type ConfigEdit } from './configedit'
-import { EntryActs } from './entryacts'
+import { useDebouncedRequest } from '../../../ui/typing'
+import type { SubpageProps } from '../subpageprops'
+import { RequestState, Chips, Code, ListPlaceholder, useList } from '../parts'
+import { editConfig, mayEditRouting, nameError, type ConfigEdit } from './configedit'
+import { EntryActions } from './entryactions'
 import plusIcon from 'icon:plus'
 import templateIcon from 'icon:file-text'
 
 const exampleNamed = (name: string): string =>
   `{{ define ${JSON.stringify(name || 'short')} }}\n{{- range .Alerts }}{{ .Labels.alertname }} is {{ .Status }}\n{{ end }}\n{{- end }}\n`
 
-/** What a contact point writes to use a group: the names that it defines, or its own if it defines none. */
-function Calls({ name, text }: { name: string; text: string }): JSX.Element {
+/** Shows how to call a template group from a contact point: by the names that it defines or, if there are none, by its own name. */
+function TemplateUsage({ name, text }: { name: string; text: string }): JSX.Element {
   const defined = [...text.matchAll(/\{\{-?\s*define\s+["`]([^"`]+)/g)].map(([, one]) => one)
   return (
     <p>
@@ -41,17 +41,17 @@ const templateEdit = (name: string, next: LabelSet): ConfigEdit => ({
   }),
 })
 
-/** Texts that contact points use for their messages. */
-export function Templates({ onReady }: PartProps): JSX.Element {
+/** Notification templates. */
+export function Templates({ onReady }: SubpageProps): JSX.Element {
   const config = useList(getConfig, 0, onReady)
   const [edited, setEdited] = useState<string>()
-  if (!config.value) return <NotYet list={config} />
+  if (!config.value) return <ListPlaceholder list={config} />
   const { template_files: files, template_file_provenances: provenances } = config.value
   return (
     <div class="stack">
       <div class="row wrap">
         <p class="soft grow">{t('alerting.templatesAbout')}</p>
-        {mayRoute() && <Button kind="primary" icon={plusIcon} label={t('alerting.newTemplate')} onClick={() => setEdited('')} />}
+        {mayEditRouting() && <Button kind="primary" icon={plusIcon} label={t('alerting.newTemplate')} onClick={() => setEdited('')} />}
       </div>
       {Object.keys(files).length === 0 && (
         <section class="card">
@@ -65,7 +65,7 @@ export function Templates({ onReady }: PartProps): JSX.Element {
           key={name}
           title={name}
           aside={
-            <EntryActs
+            <EntryActions
               name={name}
               provenance={provenances[name]}
               onEdit={() => setEdited(name)}
@@ -74,7 +74,7 @@ export function Templates({ onReady }: PartProps): JSX.Element {
           }
         >
           <div class="card-body stack">
-            <Calls name={name} text={text} />
+            <TemplateUsage name={name} text={text} />
             <Code>{text}</Code>
           </div>
         </Card>
@@ -98,7 +98,7 @@ function TemplateForm({
   const [name, setName] = useState(first)
   const [typed, setText] = useState(files[first])
   const text = typed ?? exampleNamed(name.trim())
-  const rendered = useAnswer(text, (asked, signal) => renderTemplate(first || name.trim() || 'preview', asked, signal))
+  const rendered = useDebouncedRequest(text, (requested, signal) => renderTemplate(first || name.trim() || 'preview', requested, signal))
   return (
     <FormDialog
       title={first ? t('alerting.editNamed', first) : t('alerting.newTemplate')}
@@ -106,16 +106,16 @@ function TemplateForm({
       onClose={onClose}
     >
       <TextField required label={t('alerting.name')} value={name} onValue={setName} error={nameError(name, first, Object.keys(files))} />
-      <AreaField label={t('alerting.template')} rows={12} value={text} onValue={setText} />
-      <Calls name={name.trim()} text={text} />
+      <TextAreaField label={t('alerting.template')} rows={12} value={text} onValue={setText} />
+      <TemplateUsage name={name.trim()} text={text} />
       <h3>{t('alerting.templatePreview')}</h3>
-      <Answered to={rendered}>
+      <RequestState to={rendered}>
         {({ results, errors }) => (
           <>
             {errors.map(({ message }, index) => (
               <p key={index} class="field-error" role="alert">
                 <Glyph state="down" />
-                {readable(message)}
+                {message}
               </p>
             ))}
             {results.map((one) => (
@@ -126,7 +126,7 @@ function TemplateForm({
             ))}
           </>
         )}
-      </Answered>
+      </RequestState>
     </FormDialog>
   )
 }

@@ -1,16 +1,16 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { testIntegration, type Integration, type Tested } from '../../../api/alertrouting'
+import { testIntegration, type Integration, type IntegrationTestResult } from '../../../api/alertrouting'
 import { Button } from '../../../ui/button'
 import { StateWord } from '../../../ui/glyph'
-import { readable, t } from '../../../ui/i18n'
+import { t } from '../../../ui/i18n'
 import { FormError, useSending } from '../../../ui/saving'
 import { Code } from '../parts'
 
-/** Sends a test notification and shows what was rendered. For a wrapping row: the result takes a line of its own. */
+/** Sends a test notification and shows the rendered result. Use it in a wrapping row, where the result takes its own line. */
 export function TestButton({ name, integration }: { name: string; integration: Integration }): JSX.Element {
   const { busy, error, send } = useSending()
-  const [tested, setTested] = useState<Tested>()
+  const [tested, setTested] = useState<IntegrationTestResult>()
   return (
     <>
       <Button small busy={busy} label={t('alerting.sendTest')} onClick={() => send(testIntegration(name, integration), setTested)} />
@@ -20,19 +20,19 @@ export function TestButton({ name, integration }: { name: string; integration: I
   )
 }
 
-function TestResult({ of: { status, error, title, message, templateProblems } }: { of: Tested }): JSX.Element {
+function TestResult({ of: { status, error, title, message, templateProblems } }: { of: IntegrationTestResult }): JSX.Element {
   return (
     <div class="alert-tested">
       <div role="alert" class="alert-warning">
         {status !== 'ok' ? (
-          <StateWord state="down" word={readable(error)} />
+          <StateWord state="down" word={error} />
         ) : templateProblems.length > 0 ? (
           <StateWord state="warning" word={t('alerting.testWithProblems')} />
         ) : (
           <StateWord state="ok" word={t('alerting.testAccepted')} />
         )}
         {templateProblems.map((problem) => (
-          <p key={problem}>{readable(problem)}</p>
+          <p key={problem}>{problem}</p>
         ))}
       </div>
       {message !== undefined && (

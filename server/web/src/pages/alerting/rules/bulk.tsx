@@ -9,12 +9,12 @@ import { SelectField } from '../../../ui/field'
 import { countText } from '../../../ui/format'
 import { t } from '../../../ui/i18n'
 import { toast } from '../../../ui/toast'
-import { orElse, pointChoices, sourceChoices, useRouting } from '../forms/choices'
+import { withEmptyOption, contactPointChoices, sourceChoices, useRouting } from '../forms/choices'
 import { ListField } from '../forms/fields'
 import { PairFields } from '../forms/repeated'
 import { FormDialog, FormError, useSending } from '../../../ui/saving'
-import { useAnswer } from '../../../ui/typing'
-import { RehearseButton } from '../rehearsal'
+import { useDebouncedRequest } from '../../../ui/typing'
+import { BacktestButton } from '../backtest'
 import xIcon from 'icon:x'
 
 type Filter = Parameters<typeof findRules>[0]
@@ -36,7 +36,7 @@ async function allUids(filter: Filter): Promise<Result<ReadonlySet<string>>> {
   }
 }
 
-/** What can be done with the ticked rules: to all of them, or to none. */
+/** Bulk actions for the selected rules. Each action is atomic. */
 export function BulkBar({ selected, onSelected, filter, total, onEdited }: Props): JSX.Element {
   const [isEditing, setEditing] = useState(false)
   const { busy, error, send } = useSending()
@@ -68,7 +68,7 @@ export function BulkBar({ selected, onSelected, filter, total, onEdited }: Props
   )
 }
 
-/** No contact point has this name. */
+/** A sentinel that cannot be the name of a contact point. */
 const BY_POLICIES = '\0'
 
 function BulkForm({ uids, ...dialog }: { uids: string[]; onClose: () => void; onSaved: (changed: string[]) => void }): JSX.Element {
@@ -85,7 +85,7 @@ function BulkForm({ uids, ...dialog }: { uids: string[]; onClose: () => void; on
     ...(receiver && { receiver: receiver === BY_POLICIES ? '' : receiver }),
   }
   const bulk = { uids, ...changes }
-  const effect = useAnswer(changes, async (_, signal) =>
+  const effect = useDebouncedRequest(changes, async (_, signal) =>
     Object.keys(changes).length > 0 ? editRules({ ...bulk, dryRun: true }, signal) : ok([]),
   )
   return (
@@ -93,7 +93,7 @@ function BulkForm({ uids, ...dialog }: { uids: string[]; onClose: () => void; on
       {...dialog}
       title={t('alerting.editRules', uids.length)}
       save={() => editRules(bulk)}
-      beside={<RehearseButton edit={{ bulk }} />}
+      beside={<BacktestButton edit={{ bulk }} />}
     >
       <PairFields legend={t('alerting.setLabels')} value={labels} onValue={setLabels} />
       <ListField label={t('alerting.removeLabels')} placeholder="team, tier" value={removeLabels} onValue={setRemoveLabels} />
@@ -102,20 +102,23 @@ function BulkForm({ uids, ...dialog }: { uids: string[]; onClose: () => void; on
           label={t('alerting.replaceSource')}
           value={from}
           onValue={setFrom}
-          options={orElse(t('alerting.any'), sourceChoices())}
+          options={withEmptyOption(t('alerting.any'), sourceChoices())}
         />
         <SelectField
           label={t('alerting.replaceWith')}
           value={to}
           onValue={setTo}
-          options={orElse(t('alerting.unchanged'), sourceChoices())}
+          options={withEmptyOption(t('alerting.unchanged'), sourceChoices())}
         />
       </div>
       <SelectField
         label={t('alerting.contactPoint')}
         value={receiver}
         onValue={setReceiver}
-        options={orElse(t('alerting.unchanged'), [{ value: BY_POLICIES, text: t('alerting.byPolicies') }, ...pointChoices(routing)])}
+        options={withEmptyOption(t('alerting.unchanged'), [
+          { value: BY_POLICIES, text: t('alerting.byPolicies') },
+          ...contactPointChoices(routing),
+        ])}
       />
       <p class="soft" aria-live="polite">
         {effect.error ? errorSentence(effect.error) : t('alerting.wouldChange', effect.value?.length ?? 0)}

@@ -8,18 +8,18 @@ import { Card } from '../../../ui/card'
 import { lengthText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
-import { panelAddress } from '../addresses'
+import { panelUrl } from '../urls'
 import { QueryChart } from '../editor/querychart'
 import { isExpression, ownRoutes, queryText, resultOf } from '../editor/steps'
-import { expressionText } from '../editor/stepwords'
+import { expressionText } from '../editor/steplabels'
 import { sourceOf, useRouting } from '../forms/choices'
 import { secondsOf } from '../forms/durations'
 import { shownLabels } from '../labelsets'
-import { Labels, Moment } from '../parts'
+import { Labels, Timestamp } from '../parts'
 import { ReceiverName } from '../routing/placeholder'
-import { ruleHealth } from '../words'
+import { ruleHealth } from '../statelabels'
 
-/** What a rule asks and computes. */
+/** The queries and expressions of a rule. */
 export function RuleSteps({ rule }: { rule: Rule }): JSX.Element {
   return (
     <Card title={t('alerting.queryAndCondition')}>
@@ -67,7 +67,7 @@ export function RuleFacts({
   const [wait, keep] = [secondsOf(rule.for) ?? 0, secondsOf(rule.keep_firing_for ?? '') ?? 0]
   const facts: [string, ComponentChildren][] = [
     [t('alerting.health'), status && <StateWord {...ruleHealth(status)} />],
-    [t('alerting.evaluated'), status && <Moment at={Date.parse(status.lastEvaluation)} />],
+    [t('alerting.evaluated'), status && <Timestamp at={Date.parse(status.lastEvaluation)} />],
     [
       t('alerting.group'),
       <a href={url(withQuery('alerting/list', { folderUid: rule.folderUID, group: rule.ruleGroup }))}>
@@ -82,7 +82,7 @@ export function RuleFacts({
     [t('alerting.labels'), shownLabels(rule.labels).length && <Labels of={rule.labels} />],
     [
       t('alerting.dashboard'),
-      dashboard && <a href={panelAddress(dashboard, viewPanel, rule.annotations['__dashboardVariables__'])}>{t('alerting.openPanel')}</a>,
+      dashboard && <a href={panelUrl(dashboard, viewPanel, rule.annotations['__dashboardVariables__'])}>{t('alerting.openPanel')}</a>,
     ],
     [t('alerting.summary'), summary],
     [t('alerting.description'), description],

@@ -12,4 +12,4 @@ it.each([
   ['annotations.summary', 'Summary'],
   ['notification_settings.group_by[1]', 'Group by'],
   ['metadata.owner', 'metadata.owner'],
-])('calls %s "%s"', (path, name) => expect(fieldName(path, ['A', 'B', 'C'])).toBe(name))
+])('labels %s as "%s"', (path, name) => expect(fieldName(path, ['A', 'B', 'C'])).toBe(name))

@@ -1,9 +1,9 @@
-// The paths of a rule's changes, such as `data[2].model.conditions[0].evaluator.params[0]`, in the words of the form.
+// Converts paths in a rule diff, such as `data[2].model.conditions[0].evaluator.params[0]`, to the labels of the rule form.
 import { msg, t, type PlainId } from '../../../ui/i18n'
 
 type Names = [pattern: RegExp, name: PlainId][]
 
-const OF_RULE: Names = [
+const RULE_FIELDS: Names = [
   [/^title$/, msg('alerting.name')],
   [/^folderUID$/, msg('alerting.folder')],
   [/^ruleGroup$/, msg('alerting.group')],
@@ -34,7 +34,7 @@ const OF_RULE: Names = [
   [/^record/, msg('alerting.metric')],
   [/^data$/, msg('alerting.queryAndCondition')],
 ]
-const OF_STEP: Names = [
+const STEP_FIELDS: Names = [
   [/unloadEvaluator\.type$/, msg('alerting.recoversWhen')],
   [/unloadEvaluator/, msg('alerting.recoveryValue')],
   [/evaluator\.type$/, msg('alerting.firesWhen')],
@@ -57,13 +57,13 @@ function nameIn(names: Names, path: string): string | undefined {
   return name && t(name)
 }
 
-/** `refIds` name the rule's queries and expressions. A field that the form lacks keeps its own name. */
+/** `refIds` are the names of the rule's queries and expressions. A field that the form lacks keeps its JSON name. */
 export function fieldName(path: string, refIds: string[]): string {
   const [, index, inner = ''] = /^data\[(\d+)\]\.?(.*)$/s.exec(path) ?? []
   if (index) {
     const step = refIds[Number(index)] ?? String(Number(index) + 1)
-    return inner ? `${step}: ${nameIn(OF_STEP, inner) ?? inner.replace(/^model\./, '')}` : t('alerting.queryNamed', step)
+    return inner ? `${step}: ${nameIn(STEP_FIELDS, inner) ?? inner.replace(/^model\./, '')}` : t('alerting.queryNamed', step)
   }
   const [, kind, key = ''] = /^(labels|annotations)\.(.*)$/s.exec(path) ?? []
-  return nameIn(OF_RULE, path) ?? (kind ? `${kind === 'labels' ? t('alerting.label') : t('alerting.annotation')} ${key}` : path)
+  return nameIn(RULE_FIELDS, path) ?? (kind ? `${kind === 'labels' ? t('alerting.label') : t('alerting.annotation')} ${key}` : path)
 }

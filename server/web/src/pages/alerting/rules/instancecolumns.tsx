@@ -4,11 +4,11 @@ import { StateWord } from '../../../ui/glyph'
 import { t } from '../../../ui/i18n'
 import type { Column } from '../../../ui/table'
 import { Labels } from '../parts'
-import { instanceState, measuredText, valueText } from '../words'
+import { instanceState, measuredText, valueText } from '../statelabels'
 
 type Instance = Preview['instances'][number] & { measured?: Record<string, string> }
 
-/** Of alerts as they are, and as they would be. */
+/** Columns for both current and previewed alert instances. */
 export const instanceColumns = (common: string[], marks?: (alert: Instance) => ComponentChildren): Column<Instance>[] => [
   {
     id: 'state',

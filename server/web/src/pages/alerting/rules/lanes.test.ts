@@ -23,8 +23,8 @@ const lanes = lanesOf(
   range,
 )
 
-it('a lane begins with the state that its first change left', () => {
-  expect(lanes[1]?.stretches.map(Object.values)).toEqual([
+it('a lane starts with the state before its first transition', () => {
+  expect(lanes[1]?.segments.map(Object.values)).toEqual([
     ['Alerting', 0, 40],
     ['Normal', 40, 90],
     ['Alerting', 90, 100],
@@ -38,7 +38,7 @@ it('alerts that fire at the same time share a band', () => {
   ])
 })
 
-it('an alert without a change fills the range', () => {
+it('an alert without transitions fills the range', () => {
   const alerts = ['a', 'c'].map((fingerprint) => ({
     labels: { fingerprint },
     annotations: {},
@@ -47,5 +47,5 @@ it('an alert without a change fills the range', () => {
     value: '',
     measured: {},
   }))
-  expect(steadyLanes('r', alerts, lanes, range).map((lane) => lane.stretches)).toEqual([[{ state: 'Alerting', ...range }]])
+  expect(steadyLanes('r', alerts, lanes, range).map((lane) => lane.segments)).toEqual([[{ state: 'Alerting', ...range }]])
 })

@@ -1,34 +1,34 @@
-// Changes of state as stretches of time, a lane for each alert.
+// Converts state transitions to time segments, with one lane per alert.
 import type { LabelSet } from '../../../api/alertcalls'
-import { MOST_TRANSITIONS, type Transition } from '../../../api/alerthistory'
-import { sinceOf, type Alert } from '../../../api/alerting'
+import { MAX_TRANSITIONS, type Transition } from '../../../api/alerthistory'
+import { stateSince, type Alert } from '../../../api/alerting'
 import type { Instants } from '../../../dashboards/time/range'
 import { instanceText } from '../labelsets'
 
-export type Stretch = { state: string; from: number; to: number }
-export type Lane = { ruleUid: string; labels: LabelSet; stretches: Stretch[] }
+export type Segment = { state: string; from: number; to: number }
+export type Lane = { ruleUid: string; labels: LabelSet; segments: Segment[] }
 
-/** `transitions` come newest first. If they were cut off, nothing is said of the time before the oldest. */
+/** `transitions` are sorted newest first. If the list was truncated, the time before the oldest transition stays empty. */
 export function lanesOf(transitions: Transition[], range: Instants): Lane[] {
-  const begin = transitions.length >= MOST_TRANSITIONS ? (transitions.at(-1)?.at ?? 0) : range.from
+  const begin = transitions.length >= MAX_TRANSITIONS ? (transitions.at(-1)?.at ?? 0) : range.from
   const lanes = new Map<string, Lane>()
   for (const { ruleUid, fingerprint, labels, at, from, to } of transitions.toReversed()) {
     const key = `${ruleUid} ${fingerprint}`
-    const lane = lanes.get(key) ?? { ruleUid, labels, stretches: [{ state: from, from: begin, to: range.to }] }
+    const lane = lanes.get(key) ?? { ruleUid, labels, segments: [{ state: from, from: begin, to: range.to }] }
     lanes.set(key, lane)
-    const last = lane.stretches.at(-1)
+    const last = lane.segments.at(-1)
     if (!last || last.state === to) continue
     last.to = at
-    lane.stretches.push({ state: to, from: at, to: Math.max(at, range.to) })
+    lane.segments.push({ state: to, from: at, to: Math.max(at, range.to) })
   }
   return [...lanes.values()]
 }
 
-/** Lanes of the alerts of a rule whose state is older than the range, and so has no transition in it. */
+/** Lanes for the alerts whose state predates the range, and which therefore have no transition in it. */
 export function steadyLanes(ruleUid: string, alerts: Alert[], changing: Lane[], range: Instants): Lane[] {
   const known = new Set(changing.filter((lane) => lane.ruleUid === ruleUid).map((lane) => instanceText(lane.labels)))
   return alerts.flatMap(({ labels, state, activeAt }) => {
-    const from = Math.max(range.from, sinceOf({ state, activeAt }))
-    return from > range.to || known.has(instanceText(labels)) ? [] : [{ ruleUid, labels, stretches: [{ state, from, to: range.to }] }]
+    const from = Math.max(range.from, stateSince({ state, activeAt }))
+    return from > range.to || known.has(instanceText(labels)) ? [] : [{ ruleUid, labels, segments: [{ state, from, to: range.to }] }]
   })
 }

@@ -8,48 +8,48 @@ import { Button } from '../../../ui/button'
 import { TextField } from '../../../ui/field'
 import { countText, lengthText } from '../../../ui/format'
 import { StateWord } from '../../../ui/glyph'
-import { readable, t } from '../../../ui/i18n'
+import { t } from '../../../ui/i18n'
 import { Icon } from '../../../ui/icon'
 import { isPhone } from '../../../ui/phone'
 import { Blank } from '../../../ui/states'
 import { Table, type Column } from '../../../ui/table'
-import { ruleAddress } from '../addresses'
-import { orElse, pointChoices, sourceChoices, useFolders, useRouting } from '../forms/choices'
+import { ruleUrl } from '../urls'
+import { withEmptyOption, contactPointChoices, sourceChoices, useFolders, useRouting } from '../forms/choices'
 import { PickField, type Choices } from '../forms/fields'
 import { FormError } from '../../../ui/saving'
-import { useSettled } from '../../../ui/typing'
+import { useDebounced } from '../../../ui/typing'
 import { matcherText, parseMatchers } from '../matchers'
-import type { PartProps } from '../page'
-import { Filter, Labels, NoneFits, NotYet, Provisioned, useList } from '../parts'
-import { RULE_STATES, ruleState } from '../words'
+import type { SubpageProps } from '../subpageprops'
+import { Filter, Labels, NoMatches, ListPlaceholder, Provisioned, useList } from '../parts'
+import { listedRuleState, RULE_STATES, ruleState } from '../statelabels'
 import { BulkBar } from './bulk'
 import plusIcon from 'icon:plus'
 import bellIcon from 'icon:bell'
 
-const EVERY_MS = 5000
+const POLL_INTERVAL_MS = 5000
 const PAGE = 50
 const FILTERS = ['query', 'state', 'folderUid', 'group', 'labels', 'datasourceUid', 'receiver', 'dashboardUid']
 
-/** The filters are in the address, so that a list can be shared and Back finds it again. */
-const wanted = (name: string): string => place.value.query.get(name) ?? ''
-const narrow = (name: string, value: string): void =>
+/** Filters are stored in the URL, so that the list can be shared and Back restores it. */
+const filterValue = (name: string): string => place.value.query.get(name) ?? ''
+const setFilter = (name: string, value: string): void =>
   navigate(withQuery('alerting/list', { ...Object.fromEntries(place.peek().query), offset: '', [name]: value }), { replace: true })
 
-function filterOfAddress(): Record<string, string | string[]> {
-  const { labels = '', ...rest } = Object.fromEntries(FILTERS.map((name) => [name, wanted(name)]))
+function filterFromUrl(): Record<string, string | string[]> {
+  const { labels = '', ...rest } = Object.fromEntries(FILTERS.map((name) => [name, filterValue(name)]))
   return { ...rest, matcher: (parseMatchers(labels) ?? []).map(matcherText) }
 }
 
-/** A page of rules as the node has found and counted them. */
-export function RuleList({ onReady }: PartProps): JSX.Element {
-  const filter = filterOfAddress()
-  const offset = Math.max(0, Number.parseInt(wanted('offset')) || 0)
-  const typed = useSettled(JSON.stringify([filter['query'], filter['matcher']]))
+/** One page of rules, filtered and counted by the server. */
+export function RuleList({ onReady }: SubpageProps): JSX.Element {
+  const filter = filterFromUrl()
+  const offset = Math.max(0, Number.parseInt(filterValue('offset')) || 0)
+  const typed = useDebounced(JSON.stringify([filter['query'], filter['matcher']]))
   const key = JSON.stringify({ ...filter, query: typed, matcher: '' })
-  const list = useList((signal) => findRules({ ...filter, offset, limit: PAGE }, signal), EVERY_MS, onReady, key + offset)
+  const list = useList((signal) => findRules({ ...filter, offset, limit: PAGE }, signal), POLL_INTERVAL_MS, onReady, key + offset)
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set())
   useEffect(() => setSelected(new Set()), [key])
-  if (!list.value) return <NotYet list={list} />
+  if (!list.value) return <ListPlaceholder list={list} />
 
   const { rules, total, totals } = list.value
 
@@ -57,12 +57,12 @@ export function RuleList({ onReady }: PartProps): JSX.Element {
     <div class="stack">
       <Toolbar totals={totals} />
       {isPhone() ? (
-        <details class="alert-more" open={FILTERS.slice(2).some(wanted)}>
+        <details class="alert-more" open={FILTERS.slice(2).some(filterValue)}>
           <summary>{t('alerting.filters')}</summary>
-          <Narrowing />
+          <FilterFields />
         </details>
       ) : (
-        <Narrowing />
+        <FilterFields />
       )}
       <section class="card">
         {list.error?.kind === 'refused' ? (
@@ -78,8 +78,8 @@ export function RuleList({ onReady }: PartProps): JSX.Element {
             nameOf={(rule) => rule.title}
             {...(may('alert.rules:write') && { selected, onSelected: setSelected })}
           />
-        ) : offset > 0 || FILTERS.some(wanted) ? (
-          <NoneFits title={t('alerting.noRuleFits')} onClear={() => navigate('alerting/list')} />
+        ) : offset > 0 || FILTERS.some(filterValue) ? (
+          <NoMatches title={t('alerting.noRuleFits')} onClear={() => navigate('alerting/list')} />
         ) : (
           <Blank state="unknown" icon={bellIcon} title={t('alerting.noRules')}>
             {t('alerting.rulesAbout')}
@@ -92,26 +92,31 @@ export function RuleList({ onReady }: PartProps): JSX.Element {
   )
 }
 
-function Narrowing(): JSX.Element {
+function FilterFields(): JSX.Element {
   const [folders, routing] = [useFolders(), useRouting()]
   const select = (name: string, label: string, choices: Choices): JSX.Element => (
-    <PickField label={label} value={wanted(name)} onValue={(value) => narrow(name, value)} options={orElse(t('alerting.all'), choices)} />
+    <PickField
+      label={label}
+      value={filterValue(name)}
+      onValue={(value) => setFilter(name, value)}
+      options={withEmptyOption(t('alerting.all'), choices)}
+    />
   )
   return (
     <div class="alert-fields alert-filters">
       {select('folderUid', t('alerting.folder'), folders.choices)}
-      {wanted('group') && select('group', t('alerting.group'), [])}
-      {wanted('dashboardUid') && select('dashboardUid', t('alerting.dashboard'), [])}
+      {filterValue('group') && select('group', t('alerting.group'), [])}
+      {filterValue('dashboardUid') && select('dashboardUid', t('alerting.dashboard'), [])}
       <TextField
         label={t('alerting.labels')}
         placeholder="team=core"
-        value={wanted('labels')}
-        onValue={(text) => narrow('labels', text)}
-        help={!parseMatchers(wanted('labels')) && t('alerting.labelsExpected')}
+        value={filterValue('labels')}
+        onValue={(text) => setFilter('labels', text)}
+        help={!parseMatchers(filterValue('labels')) && t('alerting.labelsExpected')}
         spellcheck={false}
       />
       {select('datasourceUid', t('explore.source'), sourceChoices())}
-      {select('receiver', t('alerting.contactPoint'), pointChoices(routing))}
+      {select('receiver', t('alerting.contactPoint'), contactPointChoices(routing))}
     </div>
   )
 }
@@ -122,7 +127,7 @@ function Pager({ offset, total }: { offset: number; total: number }): JSX.Elemen
       label={label}
       disabledReason={to <= -PAGE || to >= total ? t('alerting.noMorePages') : undefined}
       onClick={() => {
-        narrow('offset', to > 0 ? String(to) : '')
+        setFilter('offset', to > 0 ? String(to) : '')
         scrollTo(0, 0)
       }}
     />
@@ -139,21 +144,21 @@ function Pager({ offset, total }: { offset: number; total: number }): JSX.Elemen
 }
 
 const columns = (): Column<RuleRow>[] => [
-  { id: 'state', title: t('alerting.state'), cell: (rule) => <StateWord {...ruleState(rule.state)} /> },
+  { id: 'state', title: t('alerting.state'), cell: (rule) => <StateWord {...ruleState(listedRuleState(rule))} /> },
   {
     id: 'name',
     title: t('alerting.rule'),
     cell: (rule) => (
       <span class="alert-why">
         <span class="row wrap tight">
-          <a class="strong" href={ruleAddress(rule.uid)}>
+          <a class="strong" href={ruleUrl(rule.uid)}>
             {rule.title}
           </a>
           <Provisioned by={rule.provenance} />
         </span>
         {rule.lastError && (
-          <span class="soft caption alert-brief" title={readable(rule.lastError)}>
-            {readable(rule.lastError)}
+          <span class="soft caption alert-brief" title={rule.lastError}>
+            {rule.lastError}
           </span>
         )}
       </span>
@@ -182,7 +187,7 @@ const columns = (): Column<RuleRow>[] => [
 ]
 
 function Toolbar({ totals }: Pick<RuleRows, 'totals'>): JSX.Element {
-  const acts = may('alert.rules:create') && (
+  const actions = may('alert.rules:create') && (
     <span class="row">
       <a class="btn" href={url('alerting/bin')}>
         {t('alerting.bin')}
@@ -193,7 +198,7 @@ function Toolbar({ totals }: Pick<RuleRows, 'totals'>): JSX.Element {
       </a>
     </span>
   )
-  const states = RULE_STATES.filter((id, index) => index < 2 || totals[id] || id === wanted('state')).map((id) => ({
+  const states = RULE_STATES.filter((id, index) => index < 2 || totals[id] || id === filterValue('state')).map((id) => ({
     id,
     label: `${ruleState(id).word} ${countText(totals[id] ?? 0)}`,
   }))
@@ -203,14 +208,14 @@ function Toolbar({ totals }: Pick<RuleRows, 'totals'>): JSX.Element {
       <div class="grow">
         <Filter
           label={t('alerting.searchRules')}
-          text={wanted('query')}
-          onText={(text) => narrow('query', text)}
-          choice={wanted('state')}
-          onChoice={(state) => narrow('state', state)}
+          text={filterValue('query')}
+          onText={(text) => setFilter('query', text)}
+          choice={filterValue('state')}
+          onChoice={(state) => setFilter('state', state)}
           choices={[{ id: '', label: t('alerting.all') }, ...states]}
         />
       </div>
-      {acts}
+      {actions}
     </div>
   )
 }

@@ -10,27 +10,27 @@ import { Banner } from '../../../ui/banner'
 import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { StateWord } from '../../../ui/glyph'
-import { readable, t } from '../../../ui/i18n'
+import { t } from '../../../ui/i18n'
 import { Blank } from '../../../ui/states'
 import { useData } from '../../../ui/usedata'
 import type { Live } from '../../../ui/uselive'
-import { silenceAddress } from '../addresses'
-import { askToDelete, told } from '../../../ui/saving'
+import { silenceUrl } from '../urls'
+import { confirmDelete, reportResult } from '../../../ui/saving'
 import { RULE_LABELS } from '../labelsets'
 import { usePolled } from '../loading'
-import type { PartProps } from '../page'
-import { Answered, NotYet, Provisioned, useList } from '../parts'
-import { WhoWasTold } from '../whowastold'
-import { ruleState } from '../words'
+import type { SubpageProps } from '../subpageprops'
+import { RequestState, ListPlaceholder, Provisioned, useList } from '../parts'
+import { RuleNotifications } from '../rulenotifications'
+import { ruleState } from '../statelabels'
 import { RuleFacts, RuleSteps } from './facts'
 import { Instances } from './instances'
 import { Timeline } from './timeline'
 import { Versions } from './versions'
 
-const EVERY_MS = 5000
+const POLL_INTERVAL_MS = 5000
 
 export function RuleMissing({ list }: { list: Live<unknown> }): JSX.Element {
-  if (list.error?.kind !== 'missing') return <NotYet list={list} />
+  if (list.error?.kind !== 'missing') return <ListPlaceholder list={list} />
   return (
     <section class="card">
       <Blank state="unknown" title={t('alerting.ruleGone')}>
@@ -47,17 +47,17 @@ function stateOf(rule: Rule, status: AlertRule): string {
   return rule.record ? 'recording' : 'normal'
 }
 
-/** One rule: how it stands, what happened, who was told, and how it was changed. */
-export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Element {
-  const stored = useList((signal) => getRule(uid, signal), EVERY_MS, onReady)
-  const live = usePolled((signal) => listRules({ rule_uid: uid }, signal), EVERY_MS)
+/** The page of one rule: its state, history, notifications and versions. */
+export function RulePage({ uid, onReady }: SubpageProps & { uid: string }): JSX.Element {
+  const stored = useList((signal) => getRule(uid, signal), POLL_INTERVAL_MS, onReady)
+  const live = usePolled((signal) => listRules({ rule_uid: uid }, signal), POLL_INTERVAL_MS)
   const versions = useData(String(stored.value?.version), async (signal) => (stored.value ? listVersions(uid, signal) : ok([])))
   const createdAt = versions.value?.find((one) => one.version === 1)?.updatedAt ?? 0
   const [at, setAt] = useState<number>()
   if (!stored.value || stored.error?.kind === 'missing') return <RuleMissing list={stored} />
   const { rule } = stored.value
   const status = live.value?.find((one) => one.uid === uid)
-  const canSilence = stored.value.canEdit // also of a provisioned rule
+  const canSilence = stored.value.canEdit // also true for a provisioned rule
   const canEdit = canSilence && !rule.provenance
   const common = [...RULE_LABELS, ...Object.keys(rule.labels).filter((name) => !rule.labels[name]?.includes('{{'))]
   return (
@@ -68,7 +68,7 @@ export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Ele
         <Provisioned by={rule.provenance} />
         <span class="grow" />
         {canSilence && !rule.record && (
-          <a class="btn" href={silenceAddress(uid)}>
+          <a class="btn" href={silenceUrl(uid)}>
             {t('alerting.silenceRule')}
           </a>
         )}
@@ -77,11 +77,11 @@ export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Ele
             {t('alerting.duplicate')}
           </a>
         )}
-        {canEdit && <Acts uid={uid} rule={rule} onChanged={stored.again} />}
+        {canEdit && <Actions uid={uid} rule={rule} onChanged={stored.again} />}
       </div>
       {status?.lastError && (
         <Banner state="warning" word={t('alerting.failsWord')}>
-          {readable(status.lastError)}
+          {status.lastError}
         </Banner>
       )}
       <div class="alert-columns">
@@ -89,12 +89,12 @@ export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Ele
           {!rule.record && (
             <>
               <Card title={t('alerting.instances')}>
-                <Answered to={live.value ? { ...live, error: undefined } : live}>
+                <RequestState to={live.value ? { ...live, error: undefined } : live}>
                   {() => <Instances uid={uid} status={status} common={common} canSilence={canSilence} />}
-                </Answered>
+                </RequestState>
               </Card>
-              <Timeline uid={uid} createdAt={createdAt} alerts={status?.alerts ?? []} common={common} onMoment={setAt} />
-              <WhoWasTold uid={uid} common={common} value={at} onValue={setAt} />
+              <Timeline uid={uid} createdAt={createdAt} alerts={status?.alerts ?? []} common={common} onSelectTime={setAt} />
+              <RuleNotifications uid={uid} common={common} value={at} onValue={setAt} />
             </>
           )}
           <Versions uid={uid} versions={versions} canEdit={canEdit} onRestored={stored.again} />
@@ -108,16 +108,16 @@ export function RulePage({ uid, onReady }: PartProps & { uid: string }): JSX.Ele
   )
 }
 
-function Acts({ uid, rule, onChanged }: { uid: string; rule: Rule; onChanged: () => void }): JSX.Element {
+function Actions({ uid, rule, onChanged }: { uid: string; rule: Rule; onChanged: () => void }): JSX.Element {
   const drop = async (): Promise<void> => {
-    if (await askToDelete(rule.title, t('alerting.deleteRuleEffect')))
-      await told(deleteRule(uid), t('alerting.inBin'), () => navigate('alerting/list'))
+    if (await confirmDelete(rule.title, t('alerting.deleteRuleEffect')))
+      await reportResult(deleteRule(uid), t('alerting.inBin'), () => navigate('alerting/list'))
   }
   return (
     <>
       <Button
         label={rule.isPaused ? t('alerting.resume') : t('alerting.pause')}
-        onClick={() => void told(editRules({ uids: [uid], paused: !rule.isPaused }), t('alerting.saved'), onChanged)}
+        onClick={() => void reportResult(editRules({ uids: [uid], paused: !rule.isPaused }), t('alerting.saved'), onChanged)}
       />
       <Button label={t('alerting.delete')} onClick={() => void drop()} />
       <a class="btn primary" href={url(`alerting/${encodeURIComponent(uid)}/edit`)}>

@@ -1,6 +1,6 @@
 import { Fragment, type JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { listTransitions, MOST_TRANSITIONS, type Transition } from '../../../api/alerthistory'
+import { listTransitions, MAX_TRANSITIONS, type Transition } from '../../../api/alerthistory'
 import type { Alert } from '../../../api/alerting'
 import { timeZone } from '../../../app/session'
 import { instantsText, type Instants } from '../../../dashboards/time/range'
@@ -14,29 +14,29 @@ import type { Column } from '../../../ui/table'
 import { secondsOf } from '../forms/durations'
 import { instanceText } from '../labelsets'
 import { usePolled } from '../loading'
-import { actsColumn, Answered, Labels, Moment, Rows, Some, Switch } from '../parts'
-import { spanChoices } from '../rehearsal'
-import { instanceState, valueText } from '../words'
+import { actionsColumn, RequestState, Labels, Timestamp, Rows, ShowMore, SegmentedControl } from '../parts'
+import { spanChoices } from '../backtest'
+import { instanceState, valueText } from '../statelabels'
 import { lanesOf, steadyLanes, type Lane } from './lanes'
 
-const EVERY_MS = 10_000
+const POLL_INTERVAL_MS = 10_000
 const TICKS = 6
 
-type Props = { uid: string; createdAt: number; alerts: Alert[]; common: string[]; onMoment: (at: number) => void }
+type Props = { uid: string; createdAt: number; alerts: Alert[]; common: string[]; onSelectTime: (at: number) => void }
 
 const percent = (length: number, range: Instants): string => `${(100 * length) / (range.to - range.from)}%`
 
-/** The states of a rule's alerts over time; the same as a table for keyboards and screen readers. */
-export function Timeline({ uid, createdAt, alerts, common, onMoment }: Props): JSX.Element {
+/** The states of a rule's alerts over time, with an equivalent table for keyboard and screen reader users. */
+export function Timeline({ uid, createdAt, alerts, common, onSelectTime }: Props): JSX.Element {
   const [span, setSpan] = useState('1h')
   const length = (secondsOf(span) ?? 0) * 1000
   const history = usePolled(
     (signal) => listTransitions({ rule: uid, from: Date.now() - length }, signal),
-    EVERY_MS,
+    POLL_INTERVAL_MS,
     span + alerts.map((one) => one.state).join(),
   )
   const range = {
-    from: Math.max(history.at - length, Math.min(createdAt, history.at - EVERY_MS)),
+    from: Math.max(history.at - length, Math.min(createdAt, history.at - POLL_INTERVAL_MS)),
     to: Math.max(history.at, history.value?.[0]?.at ?? 0),
   }
   const changing = lanesOf(history.value ?? [], range)
@@ -45,51 +45,61 @@ export function Timeline({ uid, createdAt, alerts, common, onMoment }: Props): J
     <Card
       title={t('alerting.history')}
       aside={
-        <Switch label={t('alerting.lookBack')} choices={spanChoices(['1h', '6h', '1d', '7d', '30d'])} choice={span} onChoice={setSpan} />
+        <SegmentedControl
+          label={t('alerting.lookBack')}
+          choices={spanChoices(['1h', '6h', '1d', '7d', '30d'])}
+          choice={span}
+          onChoice={setSpan}
+        />
       }
     >
-      <Answered to={history}>
+      <RequestState to={history}>
         {(transitions) => (
           <>
             {lanes.length > 0 && (
-              <Some of={lanes}>{(shown) => <Lanes lanes={shown} range={range} common={common} onMoment={onMoment} />}</Some>
+              <ShowMore of={lanes}>{(shown) => <Lanes lanes={shown} range={range} common={common} onSelectTime={onSelectTime} />}</ShowMore>
             )}
             <details class="alert-more">
               <summary class="card-body">
-                {transitions.length < MOST_TRANSITIONS
+                {transitions.length < MAX_TRANSITIONS
                   ? t('alerting.transitions', transitions.length)
-                  : t('alerting.newestTransitions', countText(MOST_TRANSITIONS))}
+                  : t('alerting.newestTransitions', countText(MAX_TRANSITIONS))}
               </summary>
               <Rows
                 label={t('alerting.history')}
                 rows={transitions}
                 none={t('alerting.noTransitions')}
-                columns={columns(common, onMoment)}
+                columns={columns(common, onSelectTime)}
               />
             </details>
           </>
         )}
-      </Answered>
+      </RequestState>
     </Card>
   )
 }
 
-function Lanes({ lanes, range, common, onMoment }: Pick<Props, 'common' | 'onMoment'> & { lanes: Lane[]; range: Instants }): JSX.Element {
+function Lanes({
+  lanes,
+  range,
+  common,
+  onSelectTime,
+}: Pick<Props, 'common' | 'onSelectTime'> & { lanes: Lane[]; range: Instants }): JSX.Element {
   const zone = timeZone.value
   const ticks = timeTicks(range.from, range.to, TICKS, zone)
   const point = (event: MouseEvent, lane: HTMLElement): void => {
     const { left, width } = lane.getBoundingClientRect()
-    onMoment(Math.round(range.from + ((event.clientX - left) / width) * (range.to - range.from)))
+    onSelectTime(Math.round(range.from + ((event.clientX - left) / width) * (range.to - range.from)))
   }
   return (
     <div class="alert-lanes" aria-hidden="true">
-      {lanes.map(({ labels, stretches }, index) => (
+      {lanes.map(({ labels, segments }, index) => (
         <Fragment key={index}>
           <span class="clip caption" title={instanceText(labels)}>
             {instanceText(labels, common) || labels['alertname']}
           </span>
           <div class="alert-lane" role="presentation" onClick={(event) => point(event, event.currentTarget)}>
-            {stretches.map((one) => {
+            {segments.map((one) => {
               const shown = instanceState(one.state)
               return (
                 <span
@@ -116,8 +126,8 @@ function Lanes({ lanes, range, common, onMoment }: Pick<Props, 'common' | 'onMom
   )
 }
 
-const columns = (common: string[], onMoment: Props['onMoment']): Column<Transition>[] => [
-  { id: 'at', title: t('alerting.at'), cell: (one) => <Moment at={one.at} /> },
+const columns = (common: string[], onSelectTime: Props['onSelectTime']): Column<Transition>[] => [
+  { id: 'at', title: t('alerting.at'), cell: (one) => <Timestamp at={one.at} /> },
   {
     id: 'to',
     title: t('alerting.state'),
@@ -129,5 +139,5 @@ const columns = (common: string[], onMoment: Props['onMoment']): Column<Transiti
   },
   { id: 'labels', title: t('alerting.instance'), cell: (one) => <Labels of={one.labels} without={common} /> },
   { id: 'value', title: t('alerting.value'), hide: 'phone', cell: (one) => <span class="alert-value">{valueText(one.value)}</span> },
-  actsColumn((one) => <Button small label={t('alerting.explain')} onClick={() => onMoment(one.at)} />),
+  actionsColumn((one) => <Button small label={t('alerting.explain')} onClick={() => onSelectTime(one.at)} />),
 ]

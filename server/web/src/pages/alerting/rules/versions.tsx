@@ -5,8 +5,8 @@ import { Button } from '../../../ui/button'
 import { Card } from '../../../ui/card'
 import { t } from '../../../ui/i18n'
 import type { Data } from '../../../ui/usedata'
-import { told } from '../../../ui/saving'
-import { actsColumn, Answered, Moment, Rows } from '../parts'
+import { reportResult } from '../../../ui/saving'
+import { actionsColumn, RequestState, Timestamp, Rows } from '../parts'
 import { fieldName } from './fieldnames'
 
 type Props = { uid: string; versions: Data<Revision[]>; canEdit: boolean; onRestored: () => void }
@@ -32,15 +32,15 @@ export function Changes({ of }: { of: Revision[] }): JSX.Element {
   )
 }
 
-/** Who changed what. Restoring makes a new version, so it can be taken back. */
+/** The version history of a rule. Restoring creates a new version, so it can be undone. */
 export function Versions({ uid, versions, canEdit, onRestored }: Props): JSX.Element {
-  const restore = async (wanted: number): Promise<void> => {
-    if (await ask({ title: t('alerting.restoreVersion', wanted), effect: t('alerting.restoreEffect'), act: t('alerting.restore') }))
-      await told(restoreVersion(uid, wanted), t('alerting.saved'), onRestored)
+  const restore = async (versionNumber: number): Promise<void> => {
+    if (await ask({ title: t('alerting.restoreVersion', versionNumber), effect: t('alerting.restoreEffect'), act: t('alerting.restore') }))
+      await reportResult(restoreVersion(uid, versionNumber), t('alerting.saved'), onRestored)
   }
   return (
     <Card title={t('alerting.versions')}>
-      <Answered to={versions}>
+      <RequestState to={versions}>
         {(rows) => (
           <Rows
             label={t('alerting.versions')}
@@ -54,7 +54,7 @@ export function Versions({ uid, versions, canEdit, onRestored }: Props): JSX.Ele
                 hide: 'phone',
                 cell: (one) => (
                   <>
-                    <Moment at={one.updatedAt} /> <span class="soft">{one.updatedBy}</span>
+                    <Timestamp at={one.updatedAt} /> <span class="soft">{one.updatedBy}</span>
                   </>
                 ),
               },
@@ -63,7 +63,7 @@ export function Versions({ uid, versions, canEdit, onRestored }: Props): JSX.Ele
                 title: t('alerting.changes'),
                 cell: (one) => (one.changes.length > 0 ? <Changes of={[one]} /> : <span class="muted">–</span>),
               },
-              actsColumn<Revision>((one) =>
+              actionsColumn<Revision>((one) =>
                 one === rows[0] ? (
                   <span class="badge">{t('alerting.current')}</span>
                 ) : (
@@ -73,7 +73,7 @@ export function Versions({ uid, versions, canEdit, onRestored }: Props): JSX.Ele
             ]}
           />
         )}
-      </Answered>
+      </RequestState>
     </Card>
   )
 }

@@ -1,14 +1,14 @@
 import { objectAt, textAt, valueAt, type Json, type JsonObject } from '../../../editor/json'
 import { msg } from '../../../ui/i18n'
-import { choice, flag, list, onlyWhen, several, text, verbatim } from '../../form/setting'
+import { choice, flag, list, onlyWhen, multiSelect, text, verbatim } from '../../form/setting'
 import { labelValues, METRIC } from '../../labels'
 import type { Source } from '../../sources'
 import type { Builder } from '../language'
-import { AGGREGATIONS, ARGUMENTS, FUNCTIONS, OPERATORS, PARAMETERS, RANGE_FUNCTIONS, USUAL_RANGE, withId, type Parts } from './parts'
+import { AGGREGATIONS, ARGUMENTS, FUNCTIONS, OPERATORS, PARAMETERS, RANGE_FUNCTIONS, DEFAULT_RANGE, withId, type Parts } from './parts'
 import { promqlParts } from './read'
 import { promqlText, selectorText } from './write'
 
-const RANGES = [USUAL_RANGE, '$__interval', '$__range', '1m', '5m', '15m', '1h', '1d']
+const RANGES = [DEFAULT_RANGE, '$__interval', '$__range', '1m', '5m', '15m', '1h', '1d']
 
 const FILTER = [
   text('label', msg('option.label'), { topic: 'labels' }),
@@ -27,11 +27,11 @@ const OPERATION = [
     shape: { read: (operation) => valueAt(operation, 'id'), write: (id, operation) => withId(objectAt(operation), textAt(id)) },
   }),
   text('parameter', msg('query.parameter'), { when: ['id', ...Object.keys(PARAMETERS)] }),
-  text('range', msg('query.range'), { when: ['id', ...RANGE_FUNCTIONS], topic: 'ranges', usual: USUAL_RANGE }),
+  text('range', msg('query.range'), { when: ['id', ...RANGE_FUNCTIONS], topic: 'ranges', defaultValue: DEFAULT_RANGE }),
   text('arguments', msg('query.arguments'), { when: ['id', ...Object.keys(ARGUMENTS)] }),
   ...onlyWhen(
     ['id', ...AGGREGATIONS],
-    [choice('grouping', msg('query.grouping'), verbatim('by without')), several('labels', msg('query.labels'), { topic: 'labels' })],
+    [choice('grouping', msg('query.grouping'), verbatim('by without')), multiSelect('labels', msg('query.labels'), { topic: 'labels' })],
   ),
   ...onlyWhen(
     ['id', ...OPERATORS],
@@ -57,7 +57,7 @@ export const PROMQL_BUILDER: Builder = {
   ],
 }
 
-/** Names among the series that the metric and the other filters select. Parts with variables narrow nothing. */
+/** Suggests names from the series that match the metric and the other filters. Filters with variables are ignored. */
 export async function suggestForPromql(source: Source, query: JsonObject, topic: string, owner: Json): Promise<string[]> {
   if (topic === 'ranges') return RANGES
   if (topic === 'metrics') return labelValues(source, METRIC)

@@ -1,7 +1,7 @@
-// What the PromQL builder edits: a selector, and operations that are applied to it from the first to the last.
+// The PromQL builder's model: a selector, and operations that are applied to it in order.
 export type LabelFilter = { label?: string; operator?: string; value?: string }
 
-/** All but `labels` is PromQL text, so that variables can stand in it. */
+/** All fields except `labels` are PromQL text, so they can contain variables. */
 export type Operation = {
   id?: string
   /** `5m`, or `1h:5m` for a subquery. */
@@ -31,11 +31,11 @@ export const FUNCTIONS = words(
   'histogram_quantile histogram_avg histogram_count histogram_sum abs absent ceil floor round clamp clamp_min clamp_max ' +
     'exp ln log2 log10 sqrt sgn sort sort_desc label_replace label_join timestamp scalar',
 )
-/** By precedence, the lowest first. */
+/** By precedence, lowest first. */
 export const OPERATOR_LEVELS = ['or', 'and unless', '== != > < >= <=', '+ -', '* / %', '^'].map(words)
 export const OPERATORS = OPERATOR_LEVELS.toReversed().flat()
 
-/** The operations that take a parameter or arguments, with the values that a new one starts with. */
+/** The operations that take a parameter or arguments, with their initial values. */
 export const PARAMETERS: Record<string, string> = {
   histogram_quantile: '0.95',
   quantile_over_time: '0.95',
@@ -46,18 +46,18 @@ export const PARAMETERS: Record<string, string> = {
 }
 export const ARGUMENTS: Record<string, string> = {
   predict_linear: '3600',
-  round: '',
+  reloadKey: '',
   clamp: '0, 1',
   clamp_min: '0',
   clamp_max: '1',
   label_replace: '"host", "$1", "instance", "(.*):.*"',
   label_join: '"name", "-", "job", "instance"',
 }
-export const USUAL_RANGE = '$__rate_interval'
+export const DEFAULT_RANGE = '$__rate_interval'
 
-/** Turns an operation into another, and keeps the settings that both have. */
+/** Changes the type of an operation and keeps the settings that both types have. */
 export function withId(before: Operation, id: string): Operation {
-  const { range = USUAL_RANGE, grouping = 'by', labels = [], operand = '' } = before
+  const { range = DEFAULT_RANGE, grouping = 'by', labels = [], operand = '' } = before
   return {
     id,
     ...(RANGE_FUNCTIONS.includes(id) && { range }),

@@ -22,7 +22,7 @@ describe('the PromQL builder', () => {
     'a / on (job) group_left (team) sum by (job) (b)',
     'max_over_time(rate(a[5m])[1h:1m])',
     'max_over_time((a / b)[1h:])',
-  ])('writes %s as it read it', (text) => {
+  ])('round-trips %s', (text) => {
     const parts = promqlParts(text)
     expect(parts && promqlText(parts)).toBe(text)
   })
@@ -31,7 +31,7 @@ describe('the PromQL builder', () => {
     ["SUM(a{b='c',d=`e\\.`,}) BY (f)", 'sum by (f) (a{b="c", d="e\\\\."})'],
     ['a + b * c', 'a + (b * c)'],
     ['((a))', 'a'],
-  ])('writes %s as %s, which means the same', (text, written) => expect(promqlText(promqlParts(text) ?? {})).toBe(written))
+  ])('rewrites %s as the equivalent %s', (text, written) => expect(promqlText(promqlParts(text) ?? {})).toBe(written))
 
   it.each([
     'rate(a[5m]',
@@ -52,7 +52,7 @@ describe('the PromQL builder', () => {
     '5',
   ])('leaves %s to the code editor', (text) => expect(promqlParts(text)).toBeUndefined())
 
-  it('applies operations from the first to the last, and leaves out unfinished ones', () => {
+  it('applies operations in order and omits incomplete ones', () => {
     const operations = [withId({}, 'sum'), {}, withId({}, '*'), withId({ range: '5m' }, 'rate'), { id: '/', operand: 'b + c' }]
     expect(promqlText({ metric: 'a', filters: [{}], operations })).toBe('rate(sum(a)[5m:]) / (b + c)')
   })

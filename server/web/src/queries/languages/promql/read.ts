@@ -1,5 +1,5 @@
-// From PromQL to the builder's parts. Whatever the parts cannot say makes the whole query unreadable: nothing is dropped.
-import { isSame, parsedJson } from '../../../editor/json'
+// Parses PromQL into the builder's model. If the model cannot represent part of a query, parsing fails, so nothing is dropped.
+import { isDeepEqual, parseJson } from '../../../editor/json'
 import {
   AGGREGATIONS,
   ARGUMENTS,
@@ -18,10 +18,10 @@ const childNamed = (node: Syntax | undefined, name: string): Syntax | undefined 
 const followedBy = (parts: Parts | undefined, operation: Operation): Parts | undefined =>
   parts && { ...parts, operations: [...(parts.operations ?? []), operation] }
 
-/** Variables are escaped in quotes but not in backticks, so those cannot become quotes. */
+/** Variables are escaped inside quotes but not inside backticks, so backticks around a variable cannot be converted to quotes. */
 function stringOf(literal: string): string | undefined {
   if (literal.startsWith('`')) return /\$[\w{]/.test(literal) ? undefined : literal.slice(1, -1)
-  const value = parsedJson(literal.startsWith("'") ? `"${literal.slice(1, -1)}"` : literal)
+  const value = parseJson(literal.startsWith("'") ? `"${literal.slice(1, -1)}"` : literal)
   return typeof value === 'string' ? value : undefined
 }
 
@@ -94,20 +94,20 @@ function partsOf(node: Syntax): Parts | undefined {
   if (node.name === 'VectorSelector') return selectorOf(node)
   if (node.name === 'FunctionCall' || node.name === 'AggregateExpr') return callOf(node)
   if (node.name === 'BinaryExpr') return binaryOf(node)
-  // A variable in brackets may hold a whole expression, which needs them.
+  // A variable in parentheses may expand to a whole expression, which needs the parentheses.
   if (node.name === 'ParenExpr') return inner && !inner.text.startsWith('$') ? partsOf(inner) : undefined
   const selector = node.name === 'OffsetExpr' && inner?.name === 'VectorSelector' ? selectorOf(inner) : undefined
   return selector && offset && { ...selector, offset: offset.text }
 }
 
-function parsed(text: string): Parts | undefined {
+function parseQuery(text: string): Parts | undefined {
   const syntax = syntaxOf(text)
   return syntax && partsOf(syntax)
 }
 
-/** Undefined unless the builder would write a query of the same meaning. */
+/** Returns undefined unless the builder would generate an equivalent query. */
 export function promqlParts(text: string): Parts | undefined {
   if (!text.trim()) return {}
-  const parts = parsed(text)
-  return parts && isSame(parts, parsed(promqlText(parts))) ? parts : undefined
+  const parts = parseQuery(text)
+  return parts && isDeepEqual(parts, parseQuery(promqlText(parts))) ? parts : undefined
 }

@@ -1,14 +1,14 @@
 import { parser } from '@prometheus-io/lezer-promql'
 
-/** A node of Prometheus's own grammar, with its text as it was written. */
+/** A syntax node of the Prometheus grammar, with its source text. */
 export type Syntax = { name: string; text: string; children: Syntax[] }
 type ParsedNode = ReturnType<typeof parser.parse>['topNode']
 
-const LONGEST = 10_000
+const MAX_LENGTH = 10_000
 export const VARIABLE = /\$\w+|\$\{[^}]*\}/g
 const STRING_OR_DURATION = /("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`)|(\[[^\]]*\]|\boffset\s+[^\s,)]+)|\$\w+|\$\{[^}]*\}/g
 
-/** Variables become digits in durations and letters elsewhere, of the same length, so that positions stay. */
+/** Replaces variables with digits in durations and with letters elsewhere. The length is unchanged, so positions stay valid. */
 const withoutVariables = (text: string): string =>
   text.replace(
     STRING_OR_DURATION,
@@ -16,9 +16,9 @@ const withoutVariables = (text: string): string =>
       quoted ?? found.replace(VARIABLE, (variable) => (duration ? '1' : 'x').repeat(variable.length)),
   )
 
-/** Undefined for a text with a syntax error or a comment. */
+/** Returns undefined if the text has a syntax error or a comment. */
 export function syntaxOf(text: string): Syntax | undefined {
-  if (text.length > LONGEST) return undefined
+  if (text.length > MAX_LENGTH) return undefined
   let isClean = true
   const copy = (node: ParsedNode): Syntax => {
     isClean &&= !node.type.isError && node.name !== 'LineComment'

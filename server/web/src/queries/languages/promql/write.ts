@@ -1,14 +1,14 @@
-import { AGGREGATIONS, OPERATOR_LEVELS, PARAMETERS, RANGE_FUNCTIONS, USUAL_RANGE, type Operation, type Parts } from './parts'
+import { AGGREGATIONS, OPERATOR_LEVELS, PARAMETERS, RANGE_FUNCTIONS, DEFAULT_RANGE, type Operation, type Parts } from './parts'
 import { syntaxOf, VARIABLE } from './syntax'
 
-/** `level` is the precedence of the outermost operator; a selector has none, and its `offset` is not yet in the text. */
-type Written = { text: string; level: number; offset?: string }
+/** `level` is the precedence of the outermost operator. A selector has none, and its `offset` is not yet part of the text. */
+type Rendered = { text: string; level: number; offset?: string }
 
 const ATOM = OPERATOR_LEVELS.length
 
 const isPlain = (name: string, pattern: RegExp): boolean => pattern.test(name.replace(VARIABLE, 'x'))
 const labelText = (name: string): string => (isPlain(name, /^[a-z_]\w*$/i) ? name : JSON.stringify(name))
-const whole = ({ text, offset = '' }: Written): string => text + offset
+const whole = ({ text, offset = '' }: Rendered): string => text + offset
 
 export function selectorText({ metric = '', filters = [] }: Parts): string {
   const name = metric.trim()
@@ -22,14 +22,14 @@ export function selectorText({ metric = '', filters = [] }: Parts): string {
   return matchers.length > 0 ? `${inFront}{${matchers.join(', ')}}` : inFront
 }
 
-/** Anything but a selector needs a subquery. */
-function rangeText(inner: Written, range: string): string {
+/** Anything other than a selector needs a subquery. */
+function rangeText(inner: Rendered, range: string): string {
   if (inner.offset !== undefined && !range.replace(VARIABLE, '').includes(':')) return `${inner.text}[${range}]${inner.offset}`
   const series = inner.level < ATOM || inner.offset ? `(${whole(inner)})` : inner.text
   return `${series}[${range.replace(VARIABLE, '').includes(':') ? range : `${range}:`}]`
 }
 
-function withOperator(inner: Written, { id, operand = '', modifiers = '', operandFirst }: Operation, level: number): Written {
+function withOperator(inner: Rendered, { id, operand = '', modifiers = '', operandFirst }: Operation, level: number): Rendered {
   if (!operand.trim()) return inner
   const other = syntaxOf(operand)?.name === 'BinaryExpr' ? `(${operand.trim()})` : operand.trim()
   const needsBrackets = inner.level < level || (inner.level === level && (operandFirst || id === '^'))
@@ -38,19 +38,19 @@ function withOperator(inner: Written, { id, operand = '', modifiers = '', operan
   return { text: [left, id, modifiers.trim(), right].filter(Boolean).join(' '), level }
 }
 
-function applied(inner: Written, operation: Operation): Written {
+function applyOperation(inner: Rendered, operation: Operation): Rendered {
   const { id, range, grouping = 'by', labels = [], parameter, arguments: more } = operation
   if (!id) return inner
   const level = OPERATOR_LEVELS.findIndex((operators) => operators.includes(id))
   if (level >= 0) return withOperator(inner, operation, level)
-  const series = RANGE_FUNCTIONS.includes(id) ? rangeText(inner, range || USUAL_RANGE) : whole(inner)
+  const series = RANGE_FUNCTIONS.includes(id) ? rangeText(inner, range || DEFAULT_RANGE) : whole(inner)
   const isGrouped = AGGREGATIONS.includes(id) && (labels.length > 0 || grouping === 'without')
   const head = isGrouped ? `${id} ${grouping} (${labels.map(labelText).join(', ')}) ` : id
   return { text: `${head}(${[parameter || PARAMETERS[id], series, more].filter(Boolean).join(', ')})`, level: ATOM }
 }
 
-/** A filter without a label, and an operator without an operand, are left out. */
+/** Omits filters without a label and operators without an operand. */
 export function promqlText(parts: Parts): string {
-  const selector: Written = { text: selectorText(parts), level: ATOM, offset: parts.offset ? ` offset ${parts.offset}` : '' }
-  return selector.text && whole((parts.operations ?? []).reduce(applied, selector))
+  const selector: Rendered = { text: selectorText(parts), level: ATOM, offset: parts.offset ? ` offset ${parts.offset}` : '' }
+  return selector.text && whole((parts.operations ?? []).reduce(applyOperation, selector))
 }

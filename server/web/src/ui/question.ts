@@ -1,0 +1,12 @@
+export type Question = {
+  title: string
+  /** What the action does and does not do. */
+  effect: string
+  /** The affected items, one per line. */
+  facts?: string[]
+  /** The label of the confirm button. */
+  act: string
+  danger?: boolean
+  /** Text that the user must type to enable the action. */
+  typed?: string
+}
