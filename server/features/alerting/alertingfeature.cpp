@@ -1,27 +1,27 @@
 #include "features/alerting/alertingfeature.h"
 
-#include "features/trash/trashfeature.h"
+#include "features/dashboards/trash/trashfeature.h"
 
 namespace mdash {
 
-AlertingWorker::AlertingWorker(WorkerBase &worker, Needs needs)
+AlertingWorker::AlertingWorker(WorkerBase &worker, Dependencies deps)
     : rulesStore(worker.database),
-      folders(worker.database, needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
-      configs(worker.database, needs.get<SecretsWorker>().box), receivers(worker.database, rulesStore, folders, configs),
+      folders(worker.database, deps.get<ContentWorker>().tree, deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service),
+      configs(worker.database, deps.get<SecretsWorker>().box), receivers(worker.database, rulesStore, folders, configs),
       rules(worker.database, rulesStore, folders, receivers),
-      groups(worker.database, rulesStore, rules, folders, needs.get<QuotasWorker>().service, receivers), contents(rulesStore),
-      restorer(worker.database, receivers, needs.get<QuotasWorker>().service), access(worker.database, folders),
+      groups(worker.database, rulesStore, rules, folders, deps.get<QuotasWorker>().service, receivers), contents(rulesStore),
+      restorer(worker.database, receivers, deps.get<QuotasWorker>().service), access(worker.database, folders),
       configHistory(worker.database), notifications(configs, std::bind_front(&RuleReceivers::follow, &receivers)),
       silencesStore(worker.database), silences(worker.database, silencesStore, access), statesStore(worker.database),
       attempts(worker.database), states(rules, access, statesStore, silencesStore, configs),
-      ruleFiles(worker.database, rulesStore, rules, groups, needs.get<FoldersWorker>().service), notificationFiles(notifications),
+      ruleFiles(worker.database, rulesStore, rules, groups, deps.get<FoldersWorker>().service), notificationFiles(notifications),
       m_compatibility(worker.database),
       m_alertmanager(worker.database, states, notifications, attempts, worker.node.rootUrl.toString().toStdString())
 {
-    needs.get<FoldersWorker>().service.add(contents);
-    needs.get<TrashWorker>().service.add(restorer);
-    needs.get<ProvisioningWorker>().add(notificationFiles);
-    needs.get<ProvisioningWorker>().add(ruleFiles);
+    deps.get<FoldersWorker>().service.add(contents);
+    deps.get<TrashWorker>().service.add(restorer);
+    deps.get<ProvisioningWorker>().add(notificationFiles);
+    deps.get<ProvisioningWorker>().add(ruleFiles);
 }
 
 void AlertingWorker::declare(Router &router)

@@ -14,19 +14,19 @@
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerestorer.h"
 #include "features/alerting/rules/rulerroutes.h"
-#include "features/folders/foldersfeature.h"
-#include "features/provisioning/provisioningfeature.h"
-#include "features/secrets/secretsfeature.h"
+#include "features/dashboards/folders/foldersfeature.h"
+#include "features/operations/provisioning/provisioningfeature.h"
+#include "platform/secrets/secretsfeature.h"
 
 namespace mdash {
 
-/// Alerting as people and tools define it and see it. Who evaluates and who sends have parts of their own.
-struct AlertingWorker
+/// Services and routes for defining and viewing alerts. Evaluation and delivery are separate parts.
+struct AlertingWorker final : WorkerPart
 {
-    using Needs =
+    using Dependencies =
         Uses<SecretsWorker, QuotasWorker, PermissionsWorker, ContentNode, ContentWorker, FoldersWorker, ProvisioningWorker, TrashWorker>;
-    AlertingWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    AlertingWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
 
     AlertRulesStore rulesStore;
     RuleFolders folders;

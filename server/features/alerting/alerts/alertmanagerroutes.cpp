@@ -2,8 +2,9 @@
 
 #include "api/jsonmembers.h"
 #include "base/duration.h"
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "features/alerting/alerts/rulestatesjson.h"
 #include "features/alerting/alerts/silencesroutes.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
@@ -22,9 +23,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 resolveTimeout = 5 * 60'000; // ms after which an Alertmanager forgets what nobody tells it again
+constexpr qint64 resolveTimeout = 5 * 60'000; // ms after which an Alertmanager resolves an alert that is not posted again
 
-/// The members `cluster` and `uptime`: the live nodes, and when the oldest of them started. Only server administrators see the addresses.
+/// Writes the fields `cluster` and `uptime`: the live nodes and the start time of the oldest. Only server administrators see the addresses.
 void writeAlertmanagerCluster(JsonWriter &json, const ClusterState &cluster, const Principal &caller)
 {
     qint64 startedAt = cluster.now;
@@ -54,27 +55,24 @@ void AlertmanagerRoutes::declare(Router &router)
 
 Result<FiringAlerts> AlertmanagerRoutes::wanted(const Request &request, const Principal &caller)
 {
-    const auto filter = filterOf(request);
-    if (!filter)
-        return tl::unexpected(filter.error());
+    const auto filter = TRY(filterOf(request));
     const bool active = request.queryBoolean("active", true), silenced = request.queryBoolean("silenced", true),
                inhibited = request.queryBoolean("inhibited", true);
     const QString receiver = request.query("receiver").value_or(QString());
-    const LabelMatcher pattern = makeMatcher("receiver", LabelMatcher::Operator::Matches, receiver.toStdString());
-    const bool isPattern = checkMatcher(pattern).has_value(); // a name need not be one
-    return m_states.firing(caller).and_then([&](FiringAlerts firing) {
-        RegexWatch watch;
-        std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
-            const bool isShown =
-                alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty()) : active;
-            const bool isReceived = receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
-                                        return each.route->receiver == receiver ||
-                                               (isPattern && matches(pattern, {{pattern.label, each.route->receiver.toStdString()}}));
-                                    });
-            return !isShown || !isReceived || !matchesAll(*filter, alert.instance.labels, alert.instance.ruleUid.toStdString());
-        });
-        return watch.result().map([&] { return std::move(firing); });
+    const LabelMatcher pattern = createMatcher("receiver", LabelMatcher::Operator::Matches, receiver.toStdString());
+    const bool isPattern = checkMatcher(pattern).has_value(); // a name need not be a valid pattern
+    FiringAlerts firing = TRY(m_states.firing(caller));
+    RegexBudget watch;
+    std::erase_if(firing.alerts, [&](const ActiveAlert &alert) {
+        const bool isShown =
+            alert.isSuppressed() ? (silenced || alert.silencedBy.isEmpty()) && (inhibited || alert.inhibitedBy.empty()) : active;
+        const bool isReceived = receiver.isEmpty() || std::ranges::any_of(alert.groups, [&](const AlertGroupKey &each) {
+                                    return each.route->receiver == receiver ||
+                                           (isPattern && matches(pattern, {{pattern.label, each.route->receiver.toStdString()}}));
+                                });
+        return !isShown || !isReceived || !matchesAll(filter, alert.instance.labels, alert.instance.ruleUid.toStdString());
     });
+    return watch.result().map([&] { return std::move(firing); });
 }
 
 void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, qint64 now, const std::set<QString> *silenceable) const
@@ -85,14 +83,14 @@ void AlertmanagerRoutes::write(JsonWriter &json, const ActiveAlert &alert, qint6
     json.member("endsAt", formatTimestamp(now + resolveTimeout)).member("fingerprint", instance.labelsHash).key("receivers").beginArray();
     for (const AlertGroupKey &group : alert.groups)
         json.beginObject().member("name", group.route->receiver).endObject();
-    json.endArray().member("startsAt", formatTimestamp(instance.startsAt)).key("status").beginObject();
+    json.endArray().member("startsAt", formatTimestamp(epochMillisOf(instance.startsAt))).key("status").beginObject();
     json.member("state", alert.isSuppressed() ? "suppressed" : "active").key("silencedBy").beginArray();
     for (const QString &id : alert.silencedBy)
         json.value(id);
     json.endArray().key("inhibitedBy").beginArray();
     for (const std::string &hash : alert.inhibitedBy)
         json.value(hash);
-    json.endArray().endObject().member("updatedAt", formatTimestamp(instance.lastTick));
+    json.endArray().endObject().member("updatedAt", formatTimestamp(epochMillisOf(instance.lastTick)));
     const auto link = instance.annotations.find("__generatorURL__");
     const std::string page =
         instance.ruleUid.startsWith(u'(') ? "alerting" : "alerting/grafana/" + instance.ruleUid.toStdString() + "/view";
@@ -165,25 +163,23 @@ Result<Response> AlertmanagerRoutes::receivers(const Request &, const Principal 
     });
 }
 
-/// The contact points with what came of the newest message to each of their integrations.
+/// Lists the contact points with the result of the latest delivery attempt of each integration.
 Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Principal &caller)
 {
-    const auto document = m_notifications.document(caller.orgId);
-    const auto attempts = document ? m_attempts.newest(caller.orgId, *document) : tl::unexpected(document.error());
-    if (!attempts)
-        return tl::unexpected(attempts.error());
+    const auto document = TRY(m_notifications.document(caller.orgId));
+    const auto attempts = TRY(m_attempts.newest(caller.orgId, document));
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginArray();
-        for (const StoredContactPoint &point : document->contactPoints) {
+        for (const StoredContactPoint &point : document.contactPoints) {
             json.beginObject()
                 .member("name", point.name)
-                .member("active", usesContactPoint(document->policies, point.name))
+                .member("active", usesContactPoint(document.policies, point.name))
                 .key("integrations")
                 .beginArray();
             for (const StoredIntegration &each : point.integrations) {
-                const auto known = attempts->find(each.uid);
-                const NewestAttempt attempt = known == attempts->end() ? NewestAttempt{} : known->second;
-                json.beginObject().member("name", each.type).member("sendResolved", each.tellsResolved);
+                const auto known = attempts.find(each.uid);
+                const NewestAttempt attempt = known == attempts.end() ? NewestAttempt{} : known->second;
+                json.beginObject().member("name", each.type).member("sendResolved", each.sendResolved);
                 json.member("lastNotifyAttempt", formatTimestamp(attempt.armedAt));
                 json.member("lastNotifyAttemptDuration",
                             formatDuration(Millis(attempt.endedAt.value_or(attempt.armedAt) - attempt.armedAt)));
@@ -200,16 +196,14 @@ Result<Response> AlertmanagerRoutes::contactPoints(const Request &, const Princi
 
 Result<Response> AlertmanagerRoutes::status(const Request &, const Principal &caller)
 {
-    const auto cluster = NodesStore(m_database).state();
-    if (!cluster)
-        return tl::unexpected(cluster.error());
+    const auto cluster = TRY(NodesStore(m_database).state());
     return m_notifications.document(caller.orgId).map([&](const NotificationDocument &document) {
         const std::string whole = jsonBody([&](JsonWriter &json) { writeAlertmanagerConfig(json, document, SettingsView::Reader); });
         const std::string config(rawMember(whole, "alertmanager_config"));
-        std::string original; // tools show it as text: JSON is YAML, too
+        std::string original; // tools show it as text, and JSON is valid YAML
         JsonWriter(original).value(config);
         return Response::json(jsonBody([&](JsonWriter &json) {
-            writeAlertmanagerCluster(json.beginObject(), *cluster, caller);
+            writeAlertmanagerCluster(json.beginObject(), cluster, caller);
             json.rawMember("config", withMembersOfObject(config, {{"original", original}}));
             json.key("versionInfo").beginObject().member("version", productVersion).member("revision", productCommit);
             json.member("branch", "").member("buildDate", "").member("buildUser", "").member("goVersion", "").endObject().endObject();

@@ -25,7 +25,7 @@ private:
     Result<Response> contactPoints(const Request &request, const Principal &caller);
     Result<Response> status(const Request &request, const Principal &caller);
     Result<FiringAlerts> wanted(const Request &request, const Principal &caller);
-    /// With @p silenceable, uids of rules, also the fields of `details=true`.
+    /// If @p silenceable (rule UIDs) is given, also writes the fields of `details=true`.
     void write(JsonWriter &json, const ActiveAlert &alert, qint64 now, const std::set<QString> *silenceable = nullptr) const;
 
     Database &m_database;

@@ -1,6 +1,7 @@
 #include "features/alerting/alerts/alertstatesservice.h"
 
-#include "features/alerting/rules/alertgrid.h"
+#include "base/try.h"
+#include "features/alerting/rules/evaluationschedule.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "model/failurereason.h"
 
@@ -14,7 +15,7 @@ namespace {
 
 void hidePredecessor(AlertRuleState &state, const AlertRule &rule, const HiddenPredecessor &predecessor)
 {
-    if (state.lastTick <= predecessor.deletedAt)
+    if (state.lastTick <= fromEpochMillis(predecessor.deletedAt))
         state.lastError.clear();
     const auto isHidden = [&](const Labels &labels) { return predecessor.ownsCurrent(labels, rule); };
     std::erase_if(state.instances, [&](const AlertInstance &instance) { return isHidden(instance.labels); });
@@ -77,77 +78,69 @@ Result<ReadableAlerts> AlertStatesService::readable(const Principal &caller, con
     });
 }
 
-Result<std::vector<AlertRuleStanding>> AlertStatesService::rules(const Principal &caller, const AlertRulesStore::Filter &filter)
+Result<std::vector<AlertRuleStatus>> AlertStatesService::rules(const Principal &caller, const AlertRulesStore::Filter &filter)
 {
-    auto rules = m_rules.list(caller, filter);
-    if (!rules)
-        return tl::unexpected(rules.error());
-    auto states = rules->empty() ? Result<std::vector<AlertRuleState>>(std::vector<AlertRuleState>())
-                                 : m_states.of(caller.orgId, uidsOfRules(*rules));
-    const auto evaluatedTo = m_states.evaluatedTo();
-    if (!states || !evaluatedTo)
-        return tl::unexpected(states ? evaluatedTo.error() : states.error());
+    auto rules = TRY(m_rules.list(caller, filter));
+    auto states = TRY(rules.empty() ? Result<std::vector<AlertRuleState>>(std::vector<AlertRuleState>())
+                                    : m_states.of(caller.orgId, uidsOfRules(rules)));
+    const auto evaluatedTo = TRY(m_states.evaluatedTo());
     std::map<QString, AlertRuleState *> byUid;
-    const auto hidden = m_access.hiddenPredecessors(caller);
-    if (!hidden)
-        return tl::unexpected(hidden.error());
-    for (AlertRuleState &state : *states)
+    const auto hidden = TRY(m_access.hiddenPredecessors(caller));
+    for (AlertRuleState &state : states)
         byUid.emplace(state.ruleUid, &state);
-    std::vector<AlertRuleStanding> standings;
-    for (AlertRule &rule : *rules) {
-        AlertRuleStanding &standing = standings.emplace_back();
-        standing.rule = std::move(rule);
-        const auto state = byUid.find(standing.rule.uid);
+    std::vector<AlertRuleStatus> statuses;
+    for (AlertRule &rule : rules) {
+        AlertRuleStatus &status = statuses.emplace_back();
+        status.rule = std::move(rule);
+        const auto state = byUid.find(status.rule.uid);
         if (state == byUid.end())
             continue;
-        standing.state = std::move(*state->second);
-        if (const auto predecessor = hidden->find(standing.rule.uid); predecessor != hidden->end())
-            hidePredecessor(standing.state, standing.rule, predecessor->second);
-        if (const QString reason = std::exchange(standing.state.errorReason, {}); !reason.isEmpty())
-            standing.state.lastError =
-                withFailureReason(QString::fromStdString(standing.state.lastError), reason, caller.isServerAdmin).toStdString();
-        const AlertGrid grid = AlertGrid::of(standing.rule);
-        const qint64 newest = standing.rule.isPaused ? 0 : grid.newest((*evaluatedTo)[static_cast<std::size_t>(grid.shard)]);
-        standing.lastEvaluation = std::max(standing.state.lastTick, newest); // what changes nothing writes no row
+        status.state = std::move(*state->second);
+        if (const auto predecessor = hidden.find(status.rule.uid); predecessor != hidden.end())
+            hidePredecessor(status.state, status.rule, predecessor->second);
+        if (const QString reason = std::exchange(status.state.errorReason, {}); !reason.isEmpty())
+            status.state.lastError =
+                withFailureReason(QString::fromStdString(status.state.lastError), reason, caller.isServerAdmin).toStdString();
+        const EvaluationSchedule schedule = EvaluationSchedule::of(status.rule);
+        const TimePoint newest =
+            status.rule.isPaused ? TimePoint() : schedule.newest(evaluatedTo[static_cast<std::size_t>(schedule.shard)]);
+        // an evaluation that changes nothing writes no row
+        status.lastEvaluation = epochMillisOf(std::max(status.state.lastTick, newest));
     }
-    return standings;
+    return statuses;
 }
 
 Result<FiringAlerts> AlertStatesService::firing(const Principal &caller)
 {
-    const auto shown = readable(caller);
-    const auto now = shown.and_then([&](const auto &) { return m_silences.now(); });
-    const auto document = now.and_then([&](qint64) { return m_configs.document(caller.orgId); });
-    const auto silences = document.and_then([&](const auto &) { return m_silences.list(caller.orgId, *now); });
-    const auto instances = silences.and_then([&](const auto &) { return m_states.firing(caller.orgId); });
-    if (!instances)
-        return tl::unexpected(instances.error());
-    FiringAlerts firing{std::make_shared<const NotificationConfig>(configOf(caller.orgId, *document)), {}, *now};
+    const auto shown = TRY(readable(caller));
+    const auto now = TRY(m_silences.now());
+    const auto document = TRY(m_configs.document(caller.orgId));
+    const auto silences = TRY(m_silences.list(caller.orgId, now));
+    const auto instances = TRY(m_states.firing(caller.orgId));
+    FiringAlerts firing{std::make_shared<const NotificationConfig>(configOf(caller.orgId, document)), {}, now};
     std::vector<Labels> labels;
-    for (const AlertInstance &instance : *instances)
+    for (const AlertInstance &instance : instances)
         labels.push_back(withRuleUid(instance.labels, instance.ruleUid));
     const Inhibitors inhibitors(firing.config->inhibitRules, labels);
-    for (const AlertInstance &instance : *instances) {
+    for (const AlertInstance &instance : instances) {
         const bool isOfSource = instance.ruleUid.startsWith(u"(source");
-        const bool isDeleted = !instance.ruleUid.startsWith(u'(') && !shown->rules.contains(instance.ruleUid);
-        if (!shown->hasFiring(instance) || isDeleted)
+        const bool isDeleted = !instance.ruleUid.startsWith(u'(') && !shown.rules.contains(instance.ruleUid);
+        if (!shown.hasFiring(instance) || isDeleted)
             continue;
-        const auto stored = isOfSource ? m_states.ownRoutes(caller.orgId, instance.ruleUid) : std::string();
-        if (!stored)
-            return tl::unexpected(stored.error());
+        const auto stored = TRY(isOfSource ? m_states.ownRoutes(caller.orgId, instance.ruleUid) : std::string());
         ActiveAlert &alert = firing.alerts.emplace_back();
         alert.instance = instance;
-        alert.groups = groupsOf(*firing.config, instance.labels, shown->routesOf(instance.ruleUid, *stored), instance.ruleUid);
-        for (const Silence &silence : *silences) {
-            if (silence.isActiveAt(*now) && silence.covers(instance)) {
+        alert.groups = groupsOf(*firing.config, instance.labels, shown.routesOf(instance.ruleUid, stored), instance.ruleUid);
+        for (const Silence &silence : silences) {
+            if (silence.isActiveAt(now) && silence.covers(instance)) {
                 alert.silencedBy.append(silence.id);
                 alert.isAcknowledged = alert.isAcknowledged || silence.acknowledgement.has_value();
             }
         }
-        if (const auto rule = shown->rules.find(instance.ruleUid); rule != shown->rules.end())
+        if (const auto rule = shown.rules.find(instance.ruleUid); rule != shown.rules.end())
             alert.condition = rule->second.condition;
-        for (const std::size_t place : inhibitors.of(instance))
-            alert.inhibitedBy.push_back((*instances)[place].labelsHash);
+        for (const std::size_t position : inhibitors.of(instance))
+            alert.inhibitedBy.push_back(instances[position].labelsHash);
     }
     return firing;
 }

@@ -11,23 +11,23 @@
 
 namespace mdash {
 
-/// A rule and how things stand with it.
-struct AlertRuleStanding
+/// A rule with its current state.
+struct AlertRuleStatus
 {
     AlertRule rule;
     AlertRuleState state; // version 0: not evaluated yet
     qint64 lastEvaluation = 0; // ms; 0: never
 };
 
-/// An instance that fires, and who is told of it.
+/// A firing instance and the groups that it is routed to.
 struct ActiveAlert
 {
     AlertInstance instance;
-    std::vector<AlertGroupKey> groups; // of FiringAlerts::config
-    QStringList silencedBy; // ids
-    std::vector<std::string> inhibitedBy; // hashes of instances
+    std::vector<AlertGroupKey> groups; // under FiringAlerts::config
+    QStringList silencedBy; // silence ids
+    std::vector<std::string> inhibitedBy; // instance hashes
     bool isAcknowledged = false; // by one of silencedBy
-    std::string condition; // refId of its rule's
+    std::string condition; // refId of the rule's condition
 
     [[nodiscard]] bool isSuppressed() const { return !silencedBy.isEmpty() || !inhibitedBy.empty(); }
 };
@@ -38,11 +38,11 @@ struct FiringAlerts
     qint64 now = 0; // ms, database time
 };
 
-/// The rules that somebody may read. With them he may read received alerts, and those of the data sources that they ask.
+/// The rules that a caller may read. The caller may also read received alerts, and the alerts of the data sources that these rules query.
 struct ReadableAlerts
 {
     std::map<QString, AlertRule> rules; // by uid
-    std::optional<std::set<QString>> uids; // AlertInstance::ruleUid; none: all, also of deleted rules
+    std::optional<std::set<QString>> uids; // AlertInstance::ruleUid values; nullopt: all, including deleted rules
     HiddenPredecessors predecessors{};
 
     [[nodiscard]] bool has(const QString &ruleUid) const { return !uids || uids->contains(ruleUid); }
@@ -51,12 +51,12 @@ struct ReadableAlerts
     [[nodiscard]] bool hasFiring(const AlertInstance &instance) const;
     /// For a notification that lists alerts of @p ruleUid. Both times are ms.
     [[nodiscard]] bool hasNotification(const QString &ruleUid, qint64 groupStartedAt, qint64 decidedAt) const;
-    /// @p otherwise for a rule that is not here, or was changed after @p at.
+    /// Returns @p otherwise if the rule is not in this set or was changed after @p at.
     [[nodiscard]] OwnRoutes routesOf(const QString &ruleUid, std::string_view otherwise,
                                      qint64 at = std::numeric_limits<qint64>::max()) const;
 };
 
-/// How things stand with alerts, read from what the cluster has written: so it is the same on each node. One per worker.
+/// Reads alert states from the database, so every node returns the same result. One per worker.
 class AlertStatesService
 {
 public:
@@ -65,9 +65,9 @@ public:
         : m_rules(rules), m_access(access), m_states(states), m_silences(silences), m_configs(configs)
     {}
 
-    /// In the order of folder, group and place.
-    [[nodiscard]] Result<std::vector<AlertRuleStanding>> rules(const Principal &caller, const AlertRulesStore::Filter &filter);
-    /// With @p ruleUid, the answer may lack all others.
+    /// Ordered by folder, group and position.
+    [[nodiscard]] Result<std::vector<AlertRuleStatus>> rules(const Principal &caller, const AlertRulesStore::Filter &filter);
+    /// If @p ruleUid is given, the result may omit all other rules.
     [[nodiscard]] Result<ReadableAlerts> readable(const Principal &caller, const QString &ruleUid = {},
                                                   const AlertRulesStore::Filter &filter = {});
     [[nodiscard]] Result<FiringAlerts> firing(const Principal &caller);

@@ -1,5 +1,7 @@
 #include "features/alerting/alerts/attemptsstore.h"
 
+#include "base/try.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -9,8 +11,8 @@ Result<std::map<QString, NewestAttempt>> AttemptsStore::newest(OrgId orgId, cons
     std::map<QString, NewestAttempt> found;
     for (const StoredContactPoint &point : document.contactPoints) {
         for (const StoredIntegration &integration : point.integrations) {
-            // A notification that cannot be sent at all, as without a mail server, is dead without an attempt.
-            const auto read = m_database.forEach(
+            // A notification that cannot be sent at all, for example without a mail server, fails permanently without an attempt.
+            TRY(m_database.forEach(
                 u"SELECT COALESCE(a.armed_at, 0), COALESCE(a.ended_at, o.decided_at), o.state, COALESCE(a.detail, o.last_error), a.reason"
                 " FROM (SELECT nkey, state, decided_at, last_error FROM alert_outbox WHERE org_id = ? AND integration_uid = ?"
                 " AND (state = 'dead' OR EXISTS (SELECT 1 FROM alert_attempt WHERE alert_attempt.nkey = alert_outbox.nkey"
@@ -19,9 +21,7 @@ Result<std::map<QString, NewestAttempt>> AttemptsStore::newest(OrgId orgId, cons
                 {orgId, integration.uid}, [&](const Row &row) {
                     const qint64 endedAt = row.integer(1), at = row.integer(0) > 0 ? row.integer(0) : endedAt;
                     found[integration.uid] = {at, std::max(at, endedAt), row.text(2) == "sent"_L1, row.text(3), row.text(4)};
-                });
-            if (!read)
-                return tl::unexpected(read.error());
+                }));
         }
     }
     return found;

@@ -7,17 +7,17 @@
 
 namespace mdash {
 
-/// The newest attempt to tell an integration something.
+/// The latest delivery attempt of an integration.
 struct NewestAttempt
 {
-    qint64 armedAt = 0; // ms, database time; its end if it could not connect
+    qint64 armedAt = 0; // ms, database time; the end of the attempt if the connection failed
     std::optional<qint64> endedAt;
     bool isDelivered = false;
     QString detail;
     QString reason; // for server administrators only
 };
 
-/// Reads the ledger of messages, for the state of contact points.
+/// Reads delivery attempts for the status of contact points.
 class AttemptsStore
 {
 public:

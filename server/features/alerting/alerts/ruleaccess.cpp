@@ -1,5 +1,6 @@
 #include "features/alerting/alerts/ruleaccess.h"
 
+#include "base/try.h"
 #include "model/accessdenied.h"
 
 #include <algorithm>
@@ -12,8 +13,8 @@ namespace {
 /// The rules that a silence selects.
 struct SilencedRules
 {
-    QString uid; // of the one that it names
-    const LabelMatcher *pattern = nullptr; // for uids, if it names none
+    QString uid; // of the rule that the silence names
+    const LabelMatcher *pattern = nullptr; // matches rule UIDs if the silence names no single rule
 
     explicit SilencedRules(const Silence &silence)
     {
@@ -27,7 +28,7 @@ struct SilencedRules
             uid = silence.acknowledgement->ruleUid;
         if (!uid.isEmpty())
             pattern = nullptr;
-        if (uid.startsWith(u'(')) // received alerts and those of data sources have no rule
+        if (uid.startsWith(u'(')) // received alerts and data source alerts have no rule
             uid.clear();
     }
 };
@@ -36,7 +37,8 @@ struct SilencedRules
 
 bool HiddenPredecessor::owns(const AlertInstance &instance) const
 {
-    return instance.lastTick <= deletedAt || (instance.state == AlertState::Normal && labelsHashes.contains(instance.labelsHash));
+    return instance.lastTick <= fromEpochMillis(deletedAt) ||
+           (instance.state == AlertState::Normal && labelsHashes.contains(instance.labelsHash));
 }
 
 bool HiddenPredecessor::ownsCurrent(const Labels &labels, const AlertRule &successor) const
@@ -49,7 +51,7 @@ bool HiddenPredecessor::ownsCurrent(const Labels &labels, const AlertRule &succe
     const bool isInFolderOfSuccessor = folder != labels.end() && !folder->second.ends_with(folderTitle.toStdString());
     if (name == successor.title && (!hasSameTitle || isInFolderOfSuccessor))
         return false;
-    return name == title || labelsHashes.contains(labelsHashOf(labels)); // one that was always Normal has no transition
+    return name == title || labelsHashes.contains(labelsHashOf(labels)); // an instance that was always Normal has no transition
 }
 
 bool HiddenPredecessor::mayBeIn(qint64 groupStartedAt, qint64 decidedAt) const
@@ -58,9 +60,9 @@ bool HiddenPredecessor::mayBeIn(qint64 groupStartedAt, qint64 decidedAt) const
     return decidedAt <= deletedAt || (groupStartedAt <= deletedAt && decidedAt <= deletedAt + resolvedWithin);
 }
 
-Result<std::vector<PastRule>> RuleAccess::forbidden(const Principal &caller, std::vector<PastRule> deleted, Right least)
+Result<std::vector<PastRule>> RuleAccess::forbidden(const Principal &caller, std::vector<PastRule> deleted, Right minPermission)
 {
-    return m_folders.allowedDeleted(caller, deleted, least).map([&](const std::vector<PastRule> &allowed) {
+    return m_folders.allowedDeleted(caller, deleted, minPermission).map([&](const std::vector<PastRule> &allowed) {
         std::set<qint64> ids;
         for (const PastRule &each : allowed)
             ids.insert(each.rule.id);
@@ -91,7 +93,7 @@ Result<HiddenPredecessors> RuleAccess::hiddenPredecessors(const Principal &calle
     });
 }
 
-Result<RuleAccess::Holders> RuleAccess::holders(const Principal &caller, const std::vector<Silence> &silences, Right least)
+Result<RuleAccess::PermissionScopes> RuleAccess::scopes(const Principal &caller, const std::vector<Silence> &silences, Right minPermission)
 {
     QStringList uids;
     bool hasPattern = false;
@@ -102,42 +104,36 @@ Result<RuleAccess::Holders> RuleAccess::holders(const Principal &caller, const s
             uids << rules.uid;
     }
     if (uids.isEmpty() && !hasPattern)
-        return Holders();
+        return PermissionScopes();
     uids.removeDuplicates();
-    const auto live = hasPattern ? m_rules.list(caller.orgId, {}) : m_rules.findEach(caller.orgId, uids);
-    const auto allowedLive = live.and_then([&](const std::vector<AlertRule> &all) {
-        return m_folders.allowed(caller, all, least, [](const AlertRule &rule) { return &rule; });
-    });
-    const auto deleted =
-        allowedLive.and_then([&](const auto &) { return m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::All); });
-    const auto allowedDeleted =
-        deleted.and_then([&](const std::vector<PastRule> &all) { return m_folders.allowedDeleted(caller, all, least); });
-    if (!allowedDeleted)
-        return tl::unexpected(allowedDeleted.error());
+    const auto live = TRY(hasPattern ? m_rules.list(caller.orgId, {}) : m_rules.findEach(caller.orgId, uids));
+    const auto allowedLive = TRY(m_folders.allowed(caller, live, minPermission, [](const AlertRule &rule) { return &rule; }));
+    const auto deleted = TRY(m_versions.deleted(caller.orgId, RuleVersionsStore::Deleted::All));
+    const auto allowedDeleted = TRY(m_folders.allowedDeleted(caller, deleted, minPermission));
     std::set<qint64> allowedIds;
-    for (const AlertRule &rule : *allowedLive)
+    for (const AlertRule &rule : allowedLive)
         allowedIds.insert(rule.id);
-    for (const PastRule &each : *allowedDeleted)
+    for (const PastRule &each : allowedDeleted)
         allowedIds.insert(each.rule.id);
-    Holders found;
-    for (const AlertRule &rule : *live)
-        found.emplace(rule.uid, Holder{0, allowedIds.contains(rule.id)});
-    for (const PastRule &each : *deleted)
-        found.emplace(each.rule.uid, Holder{each.deletedAt, allowedIds.contains(each.rule.id)});
+    PermissionScopes found;
+    for (const AlertRule &rule : live)
+        found.emplace(rule.uid, PermissionScope{0, allowedIds.contains(rule.id)});
+    for (const PastRule &each : deleted)
+        found.emplace(each.rule.uid, PermissionScope{each.deletedAt, allowedIds.contains(each.rule.id)});
     return found;
 }
 
-Result<std::vector<Silence>> RuleAccess::allowed(const Principal &caller, std::vector<Silence> silences, Right least)
+Result<std::vector<Silence>> RuleAccess::allowed(const Principal &caller, std::vector<Silence> silences, Right minPermission)
 {
     if (caller.role == OrgRole::Admin)
         return silences;
-    return holders(caller, silences, least).map([&](const Holders &all) {
+    return scopes(caller, silences, minPermission).map([&](const PermissionScopes &all) {
         std::erase_if(silences, [&](const Silence &silence) {
             const SilencedRules rules(silence);
-            if (least >= Right::Edit && caller.role < OrgRole::Editor && !all.contains(rules.uid))
+            if (minPermission >= Right::Edit && caller.role < OrgRole::Editor && !all.contains(rules.uid))
                 return true; // the permission on a folder covers the silences of its rules only
             const qint64 since = silence.id.isEmpty() ? std::numeric_limits<qint64>::max() : std::min(silence.startsAt, silence.updatedAt);
-            const auto forbids = [&](const Holders::value_type &each) {
+            const auto forbids = [&](const PermissionScopes::value_type &each) {
                 const bool hadUidSince = each.second.deletedAt == 0 || each.second.deletedAt >= since;
                 return !each.second.isAllowed && hadUidSince &&
                        (!rules.pattern || matches(*rules.pattern, {{rules.pattern->label, each.first.toStdString()}}));
@@ -152,16 +148,15 @@ Result<std::vector<Silence>> RuleAccess::allowed(const Principal &caller, std::v
     });
 }
 
-Result<void> RuleAccess::require(const Principal &caller, const Silence &silence, Right least)
+Result<void> RuleAccess::require(const Principal &caller, const Silence &silence, Right minPermission)
 {
-    return allowed(caller, {silence}, least).and_then([&](const std::vector<Silence> &left) -> Result<void> {
-        if (!left.empty())
-            return {};
-        if (least == Right::View)
-            return tl::unexpected(accessDenied(u"alert.rules:read"_s));
-        const bool isGeneral = caller.role < OrgRole::Editor && SilencedRules(silence).uid.isEmpty();
-        return tl::unexpected(accessDenied(isGeneral ? u"alert.instances:write"_s : u"alert.rules:write"_s));
-    });
+    const std::vector<Silence> left = TRY(allowed(caller, {silence}, minPermission));
+    if (!left.empty())
+        return {};
+    if (minPermission == Right::View)
+        return tl::unexpected(accessDenied(u"alert.rules:read"_s));
+    const bool isGeneral = caller.role < OrgRole::Editor && SilencedRules(silence).uid.isEmpty();
+    return tl::unexpected(accessDenied(isGeneral ? u"alert.instances:write"_s : u"alert.rules:write"_s));
 }
 
 Result<std::set<QString>> RuleAccess::silenceable(const Principal &caller, const std::set<QString> &ruleUids)
@@ -188,16 +183,15 @@ Result<std::map<QString, AlertRule>> RuleAccess::rulesOf(const Principal &caller
     uids.removeDuplicates();
     if (uids.isEmpty())
         return std::map<QString, AlertRule>();
-    return m_rules.findEach(caller.orgId, uids)
-        .and_then([&](std::vector<AlertRule> all) { return m_folders.visible(caller, std::move(all)); })
-        .map([&](const std::vector<AlertRule> &visible) {
-            std::map<QString, AlertRule> found;
-            for (const AlertRule &rule : visible) {
-                for (auto [id, end] = idsByRule.equal_range(rule.uid); id != end; ++id)
-                    found.emplace(id->second, rule);
-            }
-            return found;
-        });
+    std::vector<AlertRule> all = TRY(m_rules.findEach(caller.orgId, uids));
+    return m_folders.visible(caller, std::move(all)).map([&](const std::vector<AlertRule> &visible) {
+        std::map<QString, AlertRule> found;
+        for (const AlertRule &rule : visible) {
+            for (auto [id, end] = idsByRule.equal_range(rule.uid); id != end; ++id)
+                found.emplace(id->second, rule);
+        }
+        return found;
+    });
 }
 
 } // namespace mdash

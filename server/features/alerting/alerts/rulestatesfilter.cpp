@@ -1,6 +1,8 @@
 #include "features/alerting/alerts/rulestatesfilter.h"
 
 #include "api/bodyreader.h"
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/alerts/rulestatesjson.h"
 #include "features/alerting/routing/matchertext.h"
@@ -13,7 +15,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Prometheus ends the names of lists with [].
+/// Prometheus appends [] to the names of list parameters.
 QStringList filterValues(const Request &request, const std::string &name)
 {
     QStringList values = request.queryAll(name) + request.queryAll(name + "[]");
@@ -26,7 +28,7 @@ bool filterAllows(const QStringList &wanted, const QString &given)
     return wanted.isEmpty() || wanted.contains(given);
 }
 
-/// As silences have it, or with the number of its operator as `type`, or as text.
+/// Accepts a matcher in the format of silences, with a numeric operator in `type`, or as text.
 Result<std::vector<LabelMatcher>> readMatcherParameter(const std::string &text)
 {
     const auto list = JsonDocument::parse('[' + text + ']');
@@ -40,11 +42,11 @@ Result<std::vector<LabelMatcher>> readMatcherParameter(const std::string &text)
     if (!type)
         return readMatchers(list->root());
     if (*type < 0 || *type > static_cast<qint64>(LabelMatcher::Operator::MatchesNot))
-        body.refuse("type", u"a whole number from 0 to %1"_s.arg(3));
+        body.refuse("type", userText("expected.integerUpTo", u"a whole number from 0 to %1"_s, 3));
     const std::string name = body.text("name").toStdString(), value = body.text("value").toStdString();
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, body.problem());
-    const LabelMatcher matcher = makeMatcher(name, static_cast<LabelMatcher::Operator>(*type), value);
+    const LabelMatcher matcher = createMatcher(name, static_cast<LabelMatcher::Operator>(*type), value);
     return checkMatcher(matcher).map([&] { return std::vector{matcher}; });
 }
 
@@ -59,7 +61,8 @@ Result<void> RuleStatesFilter::readChoices(const Request &request)
     for (const auto &[name, into, known] : choices) {
         for (const QString &value : filterValues(request, name)) {
             if (!known.split(u", "_s).contains(value.toLower()))
-                return fail(ErrorCode::InvalidInput, u"%1: expected one of %2, got \"%3\""_s.arg(fromUtf8(name), known, value));
+                return fail(ErrorCode::InvalidInput,
+                            withLabel(name, userText("validation.notOneOf", u"expected one of %1, got \"%2\""_s, known, value)));
             into->append(value.toLower());
         }
     }
@@ -89,17 +92,16 @@ Result<RuleStatesFilter> RuleStatesFilter::read(const Request &request)
                        .panelId = request.queryInteger("panel_id", 0),
                        .uid = single(filter.m_uids)};
     if (filter.m_stored.panelId != 0 && filter.m_stored.dashboardUid.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"panel_id: expected dashboard_uid with it"_s);
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"panel_id"_s, userText("alerts.dashboardUidRequired", u"requires dashboard_uid"_s)));
     for (const QString &each : filterValues(request, "matcher")) {
-        const auto matchers = readMatcherParameter(each.toStdString());
-        if (!matchers)
-            return tl::unexpected(matchers.error());
-        std::ranges::copy(*matchers, std::back_inserter(filter.m_matchers));
+        const auto matchers = TRY(readMatcherParameter(each.toStdString()));
+        std::ranges::copy(matchers, std::back_inserter(filter.m_matchers));
     }
     return filter.readChoices(request).map([&] { return std::move(filter); });
 }
 
-bool RuleStatesFilter::takesDefinition(const AlertRule &rule) const
+bool RuleStatesFilter::matchesDefinition(const AlertRule &rule) const
 {
     const auto isWantedSource = [&](const AlertQuery &query) { return m_sources.contains(fromUtf8(query.datasourceUid)); };
     const auto isWantedReceiver = [&](const QString &name) { return m_receivers.contains(name); };
@@ -111,29 +113,28 @@ bool RuleStatesFilter::takesDefinition(const AlertRule &rule) const
            (m_receivers.isEmpty() || std::ranges::any_of(ownReceiversOf(rule), isWantedReceiver));
 }
 
-bool RuleStatesFilter::takes(const AlertRuleStanding &standing) const
+bool RuleStatesFilter::matches(const AlertRuleStatus &status) const
 {
-    const QString health = fromUtf8(healthOf(standing));
-    if (!takesDefinition(standing.rule) || !filterAllows(m_healths, health))
+    const QString health = fromUtf8(healthOf(status));
+    if (!matchesDefinition(status.rule) || !filterAllows(m_healths, health))
         return false;
-    const auto &instances = standing.state.instances;
+    const auto &instances = status.state.instances;
     const auto isInWantedState = [&](const AlertInstance &each) {
         return each.state == AlertState::Recovering && m_states.contains("recovering"_L1);
     };
-    const QString state = fromUtf8(stateOf(standing)).replace("firing"_L1, "alerting"_L1).replace("inactive"_L1, "normal"_L1);
+    const QString state = fromUtf8(stateOf(status)).replace("firing"_L1, "alerting"_L1).replace("inactive"_L1, "normal"_L1);
     if (!filterAllows(m_states, state) && !m_states.contains(health) && std::ranges::none_of(instances, isInWantedState))
         return false;
     const auto isMatched = [&](const Labels &labels) { return matchesAll(m_matchers, labels); };
-    if (instances.empty() && standing.state.normal.labels.empty()) {
-        Labels labels = standing.rule.labels;
-        labels.emplace("alertname", standing.rule.title.toStdString());
+    if (instances.empty() && status.state.normal.labels.empty()) {
+        Labels labels = status.rule.labels;
+        labels.emplace("alertname", status.rule.title.toStdString());
         return isMatched(labels);
     }
-    return std::ranges::any_of(instances, isMatched, &AlertInstance::labels) ||
-           std::ranges::any_of(standing.state.normal.labels, isMatched);
+    return std::ranges::any_of(instances, isMatched, &AlertInstance::labels) || std::ranges::any_of(status.state.normal.labels, isMatched);
 }
 
-bool RuleStatesFilter::takes(AlertState state, const Labels &labels) const
+bool RuleStatesFilter::matches(AlertState state, const Labels &labels) const
 {
     return (m_states.isEmpty() || m_states.contains(nameOf(state), Qt::CaseInsensitive)) && matchesAll(m_matchers, labels);
 }

@@ -28,7 +28,8 @@ Labels shownLabels(Labels labels, const AlertRule &rule, const RuleStatesFormat 
     return labels;
 }
 
-/// Of the condition, out of `[ var='B' labels={} value=3 ], [ var='C' labels={} value=1 ]`, as `1e+00`; else the text as it is.
+/// Extracts the condition's value from `[ var='B' labels={} value=3 ], [ var='C' labels={} value=1 ]`, formatted as `1e+00`. Other text is
+/// returned unchanged.
 std::string shownValue(const AlertRule &rule, const std::string &values)
 {
     const std::size_t variable = values.find("var='" + rule.condition + '\'');
@@ -41,7 +42,7 @@ std::string shownValue(const AlertRule &rule, const std::string &values)
     if (end == begin)
         return values;
     std::string text(40, '\0');
-    for (int digits = 0; digits <= 16; ++digits) { // the shortest that reads back
+    for (int digits = 0; digits <= 16; ++digits) { // finds the shortest form that round-trips
         text.resize(static_cast<std::size_t>(std::snprintf(text.data(), 40, "%.*e", digits, number)));
         if (std::strtod(text.c_str(), nullptr) == number)
             break;
@@ -50,7 +51,7 @@ std::string shownValue(const AlertRule &rule, const std::string &values)
     return text;
 }
 
-/// By refId, without the steps that only decide: the condition, unless it is the only step, and those added to an imported rule.
+/// Values by refId. Omits steps that only decide: the condition, unless it is the only step, and the steps added to an imported rule.
 Labels measuredValues(const AlertRule &rule, const std::string &values)
 {
     Labels measured;
@@ -74,9 +75,9 @@ void writeAlert(JsonWriter &json, const Labels &labels, const Labels &annotation
     json.endObject();
 }
 
-bool isAnyInstance(const AlertRuleStanding &standing, AlertState state)
+bool isAnyInstance(const AlertRuleStatus &status, AlertState state)
 {
-    return std::ranges::any_of(standing.state.instances, [&](const AlertInstance &each) { return each.state == state; });
+    return std::ranges::any_of(status.state.instances, [&](const AlertInstance &each) { return each.state == state; });
 }
 
 void writeSources(JsonWriter &json, const AlertRule &rule)
@@ -94,26 +95,26 @@ void writeSources(JsonWriter &json, const AlertRule &rule)
 
 } // namespace
 
-std::string_view stateOf(const AlertRuleStanding &standing)
+std::string_view stateOf(const AlertRuleStatus &status)
 {
-    if (isAnyInstance(standing, AlertState::Alerting) || isAnyInstance(standing, AlertState::Recovering))
+    if (isAnyInstance(status, AlertState::Alerting) || isAnyInstance(status, AlertState::Recovering))
         return "firing";
-    return isAnyInstance(standing, AlertState::Pending) ? "pending" : "inactive";
+    return isAnyInstance(status, AlertState::Pending) ? "pending" : "inactive";
 }
 
-std::string healthOf(const AlertRuleStanding &standing)
+std::string healthOf(const AlertRuleStatus &status)
 {
-    return standing.state.version == 0 ? std::string("unknown") : standing.state.health;
+    return status.state.version == 0 ? std::string("unknown") : status.state.health;
 }
 
-void countStates(std::map<std::string, qint64> &totals, const AlertRuleStanding &standing, const RuleStatesFilter &filter)
+void countStates(std::map<std::string, qint64> &totals, const AlertRuleStatus &status, const RuleStatesFilter &filter)
 {
-    for (const AlertInstance &each : standing.state.instances) {
-        if (each.state != AlertState::Normal && filter.takes(each.state, each.labels))
+    for (const AlertInstance &each : status.state.instances) {
+        if (each.state != AlertState::Normal && filter.matches(each.state, each.labels))
             ++totals[lowered(nameOf(each.state).toStdString())];
     }
-    const auto isTaken = [&](const Labels &labels) { return filter.takes(AlertState::Normal, labels); };
-    const NormalInstances &normal = standing.state.normal;
+    const auto isTaken = [&](const Labels &labels) { return filter.matches(AlertState::Normal, labels); };
+    const NormalInstances &normal = status.state.normal;
     if (const qint64 count = !filter.hasMatchers() && isTaken({}) ? normal.count : std::ranges::count_if(normal.labels, isTaken); count > 0)
         totals["normal"] += count;
 }
@@ -133,32 +134,32 @@ void writeTotals(JsonWriter &json, const std::map<std::string, qint64> &totals)
     json.endObject();
 }
 
-void writeAlertsOf(JsonWriter &json, const AlertRuleStanding &standing, const RuleStatesFormat &format)
+void writeAlertsOf(JsonWriter &json, const AlertRuleStatus &status, const RuleStatesFormat &format)
 {
-    std::size_t left = format.mostAlerts;
-    for (const AlertInstance &each : standing.state.instances) {
-        if (each.state == AlertState::Normal || left == 0 || !format.filter.takes(each.state, each.labels))
+    std::size_t left = format.maxAlerts;
+    for (const AlertInstance &each : status.state.instances) {
+        if (each.state == AlertState::Normal || left == 0 || !format.filter.matches(each.state, each.labels))
             continue;
         --left;
         const std::string state = nameOf(each.state).toStdString() + (each.reason.empty() ? std::string() : " (" + each.reason + ')');
-        writeAlert(json, shownLabels(each.labels, standing.rule, format), each.annotations, state, each.since,
-                   shownValue(standing.rule, each.value), measuredValues(standing.rule, each.value));
+        writeAlert(json, shownLabels(each.labels, status.rule, format), each.annotations, state, epochMillisOf(each.since),
+                   shownValue(status.rule, each.value), measuredValues(status.rule, each.value));
     }
-    for (const Labels &labels : standing.state.normal.labels) {
-        if (left == 0 || !format.filter.takes(AlertState::Normal, labels))
+    for (const Labels &labels : status.state.normal.labels) {
+        if (left == 0 || !format.filter.matches(AlertState::Normal, labels))
             continue;
         --left;
-        writeAlert(json, shownLabels(labels, standing.rule, format), {}, "Normal", standing.state.lastTick, {}, {});
+        writeAlert(json, shownLabels(labels, status.rule, format), {}, "Normal", epochMillisOf(status.state.lastTick), {}, {});
     }
 }
 
-void writeRuleState(JsonWriter &json, const AlertRuleStanding &standing, const RuleStatesFormat &format)
+void writeRuleState(JsonWriter &json, const AlertRuleStatus &status, const RuleStatesFormat &format)
 {
-    const AlertRule &rule = standing.rule;
+    const AlertRule &rule = status.rule;
     std::string query;
     JsonWriter queryJson(query);
     writeQueries(queryJson, rule.data);
-    json.beginObject().member("state", stateOf(standing)).member("name", rule.title).member("query", query);
+    json.beginObject().member("state", stateOf(status)).member("name", rule.title).member("query", query);
     if (rule.pendingFor > Millis(0))
         json.member("duration", static_cast<double>(rule.pendingFor.count()) / 1'000);
     if (rule.keepFiringFor > Millis(0))
@@ -168,23 +169,23 @@ void writeRuleState(JsonWriter &json, const AlertRuleStanding &standing, const R
     json.key("labels");
     writeLabels(json, format.hasInternalLabels ? rule.labels : shownLabels(rule.labels, rule, format));
     json.key("alerts").beginArray();
-    writeAlertsOf(json, standing, format);
-    json.endArray().member("health", healthOf(standing));
+    writeAlertsOf(json, status, format);
+    json.endArray().member("health", healthOf(status));
     const QString problem = problemOfPanelAlert(rule);
-    writeText(json, "lastError", problem.isEmpty() ? standing.state.lastError : problem.toStdString());
+    writeText(json, "lastError", problem.isEmpty() ? status.state.lastError : problem.toStdString());
     if (const std::string_view settings = rawMember(rule.otherSettings, "notification_settings"); !settings.empty())
         json.rawMember("notificationSettings", settings);
     json.member("type", isRecordingRule(rule) ? "recording" : "alerting");
-    json.member("lastEvaluation", formatTimestamp(standing.lastEvaluation)).member("evaluationTime", 0);
+    json.member("lastEvaluation", formatTimestamp(status.lastEvaluation)).member("evaluationTime", 0);
     json.member("uid", rule.uid).member("folderUid", rule.folderUid).member("isPaused", rule.isPaused);
     writeText(json, "provenance", rule.provenance.toStdString());
     writeSources(json, rule);
     std::map<std::string, qint64> totals;
-    countStates(totals, standing);
+    countStates(totals, status);
     json.key("totals");
     writeTotals(json, totals);
     totals.clear();
-    countStates(totals, standing, format.filter);
+    countStates(totals, status, format.filter);
     json.key("totalsFiltered");
     writeTotals(json, totals);
     json.endObject();

@@ -1,7 +1,8 @@
 #include "features/alerting/alerts/rulestatesroutes.h"
 
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "features/alerting/alerts/rulestatesjson.h"
 
 #include <algorithm>
@@ -20,21 +21,21 @@ std::size_t limitOf(const Request &request, std::initializer_list<std::string_vi
     return std::numeric_limits<std::size_t>::max();
 }
 
-/// With the members that clients of Prometheus read.
-Error asPrometheusRefusal(Error error)
+/// Adds the fields that Prometheus clients read.
+Error asPrometheusError(Error error)
 {
     error.extra = R"("status":"error","errorType":"bad_data","error":)";
     JsonWriter(error.extra).value(error.detail);
     return error;
 }
 
-using Standings = std::vector<AlertRuleStanding>;
+using Statuses = std::vector<AlertRuleStatus>;
 
-/// Rules by state, and those that are not well by health too.
-std::map<std::string, qint64> totalsOfRules(const Standings &standings)
+/// Counts rules by state, and unhealthy rules also by health.
+std::map<std::string, qint64> totalsOfRules(const Statuses &statuses)
 {
     std::map<std::string, qint64> totals;
-    for (const AlertRuleStanding &each : standings) {
+    for (const AlertRuleStatus &each : statuses) {
         ++totals[std::string(stateOf(each))];
         if (each.state.health != "ok")
             ++totals[each.state.health];
@@ -42,8 +43,8 @@ std::map<std::string, qint64> totalsOfRules(const Standings &standings)
     return totals;
 }
 
-/// The rules of one group, which stand one after the other.
-void writeStateGroup(JsonWriter &json, Standings::const_iterator first, Standings::const_iterator end, const RuleStatesFormat &format)
+/// Writes one group, whose rules are adjacent in the list.
+void writeStateGroup(JsonWriter &json, Statuses::const_iterator first, Statuses::const_iterator end, const RuleStatesFormat &format)
 {
     qint64 lastEvaluation = 0;
     std::map<std::string, qint64> totals;
@@ -78,49 +79,48 @@ Result<Response> RuleStatesRoutes::rules(const Request &request, const Principal
 {
     const auto filter = RuleStatesFilter::read(request);
     if (!filter)
-        return tl::unexpected(asPrometheusRefusal(filter.error()));
+        return tl::unexpected(asPrometheusError(filter.error()));
     const RuleStatesFormat format{request.queryBoolean("includeInternalLabels"), limitOf(request, {"limit_alerts"}), *filter};
     std::size_t skipped = limitOf(request, {"group_next_token"}), groupsLeft = limitOf(request, {"group_limit"});
     skipped = skipped == std::numeric_limits<std::size_t>::max() ? 0 : skipped;
-    return m_states.rules(caller, filter->stored()).and_then([&](Standings standings) -> Result<Response> {
-        RegexWatch watch;
-        std::erase_if(standings, [&](const AlertRuleStanding &each) { return !filter->takes(each); });
-        const auto totals = totalsOfRules(standings);
-        standings.resize(std::min(standings.size(), limitOf(request, {"rule_limit", "limit_rules"})));
-        Response response = Response::json(jsonBody([&](JsonWriter &json) {
-            std::size_t number = 0;
-            bool isCut = false;
-            json.beginObject().member("status", "success").key("data").beginObject().key("groups").beginArray();
-            for (auto first = standings.cbegin(); first != standings.cend();) {
-                const auto end = std::find_if(first, standings.cend(), [&](const AlertRuleStanding &each) {
-                    return each.rule.folderUid != first->rule.folderUid || each.rule.group != first->rule.group;
-                });
-                if (number++ >= skipped) {
-                    isCut = groupsLeft == 0;
-                    if (isCut)
-                        break;
-                    --groupsLeft;
-                    writeStateGroup(json, first, end, format);
-                }
-                first = end;
+    Statuses statuses = TRY(m_states.rules(caller, filter->stored()));
+    RegexBudget watch;
+    std::erase_if(statuses, [&](const AlertRuleStatus &each) { return !filter->matches(each); });
+    const auto totals = totalsOfRules(statuses);
+    statuses.resize(std::min(statuses.size(), limitOf(request, {"rule_limit", "limit_rules"})));
+    Response response = Response::json(jsonBody([&](JsonWriter &json) {
+        std::size_t number = 0;
+        bool isCut = false;
+        json.beginObject().member("status", "success").key("data").beginObject().key("groups").beginArray();
+        for (auto first = statuses.cbegin(); first != statuses.cend();) {
+            const auto end = std::find_if(first, statuses.cend(), [&](const AlertRuleStatus &each) {
+                return each.rule.folderUid != first->rule.folderUid || each.rule.group != first->rule.group;
+            });
+            if (number++ >= skipped) {
+                isCut = groupsLeft == 0;
+                if (isCut)
+                    break;
+                --groupsLeft;
+                writeStateGroup(json, first, end, format);
             }
-            json.endArray().key("totals");
-            writeTotals(json, totals);
-            if (isCut)
-                json.member("groupNextToken", std::to_string(number - 1));
-            json.endObject().endObject();
-        }));
-        return watch.result().map([&] { return std::move(response); });
-    });
+            first = end;
+        }
+        json.endArray().key("totals");
+        writeTotals(json, totals);
+        if (isCut)
+            json.member("groupNextToken", std::to_string(number - 1));
+        json.endObject().endObject();
+    }));
+    return watch.result().map([&] { return std::move(response); });
 }
 
 Result<Response> RuleStatesRoutes::alerts(const Request &request, const Principal &caller)
 {
     const RuleStatesFormat format{request.queryBoolean("includeInternalLabels")};
-    return m_states.rules(caller, {}).map([&](const Standings &standings) {
+    return m_states.rules(caller, {}).map([&](const Statuses &statuses) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().member("status", "success").key("data").beginObject().key("alerts").beginArray();
-            for (const AlertRuleStanding &each : standings)
+            for (const AlertRuleStatus &each : statuses)
                 writeAlertsOf(json, each, format);
             json.endArray().endObject().endObject();
         }));

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// `/api/prometheus/grafana/api/v1/` rules and alerts: how things stand with each rule, in Prometheus' form. One per worker.
+/// `/api/prometheus/grafana/api/v1/` rules and alerts: rule states in the Prometheus format. One per worker.
 class RuleStatesRoutes
 {
 public:

@@ -2,8 +2,10 @@
 
 #include "api/bodyreader.h"
 #include "api/warnings.h"
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "base/timestamp.h"
+#include "base/try.h"
+#include "base/usertextjson.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/matchertext.h"
 
@@ -32,8 +34,8 @@ void writeSilence(JsonWriter &json, const Silence &silence, qint64 now, const st
     json.member("startsAt", formatTimestamp(silence.startsAt)).member("endsAt", formatTimestamp(silence.endsAt));
     if (silence.acknowledgement)
         json.member("acknowledgement", true);
-    if (const QString problem = silence.problem(); !problem.isEmpty())
-        json.member("error", problem);
+    if (const UserText problem = silence.problem(); !problem.isEmpty())
+        writeUserText(json, "error", problem);
     if (details)
         writeSilenceDetails(json, silence.id, *details);
     writeWarnings(json, matcherWarnings(silence.matchers));
@@ -44,7 +46,7 @@ qint64 readTime(BodyReader &body, std::string_view name)
 {
     const QDateTime time = QDateTime::fromString(body.text(name), Qt::ISODateWithMs);
     if (!time.isValid())
-        body.refuse(name, u"a time such as 2030-01-31T12:00:00Z"_s);
+        body.refuse(name, userText("expected.futureTimestamp", u"a time such as 2030-01-31T12:00:00Z"_s));
     return time.toMSecsSinceEpoch();
 }
 
@@ -58,23 +60,23 @@ Result<Silence> readSilence(const JsonValue &object)
     silence.startsAt = readTime(body, "startsAt");
     silence.endsAt = readTime(body, "endsAt");
     if (silence.createdBy.size() > 190)
-        body.refuse("createdBy", u"at most 190 characters"_s);
+        body.refuse("createdBy", userText("expected.max190Characters", u"at most 190 characters"_s));
     auto matchers = readMatchers(body.value("matchers"));
-    if (const QString problem = matchers ? body.problem() : matchers.error().detail; !problem.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"silence failed validation: "_s + problem);
+    if (const UserText problem = matchers ? body.problem() : matchers.error().detail; !problem.isEmpty())
+        return fail(ErrorCode::InvalidInput, userText("silences.invalid", u"silence failed validation: %1"_s, problem));
     silence.matchers = *std::move(matchers);
     return silence;
 }
 
-/// The field's server answers 202. Programs on Alertmanager's own client, as amtool, take anything but its 200 for a failure.
+/// Grafana returns 202. Programs that use Alertmanager's client library, such as amtool, treat anything but 200 as a failure.
 int statusOfNewSilence(const Request &request)
 {
     const std::string_view agent = request.header("user-agent");
     return agent.starts_with("Go-http-client") || agent.starts_with("Alertmanager") || agent.starts_with("amtool") ? 200 : 202;
 }
 
-/// Whether a silence for such alerts is asked for: the values that it silences stand for labels.
-bool isAskedFor(const Silence &silence, const std::vector<LabelMatcher> &filter)
+/// Whether the silence matches the filter. The values of its matchers are treated as labels.
+bool isRequested(const Silence &silence, const std::vector<LabelMatcher> &filter)
 {
     Labels labels;
     for (const LabelMatcher &matcher : silence.matchers)
@@ -88,10 +90,8 @@ Result<std::vector<LabelMatcher>> filterOf(const Request &request)
 {
     std::vector<LabelMatcher> filter;
     for (const QString &text : request.queryAll("filter")) {
-        const auto matchers = parseMatchers(text.toStdString());
-        if (!matchers)
-            return matchers;
-        filter.insert(filter.end(), matchers->begin(), matchers->end());
+        const auto matchers = TRY(parseMatchers(text.toStdString()));
+        filter.insert(filter.end(), matchers.begin(), matchers.end());
     }
     return filter;
 }
@@ -108,48 +108,38 @@ void SilencesRoutes::declare(Router &router)
 
 Result<Response> SilencesRoutes::list(const Request &request, const Principal &caller)
 {
-    const auto filter = filterOf(request);
-    if (!filter)
-        return tl::unexpected(filter.error());
-    RegexWatch watch;
+    const auto filter = TRY(filterOf(request));
+    RegexBudget watch;
     const auto listed = m_silences.list(caller);
     std::optional<SilencesService::Details> details;
     if (listed && (request.queryBoolean("ruleMetadata") || request.queryBoolean("accesscontrol"))) {
-        auto found = m_silences.details(caller, listed->silences);
-        if (!found)
-            return tl::unexpected(found.error());
-        details = *std::move(found);
+        details = TRY(m_silences.details(caller, listed->silences));
     }
     const auto response = listed.map([&](const SilencesService::Known &known) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
             for (const Silence &silence : known.silences) {
-                if (isAskedFor(silence, *filter))
+                if (isRequested(silence, filter))
                     writeSilence(json, silence, known.now, details);
             }
             json.endArray();
         }));
     });
-    return watch.result().and_then([&] { return response; });
+    TRY(watch.result());
+    return response;
 }
 
 Result<Response> SilencesRoutes::put(const Request &request, const Principal &caller)
 {
-    QStringList warnings;
-    return request.json()
-        .and_then([](const JsonDocument &body) { return readSilence(body.root()); })
-        .map([&](Silence silence) {
-            warnings = matcherWarnings(silence.matchers);
-            return silence;
-        })
-        .and_then([&](Silence silence) { return m_silences.put(caller, std::move(silence)); })
-        .map([&](const QString &id) {
-            return Response::json(jsonBody([&](JsonWriter &json) {
-                                      writeWarnings(json.beginObject().member("silenceID", id), warnings);
-                                      json.endObject();
-                                  }),
-                                  statusOfNewSilence(request));
-        });
+    const JsonDocument body = TRY(request.json());
+    Silence silence = TRY(readSilence(body.root()));
+    const auto warnings = matcherWarnings(silence.matchers);
+    const QString id = TRY(m_silences.put(caller, std::move(silence)));
+    const auto write = [&](JsonWriter &json) {
+        writeWarnings(json.beginObject().member("silenceID", id), warnings);
+        json.endObject();
+    };
+    return Response::json(jsonBody(write), statusOfNewSilence(request));
 }
 
 Result<Response> SilencesRoutes::get(const Request &request, const Principal &caller)

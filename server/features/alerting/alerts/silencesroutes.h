@@ -21,7 +21,7 @@ private:
     SilencesService &m_silences;
 };
 
-/// What the parameters `filter` of a request ask for, all together. Fails with InvalidInput that names the text.
+/// Combines all `filter` parameters of a request. Fails with InvalidInput that quotes the invalid text.
 [[nodiscard]] Result<std::vector<LabelMatcher>> filterOf(const Request &request);
 
 } // namespace mdash

@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// Silences by the rules of an Alertmanager. One that is tied to a rule needs the permission on that rule. One per worker.
+/// Manages silences with Alertmanager's semantics. A silence that is linked to a rule requires the permission on that rule. One per worker.
 class SilencesService
 {
 public:
@@ -15,23 +15,23 @@ public:
 
     struct Known
     {
-        std::vector<Silence> silences; // those that ended at most five days ago
+        std::vector<Silence> silences; // includes those that ended in the last five days
         qint64 now = 0;
     };
     [[nodiscard]] Result<Known> list(const Principal &caller);
-    /// What a list shows beside silences, by their ids.
+    /// Additional data for a list of silences, by silence id.
     struct Details
     {
         std::map<QString, AlertRule> rules;
         std::set<QString> writable;
     };
     [[nodiscard]] Result<Details> details(const Principal &caller, const std::vector<Silence> &silences);
-    /// Fails with NotFound "silence not found", and with Forbidden below @p least.
-    [[nodiscard]] Result<Known> find(const Principal &caller, const QString &id, Right least = Right::View);
-    /// Makes a silence, or changes the one whose id @p wanted has. What has been silenced already stays true: with other matchers or
-    /// another begin the old one ends and a new one is made. Answers the id.
+    /// Fails with NotFound "silence not found", or with Forbidden if the caller lacks @p minPermission.
+    [[nodiscard]] Result<Known> find(const Principal &caller, const QString &id, Right minPermission = Right::View);
+    /// Creates a silence, or updates the one with the id of @p wanted, and returns the id. The past is never rewritten: if the matchers or
+    /// the start change, the old silence expires and a new one is created.
     Result<QString> put(const Principal &caller, Silence wanted);
-    /// Ends it now. Fails with NotFound.
+    /// Expires the silence now. Fails with NotFound.
     Result<void> expire(const Principal &caller, const QString &id);
 
 private:

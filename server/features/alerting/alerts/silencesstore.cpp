@@ -1,7 +1,9 @@
 #include "features/alerting/alerts/silencesstore.h"
 
 #include "api/describedjson.h"
+#include "base/try.h"
 #include "features/alerting/states/alertvalues.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -16,17 +18,22 @@ inline constexpr auto members<Acknowledgement> =
 
 namespace {
 
-const QString selectSilence =
-    u"SELECT id, matchers, starts_at, ends_at, updated_at, created_by, comment, acknowledgement FROM alert_silence WHERE org_id = ?"_s;
+constexpr Columns silenceColumns({"id", "matchers", "starts_at", "ends_at", "updated_at", "created_by", "comment", "acknowledgement"});
+const QString selectSilence = silenceColumns.select(u"FROM alert_silence WHERE org_id = ?"_s);
 
 Silence readSilence(const Row &row)
 {
-    Silence silence{row.text(0), {}, row.integer(2), row.integer(3), row.integer(4), row.text(5), row.text(6)};
-    const auto document = JsonDocument::parse(row.utf8(1));
+    Silence silence{.id = row.text(silenceColumns["id"]),
+                    .startsAt = row.integer(silenceColumns["starts_at"]),
+                    .endsAt = row.integer(silenceColumns["ends_at"]),
+                    .updatedAt = row.integer(silenceColumns["updated_at"]),
+                    .createdBy = row.text(silenceColumns["created_by"]),
+                    .comment = row.text(silenceColumns["comment"])};
+    const auto document = JsonDocument::parse(row.utf8(silenceColumns["matchers"]));
     if (auto matchers = document.and_then([](const JsonDocument &json) { return readMatchers(json.root(), ReadFrom::Storage); }))
         silence.matchers = *std::move(matchers);
-    if (!row.isNull(7))
-        silence.acknowledgement = readAnswer<Acknowledgement>(row.utf8(7)).value_or(Acknowledgement());
+    if (!row.isNull(silenceColumns["acknowledgement"]))
+        silence.acknowledgement = readResponse<Acknowledgement>(row.utf8(silenceColumns["acknowledgement"])).value_or(Acknowledgement());
     return silence;
 }
 
@@ -38,13 +45,13 @@ bool isWorseThanAcknowledged(const Acknowledgement &acknowledged, const AlertIns
            (value->second < acknowledged.lowest.value_or(value->second) || value->second > acknowledged.highest.value_or(value->second));
 }
 
-/// True if that changes @p silence.
-bool followInstance(Silence &silence, Acknowledgement &acknowledged, const AlertInstance &instance, qint64 now, bool isMissingWell)
+/// Returns true if @p silence was changed.
+bool updateForInstance(Silence &silence, Acknowledgement &acknowledged, const AlertInstance &instance, qint64 now, bool isMissingWell)
 {
     const qint64 before = silence.endsAt;
     if (instance.isFiring()) {
         acknowledged.hasWorsened = isWorseThanAcknowledged(acknowledged, instance);
-        silence.endsAt = acknowledged.hasWorsened ? now : silence.startsAt + Acknowledgement::longest;
+        silence.endsAt = acknowledged.hasWorsened ? now : silence.startsAt + Acknowledgement::maxLength;
     } else {
         const bool isGone = instance.state == AlertState::Pending || instance.reason == "Paused" || instance.reason == "Error" ||
                             (instance.reason == "MissingSeries" && !isMissingWell);
@@ -78,7 +85,7 @@ Result<std::vector<Silence>> SilencesStore::forFlush(OrgId orgId, qint64 now)
                   {orgId, now - week, now, now});
 }
 
-Result<void> SilencesStore::followAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
+Result<void> SilencesStore::updateAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
                                                bool isMissingWell)
 {
     if (changed.empty())
@@ -86,16 +93,13 @@ Result<void> SilencesStore::followAcknowledged(OrgId orgId, const QString &ruleU
     auto silences = select(u" AND ends_at > SCANNOW AND acknowledged_rule = ? {forupdate}"_s, {orgId, ruleUid});
     if (!silences || silences->empty())
         return silences.map([](const auto &) {});
-    const auto time = now();
-    if (!time)
-        return tl::unexpected(time.error());
+    const auto time = TRY(now());
     for (Silence &silence : *silences) {
         const auto instance = std::ranges::find_if(changed, [&](const AlertInstance *each) { return silence.covers(*each); });
         if (instance == changed.end() || !silence.acknowledgement ||
-            !followInstance(silence, *silence.acknowledgement, **instance, *time, isMissingWell))
+            !updateForInstance(silence, *silence.acknowledgement, **instance, time, isMissingWell))
             continue;
-        if (auto stored = put(orgId, silence); !stored)
-            return stored;
+        TRY(put(orgId, silence));
     }
     return {};
 }
@@ -107,31 +111,29 @@ Result<std::optional<Silence>> SilencesStore::find(OrgId orgId, const QString &i
 
 Result<void> SilencesStore::put(OrgId orgId, const Silence &silence)
 {
-    const SqlValues values{SqlValue::text(matchersJson(storedMatchers(silence.matchers))),
-                           silence.startsAt,
-                           silence.endsAt,
-                           silence.createdBy,
-                           silence.comment,
-                           silence.acknowledgement ? silence.acknowledgement->ruleUid : QString(),
-                           silence.acknowledgement ? SqlValue::text(jsonOf(*silence.acknowledgement)) : SqlValue(std::nullopt),
-                           silence.id,
-                           orgId};
-    const auto updated =
-        m_database.execute(u"UPDATE alert_silence SET matchers = ?, starts_at = ?, ends_at = ?, created_by = ?, comment = ?,"
-                           " acknowledged_rule = ?, acknowledgement = ?, updated_at = DBNOW WHERE id = ? AND org_id = ?"_s,
-                           values);
-    if (!updated || *updated > 0)
-        return updated.map([](qint64) {});
-    return m_database
-        .execute(u"INSERT INTO alert_silence (matchers, starts_at, ends_at, created_by, comment, acknowledged_rule, acknowledgement,"
-                 " id, org_id, updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, DBNOW)"_s,
-                 values)
-        .map([](qint64) {});
+    const ColumnValues changes{
+        {"matchers", SqlValue::text(matchersJson(storedMatchers(silence.matchers)))},
+        {"starts_at", silence.startsAt},
+        {"ends_at", silence.endsAt},
+        {"created_by", silence.createdBy},
+        {"comment", silence.comment},
+        {"acknowledged_rule", silence.acknowledgement ? silence.acknowledgement->ruleUid : QString()},
+        {"acknowledgement", silence.acknowledgement ? SqlValue::text(jsonOf(*silence.acknowledgement)) : SqlValue(std::nullopt)},
+        {"updated_at", SqlExpression("DBNOW")},
+    };
+    const qint64 updated =
+        TRY(m_database.execute(changes.update(u"alert_silence"_s, u"id = ? AND org_id = ?"_s), changes.values({silence.id, orgId})));
+    if (updated > 0)
+        return {};
+    const ColumnValues row = changes.with({{"id", silence.id}, {"org_id", orgId}});
+    TRY(m_database.execute(row.insertInto(u"alert_silence"_s), row.values()));
+    return {};
 }
 
 Result<void> SilencesStore::removeOld(OrgId orgId, qint64 endedBefore)
 {
-    return m_database.execute(u"DELETE FROM alert_silence WHERE org_id = ? AND ends_at < ?"_s, {orgId, endedBefore}).map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM alert_silence WHERE org_id = ? AND ends_at < ?"_s, {orgId, endedBefore}));
+    return {};
 }
 
 } // namespace mdash

@@ -5,27 +5,26 @@
 
 namespace mdash {
 
-/// Rows of alert_silence. Nobody is told when one changes: each flush reads what holds.
+/// Rows of alert_silence. Changes publish no event, because each flush reads the active silences.
 class SilencesStore
 {
 public:
     explicit SilencesStore(Database &database) : m_database(database) {}
 
-    /// The database's time, by which silences begin and end.
+    /// The database time, which determines when silences start and end.
     [[nodiscard]] Result<qint64> now();
-    /// Those that end after @p endingAfter, newest end first.
+    /// Silences that end after @p endingAfter, latest end first.
     [[nodiscard]] Result<std::vector<Silence>> list(OrgId orgId, qint64 endingAfter);
     [[nodiscard]] Result<std::optional<Silence>> find(OrgId orgId, const QString &id);
-    /// Those that hold at @p now, and acknowledgements of the week before, which later messages name.
+    /// Silences that are active at @p now, and the acknowledgements of the past week, which later notifications mention.
     [[nodiscard]] Result<std::vector<Silence>> forFlush(OrgId orgId, qint64 now);
-    /// Ends the acknowledgements of @p changed instances of a rule that have resolved or got worse; lets those run out whose instance is
-    /// gone.
-    /// @p isMissingWell: the rule says by leaving a series out that it has resolved.
-    Result<void> followAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
+    /// Ends the acknowledgements of @p changed instances that have resolved or got worse. Those whose instance is gone are left to expire.
+    /// @p isMissingNormal means that a missing series counts as resolved.
+    Result<void> updateAcknowledged(OrgId orgId, const QString &ruleUid, const std::vector<const AlertInstance *> &changed,
                                     bool isMissingWell);
     /// Inserts or replaces it; updatedAt is the database's time.
     Result<void> put(OrgId orgId, const Silence &silence);
-    /// Forgets what ended before @p endedBefore.
+    /// Deletes silences that ended before @p endedBefore.
     Result<void> removeOld(OrgId orgId, qint64 endedBefore);
 
 private:

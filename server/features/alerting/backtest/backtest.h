@@ -1,36 +1,37 @@
 #pragma once
 
-#include "api/alertrehearsal.h"
+#include "api/alertbacktest.h"
 #include "features/alerting/alerts/alertstatesservice.h"
 #include "features/alerting/history/alerthistorystore.h"
-#include "features/queries/queryservice.h"
+#include "features/datasources/queries/queryservice.h"
 
 namespace mdash {
 
-/// All that a rehearsal needs of the database. Plain value.
-struct RehearsalPlan
+/// Everything that a backtest needs from the database. A plain value.
+struct BacktestPlan
 {
-    static constexpr qint64 longestWindow = 7 * 86'400'000LL, mostQueries = 200, mostChanges = 200'000;
+    static constexpr qint64 maxWindow = 7 * 86'400'000LL, maxQueries = 200, maxChanges = 200'000;
 
     struct EditedRule
     {
         std::optional<AlertRule> stored;
         AlertRule edited;
-        bool isEvaluated = true; // false: it asks what it asked, so its history says what it found
+        bool isEvaluated = true; // false: its queries are unchanged, so its history supplies the results
     };
 
-    PastAlerting past; // where the window begins
+    PastAlerting past; // state at the start of the window
     qint64 to = 0;
-    std::vector<PastInstance> history; // of the window
+    std::vector<PastInstance> history; // within the window
     NotificationConfig before, after;
-    std::vector<EditedRule> rules; // none: all are concerned
-    std::map<std::string, DataSourceRegistry::Settings> sources; // that the evaluated ones ask, by uid
+    std::vector<EditedRule> rules; // empty: all rules are affected
+    std::map<std::string, DataSourceRegistry::Settings> sources; // queried by the evaluated rules, by UID
     ReadableAlerts readable;
     std::string rootUrl;
 };
 
-/// The messages of the window without the edit and with it. Keeps its thread, also while sources think, until @p mayGoOn fails.
-[[nodiscard]] Result<RehearsalReport> rehearse(const RehearsalPlan &plan, const QueryBackends &backends,
-                                               const std::function<Result<void>()> &mayGoOn);
+/// Computes the notifications in the window with and without the edit. Blocks its thread, also while waiting for data sources. Aborts when
+/// @p shouldContinue fails.
+[[nodiscard]] Result<BacktestReport> runBacktest(const BacktestPlan &plan, const QueryBackends &backends,
+                                                 const std::function<Result<void>()> &shouldContinue);
 
 } // namespace mdash

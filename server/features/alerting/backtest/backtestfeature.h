@@ -1,26 +1,26 @@
 #pragma once
 
-#include "features/alerting/rehearsal/previewroutes.h"
-#include "features/queries/queriesfeature.h"
+#include "features/alerting/backtest/previewroutes.h"
+#include "features/datasources/queries/queriesfeature.h"
 
 #include <future>
 #include <list>
 
 namespace mdash {
 
-struct RehearsalPlan;
+struct BacktestPlan;
 
-/// Runs rehearsals on threads of their own, so that they keep no worker from requests. Thread-safe.
-class RehearsalNode
+/// Runs backtests on dedicated threads, so that they do not block request workers. Thread-safe.
+class BacktestNode final : public NodePart
 {
 public:
-    using Needs = Uses<QueriesNode>;
-    RehearsalNode(NodeBase &node, Needs needs) : m_node(node), m_queries(needs.get<QueriesNode>()) {}
-    ~RehearsalNode() { stop(); }
-    void stop();
+    using Dependencies = Uses<QueriesNode>;
+    BacktestNode(NodeBase &node, Dependencies deps) : m_node(node), m_queries(deps.get<QueriesNode>()) {}
+    ~BacktestNode() override { stop(); }
+    void stop() override;
 
-    /// Fails with TooManyRequests while others run. @p isUnwanted may be null.
-    [[nodiscard]] Reply run(std::shared_ptr<const RehearsalPlan> plan, std::shared_ptr<const std::atomic<bool>> isUnwanted);
+    /// Fails with TooManyRequests while other backtests are running. @p isCancelled may be null.
+    [[nodiscard]] Reply run(std::shared_ptr<const BacktestPlan> plan, std::shared_ptr<const std::atomic<bool>> isUnwanted);
 
 private:
     NodeBase &m_node;
@@ -30,22 +30,22 @@ private:
     std::list<std::future<void>> m_running;
 };
 
-class RehearsalWorker
+class BacktestWorker final : public WorkerPart
 {
 public:
-    using Needs = Uses<RehearsalNode, AlertingWorker, QueriesWorker>;
-    RehearsalWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<BacktestNode, AlertingWorker, QueriesWorker>;
+    BacktestWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
 
 private:
-    Reply rehearse(const Request &request, const Principal &caller);
-    Result<void> readWindow(RehearsalPlan &plan, const JsonValue &body, OrgId orgId);
-    Result<void> readRule(RehearsalPlan &plan, const JsonValue &body, const Principal &caller);
-    Result<void> findSources(RehearsalPlan &plan, OrgId orgId);
+    Reply runBacktest(const Request &request, const Principal &caller);
+    Result<void> readWindow(BacktestPlan &plan, const JsonValue &body, OrgId orgId);
+    Result<void> readRule(BacktestPlan &plan, const JsonValue &body, const Principal &caller);
+    Result<void> findSources(BacktestPlan &plan, OrgId orgId);
 
     Database &m_database;
     const std::string m_rootUrl;
-    RehearsalNode &m_node;
+    BacktestNode &m_node;
     AlertingWorker &m_alerting;
     QueryService &m_queries;
     PreviewRoutes m_previews;

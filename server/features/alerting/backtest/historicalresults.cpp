@@ -1,10 +1,11 @@
-#include "features/alerting/rehearsal/pastanswers.h"
+#include "features/alerting/backtest/historicalresults.h"
 
 #include "api/bodyreader.h"
 #include "base/json.h"
 #include "base/queryinterval.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/queries/prometheus/promtarget.h"
+#include "features/datasources/queries/prometheus/promtarget.h"
 
 #include <numeric>
 
@@ -14,7 +15,7 @@ namespace mdash {
 
 namespace {
 
-constexpr qint64 pointsOfStretch = 10'000; // a series; Prometheus refuses 11,000
+constexpr qint64 pointsOfChunk = 10'000; // per series; Prometheus rejects 11,000
 
 /// The rows with a time from @p from to @p to.
 std::vector<std::size_t> rowsBetween(const std::vector<std::int64_t> &times, qint64 from, qint64 to)
@@ -40,34 +41,35 @@ void sortRowsByTime(Frame &frame)
 
 } // namespace
 
-PastAnswers::PastAnswers(DataQuery query, const DataSourceSettings &source, const AlertGrid &grid, qint64 lastTick)
-    : m_query(std::move(query)), m_grid(grid), m_lastTick(lastTick), m_stretched(m_query), m_step(m_query.interval.count())
+HistoricalResults::HistoricalResults(DataQuery query, const DataSourceSettings &source, const EvaluationSchedule &schedule,
+                                     TimePoint lastTick)
+    : m_query(std::move(query)), m_schedule(schedule), m_lastTick(lastTick), m_chunked(m_query), m_step(m_query.interval.count())
 {
     if (source.type == "prometheus" || source.type == "victoriametrics-metrics-datasource")
         planPrometheus(source);
     else if (source.type == "loki")
         planLoki();
     if (m_isInstant)
-        m_stretched.range.from = m_stretched.range.to;
-    m_stretched.maxDataPoints = 10 * pointsOfStretch;
-    qint64 length = m_step * pointsOfStretch;
-    while (length > m_step && safeInterval({TimePoint(), TimePoint(Millis(length))}).count() > m_step) // it would be made coarser
+        m_chunked.range.from = m_chunked.range.to;
+    m_chunked.maxDataPoints = 10 * pointsOfChunk;
+    qint64 length = m_step * pointsOfChunk;
+    while (length > m_step && safeInterval({TimePoint(), TimePoint(Millis(length))}).count() > m_step) // the step would be increased
         length -= length / 4 + 1;
-    m_ticksOfStretch = std::max<qint64>(1, (length - m_stretched.range.length().count()) / m_grid.interval);
+    m_ticksOfChunk = std::max<qint64>(1, (length - m_chunked.range.length().count()) / m_schedule.interval.count());
 }
 
-/// An instant query at each tick is a range query whose steps are the ticks.
-void PastAnswers::planPrometheus(const DataSourceSettings &source)
+/// Replaces an instant query at each tick with a range query whose steps are the ticks.
+void HistoricalResults::planPrometheus(const DataSourceSettings &source)
 {
-    const auto target = readPromTarget(askedAt(m_query, m_lastTick), readPromOptions(source));
+    const auto target = readPromTarget(queryAt(m_query, m_lastTick), readPromOptions(source));
     if (!target)
         return;
     m_isInstant = !target->range;
     m_isExact = true;
-    m_step = m_isInstant ? m_grid.interval : target->step.count();
+    m_step = m_isInstant ? m_schedule.interval.count() : target->step.count();
     const qint64 phase = m_isInstant ? target->instantTime.time_since_epoch().count() % m_step : 0;
-    m_stretched.model.clear();
-    JsonWriter(m_stretched.model)
+    m_chunked.model.clear();
+    JsonWriter(m_chunked.model)
         .beginObject()
         .member("expr", target->expr)
         .member("interval", std::to_string(m_step) + "ms")
@@ -75,32 +77,33 @@ void PastAnswers::planPrometheus(const DataSourceSettings &source)
         .endObject();
 }
 
-void PastAnswers::planLoki()
+void HistoricalResults::planLoki()
 {
     const auto document = JsonDocument::parse(m_query.model);
     const JsonValue model = document ? document->root() : JsonValue();
     const Millis step = std::max(parseMinInterval(model["step"].string()).value_or(m_query.interval), safeInterval(m_query.range));
     m_isInstant = m_query.queryType == "instant" || asBoolean(model["instant"]).value_or(false);
-    m_step = m_isInstant ? m_grid.interval : step.count();
-    m_stretched.queryType.clear();
-    m_stretched.model.clear();
-    JsonWriter(m_stretched.model)
+    m_step = m_isInstant ? m_schedule.interval.count() : step.count();
+    m_chunked.queryType.clear();
+    m_chunked.model.clear();
+    JsonWriter(m_chunked.model)
         .beginObject()
         .member("expr", replacePromMacros(model["expr"].string(), m_query.range, step, step))
         .member("step", std::to_string(m_step) + "ms")
         .endObject();
 }
 
-DataQuery PastAnswers::stretchFrom(qint64 tick) const
+DataQuery HistoricalResults::chunkFrom(TimePoint tick) const
 {
-    DataQuery query = askedAt(m_ticksOfStretch == 1 ? m_query : m_stretched, tick);
-    query.range.to += Millis(m_heldTo - tick);
+    DataQuery query = queryAt(m_ticksOfChunk == 1 ? m_query : m_chunked, tick);
+    query.range.to += m_heldTo - tick;
     return query;
 }
 
-Result<Frames> PastAnswers::cut(qint64 tick) const
+Result<Frames> HistoricalResults::cut(TimePoint tick) const
 {
-    const qint64 to = tick + m_query.range.to.time_since_epoch().count(), begin = tick + m_query.range.from.time_since_epoch().count();
+    const qint64 to = epochMillisOf(tick + m_query.range.to.time_since_epoch()),
+                 begin = epochMillisOf(tick + m_query.range.from.time_since_epoch());
     const qint64 from = m_isInstant ? to - m_step + 1 : begin / m_step * m_step;
     Frames frames;
     for (const Frame &whole : m_held.frames) {
@@ -108,9 +111,10 @@ Result<Frames> PastAnswers::cut(qint64 tick) const
             continue;
         const auto time = std::ranges::find(whole.fields, FieldType::Time, &Field::type);
         if (time == whole.fields.end())
-            return fail(
-                ErrorCode::Unprocessable,
-                u"query %1 gives no times, so it is asked for each evaluation: choose a shorter time"_s.arg(fromUtf8(m_query.refId)));
+            return fail(ErrorCode::Unprocessable,
+                        userText("backtest.queryWithoutTimes",
+                                 u"query %1 returns no timestamps, so it must run once for each evaluation: choose a shorter time range"_s,
+                                 m_query.refId));
         const std::vector<std::size_t> rows = rowsBetween(time->values.times(), from, to);
         if (rows.empty())
             continue;
@@ -122,24 +126,22 @@ Result<Frames> PastAnswers::cut(qint64 tick) const
     return frames;
 }
 
-Result<QueryResult> PastAnswers::at(qint64 tick, const Ask &ask)
+Result<QueryResult> HistoricalResults::at(TimePoint tick, const RunQuery &runQuery)
 {
     while (tick > m_heldTo) {
-        m_heldTo = std::min(m_lastTick, tick + (m_ticksOfStretch - 1) * m_grid.interval);
+        m_heldTo = std::min<TimePoint>(m_lastTick, tick + (m_ticksOfChunk - 1) * m_schedule.interval);
         m_held = {};
-        auto answer = ask(stretchFrom(tick));
-        if (!answer)
-            return answer;
-        if (answer->error && answer->error->code == ErrorCode::TooLarge && m_ticksOfStretch > 1) { // many series
-            m_ticksOfStretch = std::max<qint64>(1, (m_heldTo - tick) / m_grid.interval / 8);
-            m_heldTo = 0;
-        } else if (answer->error) { // what fails now says nothing of what was
-            return fail(ErrorCode::Unprocessable, u"query %1: %2"_s.arg(fromUtf8(m_query.refId), answer->error->detail));
+        auto result = TRY(runQuery(chunkFrom(tick)));
+        if (result.error && result.error->code == ErrorCode::TooLarge && m_ticksOfChunk > 1) { // too many series
+            m_ticksOfChunk = std::max<qint64>(1, (m_heldTo - tick) / m_schedule.interval / 8);
+            m_heldTo = TimePoint();
+        } else if (result.error) { // a failure now does not mean that the query failed in the past
+            return fail(ErrorCode::Unprocessable, userText("backtest.queryFailed", u"query %1: %2"_s, m_query.refId, result.error->detail));
         }
-        m_held = *std::move(answer);
+        m_held = std::move(result);
         std::ranges::for_each(m_held.frames, sortRowsByTime);
     }
-    if (m_ticksOfStretch == 1)
+    if (m_ticksOfChunk == 1)
         return m_held;
     return cut(tick).map([](Frames frames) { return QueryResult{std::move(frames), {}, {}}; });
 }

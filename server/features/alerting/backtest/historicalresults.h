@@ -4,38 +4,39 @@
 
 namespace mdash {
 
-/// What one query of a rule would have got at each tick of a window. Asks the source for long stretches and cuts them up; holds one.
-class PastAnswers
+/// The results that one query of a rule would have returned at each tick of a window. Fetches long chunks from the data source and slices
+/// them. Keeps one chunk in memory.
+class HistoricalResults
 {
 public:
-    using Ask = std::function<Result<QueryResult>(const DataQuery &)>; // fails when the rehearsal has to end
+    using RunQuery = std::function<Result<QueryResult>(const DataQuery &)>; // fails if the backtest must stop
 
-    /// @p query has its range relative to a tick.
-    PastAnswers(DataQuery query, const DataSourceSettings &source, const AlertGrid &grid, qint64 lastTick);
+    /// The time range of @p query is relative to a tick.
+    HistoricalResults(DataQuery query, const DataSourceSettings &source, const EvaluationSchedule &schedule, TimePoint lastTick);
 
-    /// How many ticks one question to the source serves.
-    [[nodiscard]] qint64 ticksOfStretch() const { return m_ticksOfStretch; }
-    /// Whether cutting gives what the source would have answered.
-    [[nodiscard]] bool isExact() const { return m_isExact || m_ticksOfStretch == 1; }
-    /// Asks as evaluation does from now on.
-    void askEachTick() { m_ticksOfStretch = 1; }
+    /// The number of ticks that one request to the data source covers.
+    [[nodiscard]] qint64 ticksOfChunk() const { return m_ticksOfChunk; }
+    /// Whether a slice equals the response that the data source would have returned.
+    [[nodiscard]] bool isExact() const { return m_isExact || m_ticksOfChunk == 1; }
+    /// From now on, sends one query per tick, as evaluation does.
+    void queryEachTick() { m_ticksOfChunk = 1; }
 
-    /// Ticks do not fall from call to call.
-    [[nodiscard]] Result<QueryResult> at(qint64 tick, const Ask &ask);
+    /// @p tick must not decrease between calls.
+    [[nodiscard]] Result<QueryResult> at(TimePoint tick, const RunQuery &runQuery);
 
 private:
     void planPrometheus(const DataSourceSettings &source);
     void planLoki();
-    [[nodiscard]] DataQuery stretchFrom(qint64 tick) const;
-    [[nodiscard]] Result<Frames> cut(qint64 tick) const;
+    [[nodiscard]] DataQuery chunkFrom(TimePoint tick) const;
+    [[nodiscard]] Result<Frames> cut(TimePoint tick) const;
 
     const DataQuery m_query;
-    const AlertGrid m_grid;
-    const qint64 m_lastTick;
-    DataQuery m_stretched; // asks for a range, at the distance of points that m_query gets
-    qint64 m_step = 1'000, m_ticksOfStretch = 1; // ms
+    const EvaluationSchedule m_schedule;
+    const TimePoint m_lastTick;
+    DataQuery m_chunked; // a range query with the same step as m_query
+    qint64 m_step = 1'000, m_ticksOfChunk = 1; // ms
     bool m_isInstant = false, m_isExact = false;
-    qint64 m_heldTo = 0; // last tick that m_held serves
+    TimePoint m_heldTo{}; // last tick that the current chunk covers
     QueryResult m_held;
 };
 

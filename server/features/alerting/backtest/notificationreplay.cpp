@@ -1,4 +1,6 @@
-#include "features/alerting/rehearsal/messagereplay.h"
+#include "features/alerting/backtest/notificationreplay.h"
+
+#include "base/try.h"
 
 #include <set>
 
@@ -14,39 +16,40 @@ public:
         : m_config(config), m_past(past), m_listener(listener)
     {
         std::set<std::pair<std::string, QString>> seen;
-        for (const PastMessage &message : past.messages) {
-            if (message.state == MessageState::Superseded || !seen.emplace(message.groupId, message.integrationUid).second)
+        for (const PastNotification &message : past.messages) {
+            if (message.state == NotificationState::Superseded || !seen.emplace(message.groupId, message.integrationUid).second)
                 continue;
             m_lastOfGroup.try_emplace(message.groupId, &message);
-            for (const auto &entry : message.tells.entries())
-                m_heldSince.try_emplace({entry.first, message.integrationUid}, message.decidedAt);
+            for (const auto &entry : message.notifiedSet.entries())
+                m_heldSince.try_emplace({entry.first, message.integrationUid}, fromEpochMillis(message.decidedAt));
         }
     }
 
     void follow(const ReplayedChange &change);
     void apply(const ReplayedChange &change);
-    Result<void> flushBefore(qint64 instant);
+    Result<void> flushBefore(TimePoint timestamp);
 
 private:
     struct Group
     {
         AlertGroupKey key;
         std::map<quint64, AlertInstance> members;
-        std::map<QString, ToldIntegration> told;
-        qint64 gridFrom = 0, dueAt = neverFlushed;
+        std::map<QString, NotificationLogEntry> logEntries;
+        TimePoint scheduleOrigin{}, dueAt = neverFlushed;
     };
 
-    bool recall(Group &group, quint64 instance);
-    void schedule(Group &group, qint64 instant);
+    bool restoreState(Group &group, quint64 instance);
+    void schedule(Group &group, TimePoint timestamp);
     void flush(Group &group);
 
     const NotificationConfig &m_config;
     const PastAlerting &m_past;
     const ReplayListener &m_listener;
-    std::map<std::string, const PastMessage *> m_lastOfGroup;
-    std::map<std::pair<quint64, QString>, qint64> m_heldSince; // by instance and integration, before the replay
+    const TimePoint m_start = fromEpochMillis(m_past.at);
+    std::map<std::string, const PastNotification *> m_lastOfGroup;
+    std::map<std::pair<quint64, QString>, TimePoint> m_heldSince; // by instance and integration, before the replay
     std::map<std::string, Group> m_groups;
-    std::set<std::pair<qint64, std::string>> m_due;
+    std::set<std::pair<TimePoint, std::string>> m_due;
     std::map<quint64, Labels> m_inhibiting;
 };
 
@@ -57,42 +60,44 @@ void GroupReplay::follow(const ReplayedChange &change)
         const auto last = m_lastOfGroup.find(key.groupId);
         if (!isNew || last == m_lastOfGroup.end())
             continue;
-        const PastMessage &message = *last->second;
-        group->second.gridFrom = message.gridFrom > 0 ? message.gridFrom : message.decidedAt;
-        if (!message.tells.isEmpty() || nextSlot(*key.route, group->second.gridFrom, message.decidedAt) > m_past.at) // it was not idle
-            schedule(group->second, nextSlot(*key.route, group->second.gridFrom, m_past.at));
+        const PastNotification &message = *last->second;
+        group->second.scheduleOrigin = fromEpochMillis(message.scheduleOrigin > 0 ? message.scheduleOrigin : message.decidedAt);
+        // the group was not idle
+        if (!message.notifiedSet.isEmpty() ||
+            nextFlushTime(*key.route, group->second.scheduleOrigin, fromEpochMillis(message.decidedAt)) > m_start)
+            schedule(group->second, nextFlushTime(*key.route, group->second.scheduleOrigin, m_start));
     }
 }
 
-/// True if an integration of @p group held @p instance as firing when the replay begins.
-bool GroupReplay::recall(Group &group, quint64 instance)
+/// Returns true if an integration of @p group had @p instance as firing at the start of the replay.
+bool GroupReplay::restoreState(Group &group, quint64 instance)
 {
     bool isHeld = false;
     for (const Recipient &each : recipientsOf(m_config, group.key.route->receiver)) {
         const auto since = m_heldSince.find({instance, each.integration.uid});
         if (since == m_heldSince.end())
             continue;
-        ToldIntegration &told = group.told[each.integration.uid];
-        told.integrationUid = each.integration.uid;
-        told.told.add(instance, true);
-        told.toldAt = std::max(told.toldAt, since->second);
+        NotificationLogEntry &logEntry = group.logEntries[each.integration.uid];
+        logEntry.integrationUid = each.integration.uid;
+        logEntry.notified.add(instance, true);
+        logEntry.notifiedAt = std::max(logEntry.notifiedAt, since->second);
         isHeld = true;
     }
     return isHeld;
 }
 
-void GroupReplay::schedule(Group &group, qint64 instant)
+void GroupReplay::schedule(Group &group, TimePoint timestamp)
 {
     m_due.erase({group.dueAt, group.key.groupId});
-    group.dueAt = instant;
-    if (instant != neverFlushed)
-        m_due.emplace(instant, group.key.groupId);
+    group.dueAt = timestamp;
+    if (timestamp != neverFlushed)
+        m_due.emplace(timestamp, group.key.groupId);
 }
 
 void GroupReplay::apply(const ReplayedChange &change)
 {
     const AlertInstance &instance = change.instance;
-    const quint64 hash = toldHashOf(instance);
+    const quint64 hash = instanceHashOf(instance);
     m_inhibiting.erase(hash);
     if (Labels labels = withRuleUid(instance.labels, instance.ruleUid); instance.isFiring() && mayInhibit(m_config, labels))
         m_inhibiting.emplace(hash, std::move(labels));
@@ -101,56 +106,58 @@ void GroupReplay::apply(const ReplayedChange &change)
         if (found == m_groups.end())
             continue;
         Group &group = found->second;
-        const bool wasHeld = instance.since <= m_past.at && (instance.isFiring() || group.dueAt != neverFlushed) && recall(group, hash);
+        const bool wasHeld = instance.since <= m_start && (instance.isFiring() || group.dueAt != neverFlushed) && restoreState(group, hash);
         if (!instance.isFiring() && !wasHeld && !group.members.contains(hash))
             continue;
         group.members.insert_or_assign(hash, instance);
         if (group.dueAt == neverFlushed)
-            group.gridFrom = instance.since + key.route->groupWait.count();
-        schedule(group, std::min(group.dueAt, nextSlot(*key.route, group.gridFrom, std::max(instance.since - 1, m_past.at))));
+            group.scheduleOrigin = instance.since + key.route->groupWait;
+        schedule(group,
+                 std::min(group.dueAt, nextFlushTime(*key.route, group.scheduleOrigin, std::max(instance.since - Millis(1), m_start))));
     }
 }
 
 void GroupReplay::flush(Group &group)
 {
     const NotificationRoute &route = *group.key.route;
-    FlushQuestion question{.config = m_config, .route = route, .gridFrom = group.gridFrom, .instant = group.dueAt};
+    FlushInput input{.config = m_config, .route = route, .scheduleOrigin = group.scheduleOrigin, .now = group.dueAt};
     for (const auto &[hash, instance] : group.members)
-        question.instances.push_back(instance);
-    for (const auto &[uid, told] : group.told)
-        question.told.push_back(told);
+        input.instances.push_back(instance);
+    for (const auto &[uid, logEntry] : group.logEntries)
+        input.logEntries.push_back(logEntry);
     for (const auto &[hash, labels] : m_inhibiting)
-        question.firingLabels.push_back(labels);
-    question.takeSilences(m_past.silences);
-    const FlushAnswer answer = decide(question);
-    qint64 quietTo = question.instant + route.repeatInterval.count(); // slots at which nothing can be said are left out
-    for (const IntegrationFlush &each : answer.integrations) {
-        ToldIntegration &told = group.told[each.integrationUid];
-        told.integrationUid = each.integrationUid;
+        input.firingLabels.push_back(labels);
+    input.setSilences(m_past.silences);
+    const FlushPlan plan = decide(input);
+    TimePoint quietTo = input.now + route.repeatInterval; // skips flushes that cannot produce a notification
+    for (const IntegrationFlush &each : plan.integrations) {
+        NotificationLogEntry &logEntry = group.logEntries[each.integrationUid];
+        logEntry.integrationUid = each.integrationUid;
         if (each.message) {
-            m_listener.onMessage(group.key, question, each);
-            told.told = each.message->tells;
-            told.toldAt = question.instant;
-        } else if (each.told) {
-            told.told = *each.told;
+            m_listener.onMessage(group.key, input, each);
+            logEntry.notified = each.message->notifiedSet;
+            logEntry.notifiedAt = input.now;
+        } else if (each.notified) {
+            logEntry.notified = *each.notified;
         }
-        if (each.reason != FlushReason::StandsBy)
-            quietTo =
-                std::min(quietTo, each.reason == FlushReason::Unchanged ? told.toldAt + route.repeatInterval.count() - latestLook - 1 : 0);
+        if (each.reason != FlushReason::FallbackIdle)
+            quietTo = std::min(quietTo, each.reason == FlushReason::Unchanged
+                                            ? logEntry.notifiedAt + route.repeatInterval - maxFlushDelay - Millis(1)
+                                            : TimePoint());
     }
-    for (const std::size_t place : answer.settled)
-        group.members.erase(toldHashOf(question.instances[place]));
+    for (const std::size_t position : plan.removable)
+        group.members.erase(instanceHashOf(input.instances[position]));
     const bool mayWorsen = std::ranges::any_of(m_past.silences, [&](const Silence &each) {
-        return each.acknowledgement && each.acknowledgement->hasWorsened && each.endsAt > question.instant && each.endsAt <= quietTo;
+        const TimePoint endsAt = fromEpochMillis(each.endsAt);
+        return each.acknowledgement && each.acknowledgement->hasWorsened && endsAt > input.now && endsAt <= quietTo;
     });
-    schedule(group, std::max(answer.nextFlushAt, mayWorsen ? 0 : nextSlot(route, group.gridFrom, quietTo)));
+    schedule(group, std::max(plan.nextFlushAt, mayWorsen ? TimePoint() : nextFlushTime(route, group.scheduleOrigin, quietTo)));
 }
 
-Result<void> GroupReplay::flushBefore(qint64 instant)
+Result<void> GroupReplay::flushBefore(TimePoint timestamp)
 {
-    while (!m_due.empty() && m_due.begin()->first < instant) {
-        if (auto allowed = m_listener.mayGoOn(); !allowed)
-            return allowed;
+    while (!m_due.empty() && m_due.begin()->first < timestamp) {
+        TRY(m_listener.shouldContinue());
         flush(m_groups.at(m_due.begin()->second));
     }
     return {};
@@ -158,10 +165,10 @@ Result<void> GroupReplay::flushBefore(qint64 instant)
 
 } // namespace
 
-Result<void> replayMessages(const NotificationConfig &config, const PastAlerting &past, const std::vector<ReplayedChange> &changes,
-                            qint64 to, const ReplayListener &listener)
+Result<void> replayNotifications(const NotificationConfig &config, const PastAlerting &past, const std::vector<ReplayedChange> &changes,
+                                 qint64 to, const ReplayListener &listener)
 {
-    std::multimap<qint64, const ReplayedChange *> inOrder;
+    std::multimap<TimePoint, const ReplayedChange *> inOrder;
     GroupReplay replay(config, past, listener);
     for (const ReplayedChange &change : changes) {
         inOrder.emplace(change.instance.since, &change);
@@ -169,11 +176,10 @@ Result<void> replayMessages(const NotificationConfig &config, const PastAlerting
             replay.follow(change);
     }
     for (const auto &[tick, change] : inOrder) {
-        if (auto flushed = replay.flushBefore(tick); !flushed)
-            return flushed;
+        TRY(replay.flushBefore(tick));
         replay.apply(*change);
     }
-    return replay.flushBefore(to + 1);
+    return replay.flushBefore(fromEpochMillis(to + 1));
 }
 
 } // namespace mdash

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// An instance as it is from `instance.since` on.
+/// The state of an instance from `instance.since` onwards.
 struct ReplayedChange
 {
     AlertInstance instance;
@@ -14,16 +14,16 @@ struct ReplayedChange
 
 struct ReplayListener
 {
-    /// Groups that never have an instance of such a rule are not followed.
+    /// Only groups that ever contain an instance of such a rule are replayed.
     std::function<bool(const QString &ruleUid)> concerns;
-    std::function<void(const AlertGroupKey &, const FlushQuestion &, const IntegrationFlush &)> onMessage;
-    /// Asked before each flush: an error ends the replay.
-    std::function<Result<void>()> mayGoOn;
+    std::function<void(const AlertGroupKey &, const FlushInput &, const IntegrationFlush &)> onMessage;
+    /// Called before each flush. An error aborts the replay.
+    std::function<Result<void>()> shouldContinue;
 };
 
-/// Groups @p changes and calls decide() at each slot after `past.at` up to @p to, as the cluster would with receivers that take everything.
-/// Changes up to `past.at` say how things stood then, and `past.messages` who knew of it.
-Result<void> replayMessages(const NotificationConfig &config, const PastAlerting &past, const std::vector<ReplayedChange> &changes,
-                            qint64 to, const ReplayListener &listener);
+/// Groups @p changes and calls decide() at each flush time after `past.at` up to @p to, as the cluster would if every delivery succeeded.
+/// Changes up to `past.at` give the initial states, and `past.messages` gives what had been notified by then.
+Result<void> replayNotifications(const NotificationConfig &config, const PastAlerting &past, const std::vector<ReplayedChange> &changes,
+                                 qint64 to, const ReplayListener &listener);
 
 } // namespace mdash

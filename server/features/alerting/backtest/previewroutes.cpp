@@ -1,18 +1,19 @@
-#include "features/alerting/rehearsal/previewroutes.h"
+#include "features/alerting/backtest/previewroutes.h"
 
-#include "api/alertrehearsal.h"
+#include "api/alertbacktest.h"
 #include "api/describedjson.h"
 #include "api/framejson.h"
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "base/timestamp.h"
-#include "features/alerting/evaluation/alertprogress.h"
+#include "base/try.h"
+#include "features/alerting/evaluation/alertstateupdate.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/states/storabletext.h"
-#include "features/queries/queryjson.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/queryjson.h"
+#include "features/datasources/queries/resultmemory.h"
 #include "model/failurereason.h"
 
 using namespace Qt::StringLiterals;
@@ -24,22 +25,21 @@ namespace {
 /// Charges the preview and its JSON to @p memory.
 Result<RulePreview> rulePreviewOf(const PreparedRule &rule, const AlertOutcome &outcome, const MemoryCharge &memory, bool isServerAdmin)
 {
-    using enum AlertOutcome::Verdict;
-    if (const auto &trouble = outcome.trouble) {
-        const QString text = withFailureReason(QString::fromStdString(trouble->text), trouble->reason, isServerAdmin);
-        return RulePreview{trouble->isError ? "error" : "nodata", text.toStdString(), {}};
+    using enum AlertOutcome::Condition;
+    if (const auto &error = outcome.error) {
+        const UserText text = withFailureReason(error->text, error->reason, isServerAdmin);
+        return RulePreview{error->isError ? "error" : "nodata", text, {}};
     }
-    RulePreview preview{"ok", rule.note, {}};
+    RulePreview preview{"ok", fromUtf8(rule.note), {}};
     for (const AlertOutcome::Series &each : outcome.series) {
         preview.instances.push_back({each.labels, rule.annotationsFor(each.labels, each.values, each.replaced),
-                                     each.verdict == Alerting ? "Alerting"
-                                     : each.verdict == Normal ? "Normal"
-                                                              : "NoData",
+                                     each.condition == Alerting ? "Alerting"
+                                     : each.condition == Normal ? "Normal"
+                                                                : "NoData",
                                      writeAlertValues(each.values)});
         const PreviewedInstance &added = preview.instances.back();
         const std::size_t text = textBytesOf(added.labels) + textBytesOf(added.annotations) + added.value.size();
-        if (const auto room = memory.add(sizeOf(added.labels) + sizeOf(added.annotations) + 3 * text); !room)
-            return tl::unexpected(room.error());
+        TRY(memory.add(sizeOf(added.labels) + sizeOf(added.annotations) + 3 * text));
     }
     return preview;
 }
@@ -48,7 +48,7 @@ Result<RulePreview> rulePreviewOf(const PreparedRule &rule, const AlertOutcome &
 Result<std::string> previewedStates(RulePreview preview, const MemoryCharge &memory)
 {
     if (preview.instances.empty())
-        preview.instances.push_back({{}, {}, preview.health == "error" ? "Error" : "NoData", preview.error});
+        preview.instances.push_back({{}, {}, preview.health == "error" ? "Error" : "NoData", preview.error.toStdString()});
     std::map<std::string, std::vector<std::string>> labels;
     std::vector<std::string> states, infos;
     for (const PreviewedInstance &each : preview.instances) {
@@ -57,8 +57,8 @@ Result<std::string> previewedStates(RulePreview preview, const MemoryCharge &mem
                 continue;
             const auto [column, isNew] = labels.try_emplace(name, preview.instances.size());
             column->second[states.size()] = value;
-            if (const auto room = isNew ? memory.add(preview.instances.size() * (sizeof value + 8)) : Result<void>(); !room)
-                return tl::unexpected(room.error());
+            if (isNew)
+                TRY(memory.add(preview.instances.size() * (sizeof value + 8)));
         }
         states.push_back(each.state);
         infos.push_back(each.value);
@@ -74,7 +74,7 @@ Result<std::string> previewedStates(RulePreview preview, const MemoryCharge &mem
     });
 }
 
-/// As they would be posted to an Alertmanager.
+/// The alerts as they would be posted to an Alertmanager.
 std::string previewedAlerts(const RulePreview &preview, qint64 now)
 {
     return jsonBody([&](JsonWriter &json) {
@@ -93,7 +93,8 @@ Result<Response> resultsResponse(const QueryResults &results, bool isServerAdmin
         [&](const MemoryCharge &memory) { return chargedResponse(writeQueryResults(results, isServerAdmin), memory); });
 }
 
-/// The rule in the field's newer test request, `{rule: {labels, annotations, grafana_alert}, folderUid}`, as the provisioning API has one.
+/// Converts the rule in Grafana's newer test request, `{rule: {labels, annotations, grafana_alert}, folderUid}`, to the format of the
+/// provisioning API.
 std::string testedRulerRule(const JsonValue &body)
 {
     const JsonValue rule = body["rule"];
@@ -130,59 +131,47 @@ void PreviewRoutes::declare(Router &router)
 
 Result<AlertRule> PreviewRoutes::draft(const JsonValue &json, const Principal &caller)
 {
-    auto rule = readProvisionedRule(json);
-    if (!rule)
-        return rule;
-    rule->orgId = caller.orgId;
-    for (QString *name : {&rule->title, &rule->group}) {
+    auto rule = TRY(readProvisionedRule(json));
+    rule.orgId = caller.orgId;
+    for (QString *name : {&rule.title, &rule.group}) {
         if (name->isEmpty())
             *name = u"(unnamed)"_s;
     }
-    if (rule->condition.empty() && !rule->data.empty())
-        rule->condition = rule->data.back().refId;
-    if (!rule->folderUid.isEmpty()) {
-        const auto folder = m_alerting.folders.find(caller, rule->folderUid, Right::View);
-        if (!folder)
-            return tl::unexpected(folder.error());
-        rule->folderUid = folder->uid;
-        rule->folderTitle = folder->title;
-        rule->folderPath = folder->path;
+    if (rule.condition.empty() && !rule.data.empty())
+        rule.condition = rule.data.back().refId;
+    if (!rule.folderUid.isEmpty()) {
+        const auto folder = TRY(m_alerting.folders.find(caller, rule.folderUid, Right::View));
+        rule.folderUid = folder.uid;
+        rule.folderTitle = folder.title;
+        rule.folderPath = folder.path;
     }
-    const auto behaviour = m_alerting.folders.behaviour();
-    if (!behaviour)
-        return tl::unexpected(behaviour.error());
-    rule->behaviour = *behaviour;
-    return checkAlertRule(*rule).map([&] { return *std::move(rule); });
+    rule.behaviour = TRY(m_alerting.folders.behaviour());
+    return checkAlertRule(rule).map([&] { return std::move(rule); });
 }
 
 Reply PreviewRoutes::evaluate(const Request &request, const Principal &caller, Form form)
 {
-    auto body = request.json();
-    if (body && form == Form::States && body->root()["rule"]["grafana_alert"].isObject()) {
+    auto body = TRY(request.json());
+    if (form == Form::States && body.root()["rule"]["grafana_alert"].isObject()) {
         form = Form::Alerts;
-        body = JsonDocument::parse(testedRulerRule(body->root()));
+        body = TRY(JsonDocument::parse(testedRulerRule(body.root())));
     }
-    if (!body)
-        return Result<Response>(tl::unexpected(body.error()));
-    const JsonValue json = form == Form::Preview  ? body->root()["rule"]
-                           : form == Form::States ? body->root()["grafana_condition"]
-                                                  : body->root();
-    const auto drafted = draft(json, caller);
-    const auto tick = drafted.and_then([&](const auto &) { return m_alerting.silencesStore.now(); }).and_then([&](qint64 now) {
-        return alertInstantOf("now", json["now"].text().startsWith(u"0001") ? QString() : json["now"].text(), now, now);
-    });
-    if (!tick)
-        return Result<Response>(tl::unexpected(tick.error()));
+    const JsonValue json = form == Form::Preview  ? body.root()["rule"]
+                           : form == Form::States ? body.root()["grafana_condition"]
+                                                  : body.root();
+    const auto drafted = TRY(draft(json, caller));
+    const qint64 now = TRY(m_alerting.silencesStore.now());
+    const auto tick = TRY(alertInstantOf("now", json["now"].text().startsWith(u"0001") ? QString() : json["now"].text(), now, now));
     std::vector<DataQuery> queries;
-    for (const AlertQuery &each : drafted->data) {
-        DataQuery query = askedAt(dataQueryOf(each), *tick);
+    for (const AlertQuery &each : drafted.data) {
+        DataQuery query = queryAt(dataQueryOf(each), fromEpochMillis(tick));
         query.isUnwanted = request.isUnwanted;
-        query.isOfLegacyRule = drafted->behaviour == Behaviour::Legacy;
+        query.isOfLegacyRule = drafted.behaviour == Behaviour::Legacy;
         if (form == Form::Results || !isExpression(query))
             queries.push_back(std::move(query));
     }
     return thenOn(m_executor, m_queries.run(caller.orgId, std::move(queries)),
-                  [rule = *drafted, form, now = *tick, isServerAdmin = caller.isServerAdmin](const QueryResults &results) {
+                  [rule = drafted, form, now = tick, isServerAdmin = caller.isServerAdmin](const QueryResults &results) {
                       return form == Form::Results ? resultsResponse(results, isServerAdmin)
                                                    : previewResponse(rule, form, now, results, isServerAdmin);
                   });
@@ -193,17 +182,13 @@ Result<Response> PreviewRoutes::previewResponse(const AlertRule &rule, Form form
 {
     const PreparedRule prepared(rule, PreparedRule::Purpose::Preview);
     const MemoryCharge memory(budgetAfter(results, MemoryBudget::Owner::Request));
-    auto preview = rulePreviewOf(prepared, judge(prepared, now, results), memory, isServerAdmin);
-    if (!preview)
-        return tl::unexpected(preview.error());
-    if (form == Form::Alerts && preview->health == "error")
-        return fail(ErrorCode::InvalidInput, QString::fromStdString(preview->error));
-    auto body = form == Form::States    ? previewedStates(*std::move(preview), memory)
-                : form == Form::Preview ? Result<std::string>(jsonOf(*preview))
-                                        : Result<std::string>(previewedAlerts(*preview, now));
-    if (!body)
-        return tl::unexpected(body.error());
-    return chargedResponse(*std::move(body), memory);
+    auto preview = TRY(rulePreviewOf(prepared, evaluateResults(prepared, fromEpochMillis(now), results), memory, isServerAdmin));
+    if (form == Form::Alerts && preview.health == "error")
+        return fail(ErrorCode::InvalidInput, preview.error);
+    auto body = TRY(form == Form::States    ? previewedStates(std::move(preview), memory)
+                    : form == Form::Preview ? Result<std::string>(jsonOf(preview))
+                                            : Result<std::string>(previewedAlerts(preview, now)));
+    return chargedResponse(std::move(body), memory);
 }
 
 Result<NotificationConfig> PreviewRoutes::configWith(const JsonValue &policies, const Principal &caller)
@@ -211,10 +196,9 @@ Result<NotificationConfig> PreviewRoutes::configWith(const JsonValue &policies, 
     auto document = m_alerting.configs.document(caller.orgId);
     if (!document || policies.isNull())
         return document.map([&](const NotificationDocument &stored) { return configOf(caller.orgId, stored); });
-    return readPolicy(policies, u"policies"_s)
-        .and_then([&](const NotificationPolicy &edited) { return checkGroupIntervals(document->policies = edited); })
-        .and_then([&] { return checkNotifications(*document); })
-        .map([&] { return configOf(caller.orgId, *document); });
+    const NotificationPolicy edited = TRY(readPolicy(policies, u"policies"_s));
+    TRY(checkGroupIntervals(document->policies = edited));
+    return checkNotifications(*document).map([&] { return configOf(caller.orgId, *document); });
 }
 
 Result<Labels> PreviewRoutes::labelsToRoute(const JsonValue &body, const Principal &caller)
@@ -223,11 +207,11 @@ Result<Labels> PreviewRoutes::labelsToRoute(const JsonValue &body, const Princip
     const QString folderUid = body["folderUid"].text();
     if (!labels || folderUid.isEmpty())
         return labels;
-    const auto folder = m_alerting.folders.find(caller, folderUid, Right::View);
-    return folder.and_then([&](const auto &) { return m_alerting.folders.behaviour(); }).map([&](Behaviour behaviour) {
+    const auto folder = TRY(m_alerting.folders.find(caller, folderUid, Right::View));
+    return m_alerting.folders.behaviour().map([&](Behaviour behaviour) {
         AlertRule rule;
-        rule.folderTitle = folder->title;
-        rule.folderPath = folder->path;
+        rule.folderTitle = folder.title;
+        rule.folderPath = folder.path;
         rule.behaviour = behaviour;
         labels->emplace("grafana_folder", rule.folderName().toStdString());
         return *labels;
@@ -236,15 +220,13 @@ Result<Labels> PreviewRoutes::labelsToRoute(const JsonValue &body, const Princip
 
 Result<Response> PreviewRoutes::routes(const Request &request, const Principal &caller)
 {
-    const auto body = request.json();
-    const auto labels = body.and_then([&](const JsonDocument &json) { return labelsToRoute(json.root(), caller); });
-    const auto own = labels.and_then([&](const auto &) { return settingsOf({.otherSettings = body->root().json()}); });
-    const auto config = own.and_then([&](const auto &) { return configWith(body->root()["policies"], caller); });
-    if (!config)
-        return tl::unexpected(config.error());
+    const auto body = TRY(request.json());
+    const auto labels = TRY(labelsToRoute(body.root(), caller));
+    const auto own = TRY(settingsOf({.otherSettings = body.root().json()}));
+    const auto config = TRY(configWith(body.root()["policies"], caller));
     RoutePreview preview;
-    RegexWatch watch;
-    for (const AlertGroupKey &group : groupsOf(*config, *labels, own->routes, body->root()["ruleUid"].text())) {
+    RegexBudget watch;
+    for (const AlertGroupKey &group : groupsOf(config, labels, own.routes, body.root()["ruleUid"].text())) {
         const NotificationRoute &route = *group.route;
         preview.routes.push_back({{},
                                   group.own != nullptr,
@@ -255,7 +237,7 @@ Result<Response> PreviewRoutes::routes(const Request &request, const Principal &
                                   route.repeatInterval.count(),
                                   route.muteTimings,
                                   route.activeTimings});
-        findRoutePath(config->root, &route, preview.routes.back().path);
+        findRoutePath(config.root, &route, preview.routes.back().path);
     }
     return watch.result().map([&] { return Response::json(jsonOf(preview)); });
 }

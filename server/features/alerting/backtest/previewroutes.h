@@ -1,11 +1,11 @@
 #pragma once
 
 #include "features/alerting/alertingfeature.h"
-#include "features/queries/queryservice.h"
+#include "features/datasources/queries/queryservice.h"
 
 namespace mdash {
 
-/// What a rule that is not saved finds now, and who would be told. One per worker.
+/// Previews the current result of an unsaved rule and the contact points that would be notified. One per worker.
 class PreviewRoutes
 {
 public:
@@ -14,9 +14,10 @@ public:
     {}
     void declare(Router &router);
 
-    /// @p json, a rule of the provisioning API that may still lack name and place, as it would be stored.
+    /// Returns the rule as it would be stored. @p json is in the format of the provisioning API and may still lack a name, folder and
+    /// group.
     [[nodiscard]] Result<AlertRule> draft(const JsonValue &json, const Principal &caller);
-    /// The organisation's, with @p policies if they exist.
+    /// The organisation's configuration, with its policies replaced by @p policies if given.
     [[nodiscard]] Result<NotificationConfig> configWith(const JsonValue &policies, const Principal &caller);
 
 private:
@@ -24,7 +25,7 @@ private:
 
     static Result<Response> previewResponse(const AlertRule &rule, Form form, qint64 now, const QueryResults &results, bool isServerAdmin);
     Reply evaluate(const Request &request, const Principal &caller, Form form);
-    /// The field `labels`, with the label of the folder `folderUid`.
+    /// The field `labels`, plus the folder label for `folderUid`.
     Result<Labels> labelsToRoute(const JsonValue &body, const Principal &caller);
     Result<Response> routes(const Request &request, const Principal &caller);
 

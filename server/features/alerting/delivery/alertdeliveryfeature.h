@@ -2,54 +2,54 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/delivery/deliverystatusroutes.h"
-#include "features/alerting/delivery/messageledgerroutes.h"
+#include "features/alerting/delivery/notificationhistoryroutes.h"
 #include "features/alerting/delivery/notifier.h"
-#include "features/alerting/pictures/alertpicturesfeature.h"
+#include "features/alerting/images/alertimagesfeature.h"
 #include "platform/cluster/jobs.h"
 #include "platform/feature/workerbase.h"
 
 namespace mdash {
 
-/// Decides what is told of alerts and sends it, on a thread of its own that looks once a second while the node is ready.
-class AlertDeliveryNode
+/// Flushes alert groups and sends their notifications. Runs a dedicated thread that polls once a second while the node is ready.
+class AlertDeliveryNode final : public NodePart
 {
 public:
-    using Needs = Uses<SecretsNode, ContentNode, AlertPicturesNode>;
-    AlertDeliveryNode(NodeBase &node, Needs needs);
-    ~AlertDeliveryNode();
-    void start();
-    void stop();
+    using Dependencies = Uses<SecretsNode, ContentNode, AlertImagesNode>;
+    AlertDeliveryNode(NodeBase &node, Dependencies deps);
+    ~AlertDeliveryNode() override;
+    Result<void> start() override;
+    void stop() override;
 
 private:
-    struct Graph;
+    struct Context;
     void run();
-    [[nodiscard]] std::unique_ptr<Graph> connect();
-    [[nodiscard]] bool look(std::unique_ptr<Graph> &graph);
-    void countUndelivered(Graph *graph);
+    [[nodiscard]] std::unique_ptr<Context> connect();
+    [[nodiscard]] bool poll(std::unique_ptr<Context> &context);
+    void countUndelivered(Context *context);
 
     NodeBase &m_node;
     KeyRing &m_keys;
     ContentCatalogue &m_catalogue;
-    AlertPicturesNode &m_pictures;
+    AlertImagesNode &m_images;
     DeliveryMetrics m_metrics;
-    std::unique_ptr<MessageSender> m_sender; // from start() to stop()
+    std::unique_ptr<NotificationSender> m_sender; // from start() to stop()
     Millis m_nextCountAt{0}; // by the boot clock
-    bool m_wasAway = false; // the database, at the last look
+    bool m_wasUnavailable = false; // the database was unavailable at the last poll
     std::mutex m_mutex;
     std::condition_variable m_stopped;
     bool m_isStopping = false; // guarded by m_mutex
     std::thread m_thread;
 };
 
-struct AlertDeliveryWorker
+struct AlertDeliveryWorker final : WorkerPart, HasJobs
 {
-    using Needs = Uses<PermissionsWorker, AlertingWorker>;
-    AlertDeliveryWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<PermissionsWorker, AlertingWorker>;
+    AlertDeliveryWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
 
     DeliveryStatusRoutes status;
-    MessageLedgerRoutes routes;
+    NotificationHistoryRoutes routes;
 };
 
 } // namespace mdash

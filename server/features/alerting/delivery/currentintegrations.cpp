@@ -1,5 +1,6 @@
 #include "features/alerting/delivery/currentintegrations.h"
 
+#include "base/try.h"
 #include "features/alerting/routing/integrationname.h"
 #include "features/alerting/routing/notificationdocument.h"
 
@@ -9,12 +10,10 @@ namespace mdash {
 
 Result<CurrentIntegrations> readCurrentIntegrations(Database &database, OrgId orgId)
 {
-    const auto stored =
+    const auto stored = TRY(
         database.selectOne(u"SELECT config, version FROM alert_config WHERE org_id = ? ORDER BY version DESC LIMIT 1"_s, {orgId},
-                           [](const Row &row) { return readNotifications(row.utf8(0), row.integer(1)).value_or(NotificationDocument()); });
-    if (!stored)
-        return tl::unexpected(stored.error());
-    const NotificationDocument document = stored->value_or(defaultNotifications());
+                           [](const Row &row) { return readNotifications(row.utf8(0), row.integer(1)).value_or(NotificationDocument()); }));
+    const NotificationDocument document = stored.value_or(defaultNotifications());
     CurrentIntegrations integrations;
     for (const StoredContactPoint &point : document.contactPoints) {
         for (const StoredIntegration &integration : point.integrations)

@@ -2,7 +2,7 @@
 
 #include <QString>
 
-// The terms of api/deliverystatus.h as SQL conditions on `alert_outbox o`. Totals, lists, actions and clean-up share them.
+// The terms of api/deliverystatus.h as SQL conditions on `alert_outbox o`. Shared by totals, lists, actions and clean-up.
 
 namespace mdash::outboxsql {
 
@@ -15,9 +15,9 @@ inline const QString isFailed =
     QStringLiteral("(o.state IN ('dead', 'unknown') AND %1 AND o.dismissed_at < o.finished_at AND NOT EXISTS (SELECT 1 FROM alert_outbox l"
                    " WHERE l.group_id = o.group_id AND l.integration_uid = o.integration_uid AND l.state = 'sent' AND l.seq > o.seq))")
         .arg(isAboutAlerts);
-/// For the index: an OR of the conditions above alone would read all rows.
+/// Lets the query use the index. An OR of the conditions above alone would scan all rows.
 inline const QString isUnsent = QStringLiteral("o.state IN ('queued', 'claimed', 'sending', 'dead', 'unknown')");
-/// Goes with the conditions above. The sum keeps SQLite from reading all rows of the organisation to save itself a sort.
+/// Use with the conditions above. The `+ 0` keeps SQLite from scanning all rows of the organisation to avoid a sort.
 inline const QString isOfOrganisation = QStringLiteral("o.org_id + 0 = ?");
 inline const QString hasProblem = QStringLiteral("(%1 AND (%2 OR %3))").arg(isUnsent, isOverdue, isFailed);
 

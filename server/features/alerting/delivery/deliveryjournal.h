@@ -9,36 +9,36 @@
 
 namespace mdash {
 
-/// What receivers have taken, noted in a file of the data folder before the database knows: a node that comes back does not send it again.
-/// Thread-safe.
+/// Records delivered notifications in a file in the data directory before the database is updated, so that a restarted node does not resend
+/// them. Thread-safe.
 class DeliveryJournal
 {
 public:
-    static constexpr std::chrono::hours keptFor{1};
+    static constexpr std::chrono::hours retention{1};
 
-    /// Reads `notify.journal` in @p folder; makes it when it is first written.
+    /// Reads `notify.journal` in @p folder. The file is created on the first write.
     DeliveryJournal(const QString &folder, const Clock &clock);
 
-    /// On disk when it returns. Fails with Internal if it cannot be written.
-    Result<void> add(const std::string &nkey, int fence);
-    [[nodiscard]] bool has(const std::string &nkey) const;
+    /// The entry is on disk when this returns. Fails with Internal if it cannot be written.
+    Result<void> add(const std::string &idempotencyKey, int fence);
+    [[nodiscard]] bool has(const std::string &idempotencyKey) const;
 
     struct Entry
     {
-        int fence = 0; // of the claim under which it was delivered
-        qint64 at = 0;
+        int fence = 0; // fencing token of the claim under which it was delivered
+        TimePoint at{};
     };
-    /// By key of the message.
+    /// By idempotency key.
     [[nodiscard]] std::map<std::string, Entry> entries() const;
 
 private:
-    Result<void> rewrite(); // with m_mutex
+    Result<void> rewrite(); // requires m_mutex
 
     const QString m_path;
     const Clock &m_clock;
-    mutable std::mutex m_mutex; // guards what follows
+    mutable std::mutex m_mutex; // guards the members below
     std::map<std::string, Entry> m_entries;
-    qint64 m_rewrittenAt = 0;
+    TimePoint m_rewrittenAt{};
 };
 
 } // namespace mdash

@@ -11,17 +11,17 @@ namespace mdash {
 
 struct DeliveryStatus;
 
-/// What a node counts of the messages that it decides and sends. Thread-safe.
+/// Metrics of the notifications that this node creates and sends. Thread-safe.
 class DeliveryMetrics
 {
 public:
     explicit DeliveryMetrics(prometheus::Registry &registry);
 
-    /// The totals of the whole cluster. With null they are unknown, and their series are absent. Called by one thread only.
+    /// Sets the cluster-wide totals. Null means unknown and removes their series. Call from one thread only.
     void setUndelivered(const DeliveryStatus *status);
 
-    prometheus::Counter &decided, &superseded, &sent, &failed, &repeatPossible, &unknown, &dead, &fenced;
-    prometheus::Counter &takeOvers, &armedTakeOvers; // of messages whose node was late, before and after it let the body go
+    prometheus::Counter &decided, &superseded, &sent, &failed, &possibleDuplicates, &unknown, &failedPermanently, &fenced;
+    prometheus::Counter &takeOvers, &armedTakeOvers; // expired claims taken over, before and after the request body was released
     prometheus::Counter &journalErrors, &flushFailures;
     prometheus::Gauge &open, &oldestPending;
     prometheus::Histogram &decideToSent;

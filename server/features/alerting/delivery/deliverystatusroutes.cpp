@@ -1,6 +1,7 @@
 #include "features/alerting/delivery/deliverystatusroutes.h"
 
 #include "api/describedjson.h"
+#include "base/try.h"
 
 namespace mdash {
 
@@ -12,17 +13,13 @@ void DeliveryStatusRoutes::declare(Router &router)
 
 Result<Response> DeliveryStatusRoutes::status(const Request &request, const Principal &caller)
 {
-    auto status = m_totals.of(caller.orgId, !request.queryBoolean("brief"));
-    if (!status)
-        return tl::unexpected(status.error());
-    if (status->problems() > 0) {
-        const auto errors = m_ledger.lastErrors(caller.orgId, caller.isServerAdmin);
-        if (!errors)
-            return tl::unexpected(errors.error());
-        for (ReceiverDeliveryStatus &receiver : status->receivers)
-            receiver.lastError = errors->value(receiver.name);
+    auto status = TRY(m_totals.of(caller.orgId, !request.queryBoolean("brief")));
+    if (status.problems() > 0) {
+        const auto errors = TRY(m_history.lastErrors(caller.orgId, caller.isServerAdmin));
+        for (ReceiverDeliveryStatus &receiver : status.receivers)
+            receiver.lastError = errors.value(receiver.name);
     }
-    return Response::json(jsonOf(*status));
+    return Response::json(jsonOf(status));
 }
 
 } // namespace mdash

@@ -1,6 +1,8 @@
 #include "features/alerting/delivery/deliverytotals.h"
 
+#include "base/try.h"
 #include "features/alerting/delivery/deliveryconditions.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -10,11 +12,11 @@ Result<DeliveryStatus> DeliveryTotals::of(OrgId orgId, bool countsHistory)
 {
     DeliveryStatus status;
     ByIntegration integrations;
-    return m_database.forEach(u"SELECT DBNOW"_s, {}, [&](const Row &row) { status.now = row.integer(0); })
-        .and_then([&] { return countUndelivered(orgId, status, integrations); })
-        .and_then([&] { return countsHistory ? countHistory(orgId, status, integrations) : Result<void>(); })
-        .and_then([&] { return sumContactPoints(orgId, status, integrations); })
-        .map([&] { return std::move(status); });
+    TRY(m_database.forEach(u"SELECT DBNOW"_s, {}, [&](const Row &row) { status.now = row.integer(0); }));
+    TRY(countUndelivered(orgId, status, integrations));
+    if (countsHistory)
+        TRY(countHistory(orgId, status, integrations));
+    return sumContactPoints(orgId, status, integrations).map([&] { return std::move(status); });
 }
 
 Result<DeliveryStatus> DeliveryTotals::ofAllOrganisations()
@@ -26,47 +28,56 @@ Result<DeliveryStatus> DeliveryTotals::ofAllOrganisations()
 
 Result<void> DeliveryTotals::countUndelivered(std::optional<OrgId> orgId, DeliveryStatus &status, ByIntegration &integrations)
 {
+    static constexpr Columns columns({"o.integration_uid",
+                                      "o.receiver",
+                                      {"pending", "COUNT(CASE WHEN %1 THEN 1 END)"},
+                                      {"overdue", "COUNT(CASE WHEN %2 THEN 1 END)"},
+                                      {"failed", "COUNT(CASE WHEN %1 THEN NULL ELSE 1 END)"},
+                                      {"longest_wait", "MAX(CASE WHEN %1 THEN SCANNOW - %3 ELSE 0 END)"}});
     using namespace outboxsql;
-    const QString select = u"SELECT o.integration_uid, o.receiver, COUNT(CASE WHEN %1 THEN 1 END), COUNT(CASE WHEN %2 THEN 1 END),"
-                           " COUNT(CASE WHEN %1 THEN NULL ELSE 1 END), MAX(CASE WHEN %1 THEN SCANNOW - %3 ELSE 0 END)"
-                           " FROM alert_outbox o WHERE %4 %5 AND (%1 OR %6) GROUP BY o.integration_uid, o.receiver"_s.arg(
-                               isPending, isOverdue, waitingSince, orgId ? isOfOrganisation + u" AND"_s : QString(), isUnsent, isFailed);
+    const QString select =
+        columns.select(u"FROM alert_outbox o WHERE %4 %5 AND (%1 OR %6) GROUP BY o.integration_uid, o.receiver"_s)
+            .arg(isPending, isOverdue, waitingSince, orgId ? isOfOrganisation + u" AND"_s : QString(), isUnsent, isFailed);
     return m_database.forEach(select, orgId ? SqlValues{*orgId} : SqlValues(), [&](const Row &row) {
-        ReceiverDeliveryStatus &counts = integrations[{row.text(0), row.text(1)}];
-        counts.pending = row.integer(2);
-        counts.overdue = row.integer(3);
-        counts.failed = row.integer(4);
+        ReceiverDeliveryStatus &counts = integrations[{row.text(columns["integration_uid"]), row.text(columns["receiver"])}];
+        counts.pending = row.integer(columns["pending"]);
+        counts.overdue = row.integer(columns["overdue"]);
+        counts.failed = row.integer(columns["failed"]);
         status.pending += counts.pending;
         status.overdue += counts.overdue;
         status.failed += counts.failed;
-        status.oldestPendingSeconds = std::max(status.oldestPendingSeconds, row.integer(5) / 1'000);
+        status.oldestPendingSeconds = std::max(status.oldestPendingSeconds, row.integer(columns["longest_wait"]) / 1'000);
     });
 }
 
 Result<void> DeliveryTotals::countHistory(OrgId orgId, DeliveryStatus &status, ByIntegration &integrations)
 {
+    static constexpr Columns columns(
+        {"t.state", "t.owner", "t.amb", "t.integration_uid", "t.receiver", "t.total", {"node_name", "n.name"}});
     std::map<QString, NodeDeliveryStatus> nodes;
     const auto count = [&](const Row &row) {
-        const QString state = row.text(0), nodeId = row.text(1).section(u'/', 0, 0);
-        const qint64 rows = row.integer(5);
+        const QString state = row.text(columns["state"]), nodeId = row.text(columns["owner"]).section(u'/', 0, 0);
+        const qint64 rows = row.integer(columns["total"]);
         const bool isSent = state == "sent"_L1, isSending = state == "claimed"_L1 || state == "sending"_L1;
         status.states[state] += rows;
         if (isSent)
-            integrations[{row.text(3), row.text(4)}].sent += rows;
+            integrations[{row.text(columns["integration_uid"]), row.text(columns["receiver"])}].sent += rows;
         if (nodeId.isEmpty() || !(isSent || isSending))
             return;
         NodeDeliveryStatus &node = nodes[nodeId];
         node.id = nodeId;
-        node.name = row.isNull(6) ? nodeId : row.text(6);
+        node.name = row.isNull(columns["node_name"]) ? nodeId : row.text(columns["node_name"]);
         (isSent ? node.sent : node.sending) += rows;
-        node.possibleDuplicates += isSent && row.integer(2) > 0 ? rows : 0;
+        node.possibleDuplicates += isSent && row.integer(columns["amb"]) > 0 ? rows : 0;
     };
     // Grouped in the order of the index alert_outbox_totals.
     return m_database
-        .forEach(u"SELECT t.state, t.owner, t.amb, t.integration_uid, t.receiver, t.total, n.name FROM (SELECT o.state, o.owner, o.amb,"
-                 " o.integration_uid, o.receiver, COUNT(*) AS total FROM alert_outbox o WHERE o.org_id = ? AND %1"
-                 " GROUP BY o.state, o.kind, o.owner, o.amb, o.integration_uid, o.receiver) AS t"
-                 " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(t.owner, 1, 36)"_s.arg(outboxsql::isAboutAlerts),
+        .forEach(columns
+                     .select(u"FROM (SELECT o.state, o.owner, o.amb,"
+                             " o.integration_uid, o.receiver, COUNT(*) AS total FROM alert_outbox o WHERE o.org_id = ? AND %1"
+                             " GROUP BY o.state, o.kind, o.owner, o.amb, o.integration_uid, o.receiver) AS t"
+                             " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(t.owner, 1, 36)"_s)
+                     .arg(outboxsql::isAboutAlerts),
                  {orgId}, count)
         .map([&] {
             for (auto &[id, node] : nodes)
@@ -79,13 +90,11 @@ Result<void> DeliveryTotals::sumContactPoints(OrgId orgId, DeliveryStatus &statu
 {
     if (integrations.empty())
         return {};
-    const auto current = readCurrentIntegrations(m_database, orgId);
-    if (!current)
-        return tl::unexpected(current.error());
+    const auto current = TRY(readCurrentIntegrations(m_database, orgId));
     std::map<QString, ReceiverDeliveryStatus> points;
     for (const auto &[key, counts] : integrations) {
-        const auto known = current->find(key.first);
-        const QString &name = known == current->end() ? key.second : known->second.contactPoint;
+        const auto known = current.find(key.first);
+        const QString &name = known == current.end() ? key.second : known->second.contactPoint;
         ReceiverDeliveryStatus &point = points[name];
         point.name = name;
         point.pending += counts.pending;

@@ -11,13 +11,14 @@ class DeliveryTotals
 public:
     explicit DeliveryTotals(Database &database) : m_database(database) {}
 
-    /// Without `lastError`. @p countsHistory adds `states`, `nodes` and what was sent.
+    /// Omits `lastError`. @p countsHistory adds `states`, `nodes` and the sent totals.
     [[nodiscard]] Result<DeliveryStatus> of(OrgId orgId, bool countsHistory);
-    /// Only the four numbers at the top.
+    /// Only the four top-level counts.
     [[nodiscard]] Result<DeliveryStatus> ofAllOrganisations();
 
 private:
-    using ByIntegration = std::map<std::pair<QString, QString>, ReceiverDeliveryStatus>; // uid, and the contact point that the rows name
+    // key: integration UID and the contact point name in the rows
+    using ByIntegration = std::map<std::pair<QString, QString>, ReceiverDeliveryStatus>;
 
     Result<void> countUndelivered(std::optional<OrgId> orgId, DeliveryStatus &status, ByIntegration &integrations);
     Result<void> countHistory(OrgId orgId, DeliveryStatus &status, ByIntegration &integrations);

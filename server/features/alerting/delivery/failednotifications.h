@@ -5,24 +5,25 @@
 
 namespace mdash {
 
-/// What users can do with notifications in state dead or unknown. @p who is a login. Refusals are Conflict errors that say why.
-class FailedMessages
+/// User actions on notifications in state dead or unknown. @p who is a login. A rejected action fails with a Conflict error that gives the
+/// reason.
+class FailedNotifications
 {
 public:
-    explicit FailedMessages(Database &database) : m_database(database) {}
+    explicit FailedNotifications(Database &database) : m_database(database) {}
 
-    /// Why @p message must not be sent now; empty if it may.
-    [[nodiscard]] Result<QString> retryRefusal(OrgId orgId, const NotificationEntry &message);
-    /// Queues it again with the same key and body. Of concurrent calls, one succeeds.
+    /// The reason why @p message must not be retried now, or empty if it may.
+    [[nodiscard]] Result<UserText> retryRejection(OrgId orgId, const NotificationEntry &message);
+    /// Requeues the notification with the same key and body. Only one of several concurrent calls succeeds.
     Result<void> retry(OrgId orgId, const NotificationEntry &message, const QString &who);
-    /// For one in state unknown.
+    /// For a notification in state unknown.
     Result<void> markDelivered(OrgId orgId, const NotificationEntry &message, const QString &who);
-    /// Returns how many of @p nkeys had failed and were not dismissed yet.
-    Result<qint64> dismiss(OrgId orgId, const QStringList &nkeys, const QString &who);
+    /// Returns how many of @p idempotencyKeys had failed and were not dismissed yet.
+    Result<qint64> dismiss(OrgId orgId, const QStringList &idempotencyKeys, const QString &who);
 
 private:
-    [[nodiscard]] Result<QString> changeOfAlerts(const NotificationEntry &message);
-    Result<void> recordAction(const QString &nkey, const QString &detail);
+    [[nodiscard]] Result<UserText> changeOfAlerts(const NotificationEntry &message);
+    Result<void> recordAction(const QString &idempotencyKey, const QString &detail);
 
     Database &m_database;
 };

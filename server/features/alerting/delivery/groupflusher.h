@@ -1,43 +1,43 @@
 #pragma once
 
-#include "features/alerting/outbox/claimedmessage.h"
-#include "features/alerting/outbox/toldstore.h"
+#include "features/alerting/outbox/claimednotification.h"
+#include "features/alerting/outbox/notificationlogstore.h"
 #include "platform/storage/database.h"
 
 #include <functional>
 
 namespace mdash {
 
-struct MessageSubject;
+struct NotificationSubject;
 
-/// What a flush needs to know of its node and cluster. Functions are called on the flushing thread.
+/// The node and cluster information that a flush needs. The functions are called on the flushing thread.
 struct FlushNode
 {
     QString owner; // "node id/incarnation"
     QString clusterId;
     std::string rootUrl; // ends in '/'
-    /// Policies and contact points of an organisation in this version or a newer one.
+    /// Returns the policies and contact points of an organisation in this version or a newer one.
     std::function<Result<NotificationConfigPtr>(OrgId, qint64 version)> configOf;
-    /// A sentence if nobody can send by such an integration as it is; else empty.
-    std::function<QString(const Integration &)> whyUnsendable;
-    /// Whether this node would send a message of the integration at once.
-    std::function<bool(const Integration &)> hasRoom;
+    /// Returns an error message if the integration cannot send as configured, otherwise an empty string.
+    std::function<QString(const Integration &)> unsendableReason;
+    /// Whether this node could send a notification for the integration immediately.
+    std::function<bool(const Integration &)> hasCapacity;
     std::function<std::string(const AlertInstance &)> imageUrlOf{};
 };
 
-/// What a flush has written.
+/// The result of a flush.
 struct FlushedGroup
 {
-    std::vector<ClaimedMessage> messages; // that this node is to send now
+    std::vector<ClaimedNotification> messages; // claimed by this node, to be sent now
     int decided = 0, superseded = 0, unsendable = 0;
 };
 
-/// Decides what is told of a group, in one transaction: reads the rows, asks decide(), writes messages and what integrations know.
-/// One thread.
+/// Flushes a group in one transaction: reads its rows, calls decide(), and writes the notifications and the notification log. Use from one
+/// thread.
 class GroupFlusher
 {
 public:
-    static constexpr int mostDue = 50;
+    static constexpr int maxDue = 50;
 
     GroupFlusher(Database &database, FlushNode node) : m_database(database), m_node(std::move(node)) {}
 
@@ -46,27 +46,29 @@ public:
         struct Group
         {
             std::string id;
-            qint64 lateBy = 0; // ms
+            Millis lateBy{0};
         };
-        qint64 now = 0; // by the database's clock
-        std::vector<Group> groups; // at most mostDue; the latest first
+        TimePoint now{}; // by the database's clock
+        std::vector<Group> groups; // at most maxDue, most overdue first
     };
-    /// Those that have been due for @p patience.
-    [[nodiscard]] Result<DueGroups> findDue(Millis patience = Millis(0));
-    /// Nullopt if another node has done it, or does it now.
+    /// Groups that have been due for at least @p timeout.
+    [[nodiscard]] Result<DueGroups> findDue(Millis timeout = Millis(0));
+    /// Returns nullopt if another node has flushed the group or is flushing it.
     Result<std::optional<FlushedGroup>> flush(const std::string &groupId);
-    /// After a flush that failed with @p error: the group shows it and is due again after the returned pause, which doubles from 5 s to
-    /// 5 min with each failure in a row.
+    /// Call after a flush failed with @p error. Stores the error on the group and returns the delay until it is due again. The delay
+    /// doubles with each consecutive failure, from 5 s to 5 min.
     Result<Millis> postpone(const std::string &groupId, const Error &error);
 
 private:
-    struct Group // its locked row
+    struct Group // the group's locked row
     {
         std::string id;
         OrgId orgId;
         std::string routeUid;
         Labels labels;
-        qint64 gridFrom = 0, now = 0, configVersion = 0, slotAt = 0;
+        TimePoint scheduleOrigin{}, now{};
+        qint64 configVersion = 0;
+        TimePoint flushAt{};
         std::string ownRoute;
     };
     struct Member
@@ -83,27 +85,26 @@ private:
     Result<Members> readMembers(const Group &group);
     Result<std::vector<Labels>> readFiring(const Group &group, const NotificationConfig &config);
     Result<FlushedGroup> decideAndWrite(const Group &group);
-    Result<FlushedGroup> write(const Group &group, const FlushQuestion &question, const FlushAnswer &answer,
-                               const std::vector<Member> &orphans);
-    /// False if the last message was taken meanwhile by somebody who sends it.
-    Result<bool> supersede(const ToldIntegration &told);
-    Result<MessageSubject> subjectOf(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush);
-    Result<std::string> insert(const Group &group, const FlushQuestion &question, const IntegrationFlush &flush, qint64 seq,
+    Result<FlushedGroup> write(const Group &group, const FlushInput &input, const FlushPlan &plan, const std::vector<Member> &orphans);
+    /// Returns false if a sender has claimed the last notification in the meantime.
+    Result<bool> supersede(const NotificationLogEntry &logEntry);
+    Result<NotificationSubject> subjectOf(const Group &group, const FlushInput &input, const IntegrationFlush &flush);
+    Result<std::string> insert(const Group &group, const FlushInput &input, const IntegrationFlush &flush, qint64 seq,
                                FlushedGroup &flushed);
-    Result<void> nameRules(const ClaimedMessage &message, const FlushQuestion &question, const MessageContent &content);
-    Result<void> endMessagesOf(const QStringList &integrations, const std::vector<ToldIntegration> &told);
+    Result<void> nameRules(const ClaimedNotification &message, const FlushInput &input, const NotificationContent &content);
+    Result<void> cancelNotificationsOf(const QStringList &integrations, const std::vector<NotificationLogEntry> &logEntries);
     Result<void> removeMembers(const Group &group, const std::vector<Member> &members);
 
     Database &m_database;
-    ToldStore m_told{m_database};
+    NotificationLogStore m_notificationLog{m_database};
     const FlushNode m_node;
-    /// Labels of what fires and may inhibit, by organisation and version of its policies. Read once for the groups of a findDue().
+    /// Labels of firing alerts that may inhibit others, by organisation and configuration version. Read once per findDue().
     std::map<std::pair<OrgId, qint64>, std::vector<Labels>> m_inhibiting;
 };
 
-/// The same decision has the same key on each node, also after the database lost commits; another content has another key.
+/// The same decision gets the same key on every node, even after the database lost commits. Different content gets a different key.
 [[nodiscard]] std::string messageKey(const QString &clusterId, const QString &integrationUid, const std::string &groupId, qint64 seq,
-                                     const std::vector<AlertInstance> &instances, const MessageContent &content);
+                                     const std::vector<AlertInstance> &instances, const NotificationContent &content);
 
 /// The route with that uid; null if the tree has none.
 [[nodiscard]] const NotificationRoute *findRoute(const NotificationRoute &root, std::string_view uid);

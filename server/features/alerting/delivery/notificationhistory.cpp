@@ -1,52 +1,71 @@
-#include "features/alerting/delivery/messageledger.h"
+#include "features/alerting/delivery/notificationhistory.h"
 
+#include "base/try.h"
 #include "features/alerting/delivery/currentintegrations.h"
 #include "features/alerting/delivery/deliveryconditions.h"
 #include "features/alerting/outbox/flush.h"
 #include "model/failurereason.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-constexpr qint64 mostGroups = 5'000;
-constexpr std::size_t mostNamedRules = 10;
-/// The last attempt that failed with the error of `o` has its reason.
+constexpr qint64 maxGroups = 5'000;
+constexpr std::size_t maxNamedRules = 10;
+/// The reason comes from the last attempt that failed with the error of `o`.
 const QString lastReasonColumn =
     u"(SELECT a.reason FROM alert_attempt a WHERE a.nkey = o.nkey AND a.detail = o.last_error ORDER BY a.fence DESC LIMIT 1)"_s;
-const QString entryColumns =
-    u"o.nkey, o.group_id, o.integration_uid, o.receiver, o.title, o.kind, o.state, o.firing, o.resolved, o.decided_at, o.finished_at,"
-    " (SELECT COUNT(*) FROM alert_attempt a WHERE a.nkey = o.nkey AND a.outcome <> 'settled'), o.amb, o.last_error,"
-    " COALESCE(n.name, o.owner), o.in_place_of, %1, o.integration_name, CASE WHEN %2 THEN 'overdue' WHEN %3 THEN 'failed' ELSE '' END,"
-    " CASE WHEN o.dismissed_at >= o.finished_at THEN o.dismissed_by ELSE '' END"_s.arg(lastReasonColumn, outboxsql::isOverdue,
-                                                                                       outboxsql::isFailed);
+constexpr Columns
+    notificationColumns({"o.nkey",
+                         "o.group_id",
+                         "o.integration_uid",
+                         "o.receiver",
+                         "o.title",
+                         "o.kind",
+                         "o.state",
+                         "o.firing",
+                         "o.resolved",
+                         "o.decided_at",
+                         "o.finished_at",
+                         {"attempts", "(SELECT COUNT(*) FROM alert_attempt a WHERE a.nkey = o.nkey AND a.outcome <> 'settled')"},
+                         "o.amb",
+                         "o.last_error",
+                         {"node", "COALESCE(n.name, o.owner)"},
+                         "o.in_place_of",
+                         {"last_reason", "%1"},
+                         "o.integration_name",
+                         {"problem", "CASE WHEN %2 THEN 'overdue' WHEN %3 THEN 'failed' ELSE '' END"},
+                         {"dismissed_by", "CASE WHEN o.dismissed_at >= o.finished_at THEN o.dismissed_by ELSE '' END"}});
+const QString entryColumns = notificationColumns.list().arg(lastReasonColumn, outboxsql::isOverdue, outboxsql::isFailed);
 const QString entryTables = u"alert_outbox o LEFT JOIN cluster_node n ON n.node_id = SUBSTR(o.owner, 1, 36)"_s;
 
 NotificationEntry readEntry(const Row &row, bool showsReasons)
 {
-    return {.nkey = row.text(0),
-            .groupId = row.text(1),
-            .integration = row.text(2),
-            .receiver = row.text(3),
-            .title = row.text(4),
-            .kind = row.text(5),
-            .state = row.text(6),
-            .firing = row.integer(7),
-            .resolved = row.integer(8),
-            .decidedAt = row.integer(9),
-            .finishedAt = row.optionalInteger(10),
-            .attempts = row.integer(11),
-            .isRepeatPossible = row.integer(12) > 0,
-            .node = row.text(14),
-            .error = withFailureReason(row.text(13), row.text(16), showsReasons),
-            .inPlaceOf = row.text(15),
-            .integrationName = row.text(17),
-            .problem = row.text(18),
-            .dismissedBy = row.text(19)};
+    return {.idempotencyKey = row.text(notificationColumns["nkey"]),
+            .groupId = row.text(notificationColumns["group_id"]),
+            .integration = row.text(notificationColumns["integration_uid"]),
+            .receiver = row.text(notificationColumns["receiver"]),
+            .title = row.text(notificationColumns["title"]),
+            .kind = row.text(notificationColumns["kind"]),
+            .state = row.text(notificationColumns["state"]),
+            .firing = row.integer(notificationColumns["firing"]),
+            .resolved = row.integer(notificationColumns["resolved"]),
+            .decidedAt = row.integer(notificationColumns["decided_at"]),
+            .finishedAt = row.optionalInteger(notificationColumns["finished_at"]),
+            .attempts = row.integer(notificationColumns["attempts"]),
+            .isRepeatPossible = row.integer(notificationColumns["amb"]) > 0,
+            .node = row.text(notificationColumns["node"]),
+            .error =
+                withFailureReason(row.text(notificationColumns["last_error"]), row.text(notificationColumns["last_reason"]), showsReasons),
+            .fallbackFor = row.text(notificationColumns["in_place_of"]),
+            .integrationName = row.text(notificationColumns["integration_name"]),
+            .problem = row.text(notificationColumns["problem"]),
+            .dismissedBy = row.text(notificationColumns["dismissed_by"])};
 }
 
-/// Empty for a state as it is stored.
+/// Empty for the name of a stored state.
 QString conditionOfState(const QString &state)
 {
     return state == "pending"_L1   ? outboxsql::isPending
@@ -56,7 +75,7 @@ QString conditionOfState(const QString &state)
                                    : QString();
 }
 
-/// The rows that DeliveryTotals counts for the contact point @p name: of its integrations, and of removed ones that it had.
+/// Selects the rows that DeliveryTotals counts for the contact point @p name: those of its current and its removed integrations.
 std::pair<QString, SqlValues> conditionOfReceiver(const QString &name, const CurrentIntegrations &current)
 {
     SqlValues own{QString()}, others{QString()}; // SQL has no empty list
@@ -70,155 +89,157 @@ std::pair<QString, SqlValues> conditionOfReceiver(const QString &name, const Cur
     return {condition, own};
 }
 
-void readWhy(std::string_view json, NotificationGroup &group)
+void readReason(std::string_view json, NotificationGroup &group)
 {
     const auto document = JsonDocument::parse(json);
     if (!document)
         return;
     const JsonValue root = document->root();
     if (root["at"].exists())
-        group.lookedAt = root["at"].integer();
+        group.flushedAt = root["at"].integer();
     if (root["error"].exists())
         group.integrations.push_back(
-            {.reason = u"failed"_s, .sentence = u"No notification could be created: %1"_s.arg(root["error"].text())});
+            {.reason = u"failed"_s, .message = userText("flush.failed", u"No notification could be created: %1"_s, root["error"].text())});
     for (const JsonValue &each : root["integrations"].elements()) {
         FlushedIntegration flushed{
-            .integration = each["uid"].text(), .reason = each["reason"].text(), .sentence = {}, .detail = {}, .nkey = {}};
+            .integration = each["uid"].text(), .reason = each["reason"].text(), .message = {}, .detail = {}, .idempotencyKey = {}};
         for (const JsonValue &detail : each["detail"].elements())
             flushed.detail.append(detail.text());
-        flushed.sentence = flushSentence(flushed.reason, flushed.detail);
-        if (const QString nkey = each["nkey"].text(); !nkey.isEmpty())
-            flushed.nkey = nkey;
+        flushed.message = flushMessage(flushed.reason, flushed.detail);
+        if (const QString idempotencyKey = each["nkey"].text(); !idempotencyKey.isEmpty())
+            flushed.idempotencyKey = idempotencyKey;
         group.integrations.push_back(std::move(flushed));
     }
 }
 
 } // namespace
 
-QString flushSentence(QStringView reason, const QStringList &detail)
+UserText flushMessage(QStringView reason, const QStringList &detail)
 {
     const QString names = detail.join(u", "_s);
-    if (reason == nameOf(FlushReason::Fires))
-        return u"A notification was created: a new alert is firing."_s;
+    if (reason == nameOf(FlushReason::Firing))
+        return userText("flush.firing", u"A notification was created: a new alert is firing."_s);
     if (reason == nameOf(FlushReason::Resolved))
-        return u"A notification was created: an alert has resolved."_s;
-    if (reason == nameOf(FlushReason::Repeats))
-        return u"A notification was created: alerts are still firing after the repeat interval."_s;
+        return userText("flush.resolved", u"A notification was created: an alert has resolved."_s);
+    if (reason == nameOf(FlushReason::Repeat))
+        return userText("flush.repeated", u"A notification was created: alerts are still firing after the repeat interval."_s);
     if (reason == nameOf(FlushReason::Rerouted))
-        return u"A resolved notification was created: the policies now route the alerts to another contact point."_s;
-    if (reason == nameOf(FlushReason::Waits))
-        return u"No new notification: the last one is still pending."_s;
+        return userText("flush.rerouted",
+                        u"A resolved notification was created: the policies now route the alerts to another contact point."_s);
+    if (reason == nameOf(FlushReason::InFlight))
+        return userText("flush.stillPending", u"No new notification: the last one is still pending."_s);
     if (reason == nameOf(FlushReason::Muted))
-        return u"No notification: the mute timing \"%1\" is active."_s.arg(names);
+        return userText("flush.muted", u"No notification: the mute timing \"%1\" is active."_s, names);
     if (reason == nameOf(FlushReason::Inactive))
-        return u"No notification: outside the active time interval \"%1\"."_s.arg(names);
+        return userText("flush.outsideActiveInterval", u"No notification: outside the active time interval \"%1\"."_s, names);
     if (reason == nameOf(FlushReason::Suppressed))
-        return u"No notification: the new alerts are silenced or inhibited (%1)."_s.arg(names);
-    if (reason == nameOf(FlushReason::StandsBy))
-        return u"No notification: this is a fallback, and the integration before it has not failed."_s;
-    if (reason == nameOf(FlushReason::NotWanted))
-        return u"No notification: resolved notifications are disabled for this integration."_s;
-    return u"No notification: nothing has changed since the last one."_s;
+        return userText("flush.suppressed", u"No notification: the new alerts are silenced or inhibited (%1)."_s, names);
+    if (reason == nameOf(FlushReason::FallbackIdle))
+        return userText("flush.fallbackNotNeeded", u"No notification: this is a fallback, and the integration before it has not failed."_s);
+    if (reason == nameOf(FlushReason::ResolvedDisabled))
+        return userText("flush.resolvedDisabled", u"No notification: resolved notifications are disabled for this integration."_s);
+    return userText("flush.unchanged", u"No notification: nothing has changed since the last one."_s);
 }
 
-Result<std::vector<NotificationEntry>> MessageLedger::list(OrgId orgId, const Filter &filter, qint64 limit)
+Result<std::vector<NotificationEntry>> NotificationHistory::list(OrgId orgId, const Filter &filter, qint64 limit)
 {
     const QString derived = conditionOfState(filter.state);
     QString where = derived.isEmpty() ? u"o.org_id = ?"_s : outboxsql::isOfOrganisation + u" AND "_s + derived;
     SqlValues values{orgId};
-    const auto ask = [&](bool isAsked, const QString &condition, const SqlValues &with) {
-        if (!isAsked)
+    const auto fetch = [&](bool isRequested, const QString &condition, const SqlValues &with) {
+        if (!isRequested)
             return;
         where += u" AND "_s + condition;
         values.insert(values.end(), with.begin(), with.end());
     };
-    ask(!filter.rule.isEmpty(), u"o.nkey IN (SELECT nkey FROM alert_message_rule WHERE org_id = ? AND rule_uid = ?)"_s,
-        {orgId, filter.rule});
-    ask(!filter.group.isEmpty(), u"o.group_id = ?"_s, {filter.group});
-    ask(!filter.integration.isEmpty(), u"o.integration_uid = ?"_s, {filter.integration});
-    ask(!filter.state.isEmpty() && derived.isEmpty(), u"o.state = ?"_s, {filter.state});
+    fetch(!filter.rule.isEmpty(), u"o.nkey IN (SELECT nkey FROM alert_message_rule WHERE org_id = ? AND rule_uid = ?)"_s,
+          {orgId, filter.rule});
+    fetch(!filter.group.isEmpty(), u"o.group_id = ?"_s, {filter.group});
+    fetch(!filter.integration.isEmpty(), u"o.integration_uid = ?"_s, {filter.integration});
+    fetch(!filter.state.isEmpty() && derived.isEmpty(), u"o.state = ?"_s, {filter.state});
     if (!filter.receiver.isEmpty()) {
-        const auto current = readCurrentIntegrations(m_database, orgId);
-        if (!current)
-            return tl::unexpected(current.error());
-        const auto [condition, with] = conditionOfReceiver(filter.receiver, *current);
-        ask(true, condition, with);
+        const auto current = TRY(readCurrentIntegrations(m_database, orgId));
+        const auto [condition, with] = conditionOfReceiver(filter.receiver, current);
+        fetch(true, condition, with);
     }
-    ask(filter.from > 0, u"o.decided_at >= ?"_s, {filter.from});
-    ask(filter.to > 0, u"o.decided_at <= ?"_s, {filter.to});
-    ask(!filter.beforeKey.isEmpty(), u"(o.decided_at < ? OR (o.decided_at = ? AND o.nkey < ?))"_s,
-        {filter.beforeTime, filter.beforeTime, filter.beforeKey});
-    // The page is chosen first, so that attempts are counted for its rows only.
+    fetch(filter.from > 0, u"o.decided_at >= ?"_s, {filter.from});
+    fetch(filter.to > 0, u"o.decided_at <= ?"_s, {filter.to});
+    fetch(!filter.beforeKey.isEmpty(), u"(o.decided_at < ? OR (o.decided_at = ? AND o.nkey < ?))"_s,
+          {filter.beforeTime, filter.beforeTime, filter.beforeKey});
+    // Selects the page first, so that attempts are counted only for its rows.
     auto entries = m_database.select(
         u"SELECT %1 FROM %2 JOIN (SELECT o.nkey FROM alert_outbox o WHERE %3 ORDER BY o.decided_at DESC, o.nkey DESC LIMIT %4) AS chosen"
         " ON chosen.nkey = o.nkey ORDER BY o.decided_at DESC, o.nkey DESC"_s.arg(entryColumns, entryTables, where, QString::number(limit)),
         values, [&](const Row &row) { return readEntry(row, filter.showsReasons); });
-    if (const auto named = entries ? addNames(orgId, *entries) : Result<void>(); !named)
-        return tl::unexpected(named.error());
+    if (entries)
+        TRY(addNames(orgId, *entries));
     return entries;
 }
 
-Result<std::optional<MessageLedger::Found>> MessageLedger::find(OrgId orgId, const QString &nkey, bool showsReasons)
+Result<std::optional<NotificationHistory::Found>> NotificationHistory::find(OrgId orgId, const QString &idempotencyKey, bool showsReasons)
 {
     auto found = m_database.selectOne(
         u"SELECT %1, o.payload, COALESCE(d.name, o.decided_by) FROM %2 LEFT JOIN cluster_node d"
         " ON d.node_id = SUBSTR(o.decided_by, 1, 36) WHERE o.org_id = ? AND o.nkey = ?"_s.arg(entryColumns, entryTables),
-        {orgId, nkey}, [&](const Row &row) {
-            return Found{readEntry(row, showsReasons), row.text(21), row.utf8(20)};
+        {orgId, idempotencyKey}, [&](const Row &row) {
+            constexpr int payloadColumn = notificationColumns.size(), decidedByColumn = payloadColumn + 1;
+            return Found{readEntry(row, showsReasons), row.text(decidedByColumn), row.utf8(payloadColumn)};
         });
-    if (const auto named = found && *found ? addNames(orgId, {&(*found)->entry, 1}) : Result<void>(); !named)
-        return tl::unexpected(named.error());
+    if (found && *found)
+        TRY(addNames(orgId, {&(*found)->entry, 1}));
     return found;
 }
 
-Result<std::vector<NotificationAttempt>> MessageLedger::attempts(const QString &nkey, bool showsReasons)
+Result<std::vector<NotificationAttempt>> NotificationHistory::attempts(const QString &idempotencyKey, bool showsReasons)
 {
+    static constexpr Columns columns(
+        {{"node", "COALESCE(n.name, a.node)"}, "a.fence", "a.attempt", "a.armed_at", "a.ended_at", "a.outcome", "a.detail", "a.reason"});
     return m_database.select(
-        u"SELECT COALESCE(n.name, a.node), a.fence, a.attempt, a.armed_at, a.ended_at, a.outcome, a.detail, a.reason FROM alert_attempt a"
-        " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(a.node, 1, 36) WHERE a.nkey = ? ORDER BY a.fence, a.attempt"_s,
-        {nkey}, [&](const Row &row) {
-            return NotificationAttempt{.node = row.text(0),
-                                       .fence = row.integer(1),
-                                       .attempt = row.integer(2),
-                                       .armedAt = row.integer(3) > 0 ? std::optional(row.integer(3)) : std::nullopt,
-                                       .endedAt = row.optionalInteger(4),
-                                       .outcome = row.text(5),
-                                       .detail = withFailureReason(row.text(6), row.text(7), showsReasons)};
+        columns.select(u"FROM alert_attempt a"
+                       " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(a.node, 1, 36) WHERE a.nkey = ? ORDER BY a.fence, a.attempt"_s),
+        {idempotencyKey}, [&](const Row &row) {
+            return NotificationAttempt{.node = row.text(columns["node"]),
+                                       .fence = row.integer(columns["fence"]),
+                                       .attempt = row.integer(columns["attempt"]),
+                                       .armedAt = row.integer(columns["armed_at"]) > 0 ? std::optional(row.integer(columns["armed_at"]))
+                                                                                       : std::nullopt,
+                                       .endedAt = row.optionalInteger(columns["ended_at"]),
+                                       .outcome = row.text(columns["outcome"]),
+                                       .detail = withFailureReason(row.text(columns["detail"]), row.text(columns["reason"]), showsReasons)};
         });
 }
 
-Result<std::map<QString, MessageLedger::Rules>> MessageLedger::rulesOf(const std::vector<NotificationEntry> &messages)
+Result<std::map<QString, NotificationHistory::Rules>> NotificationHistory::rulesOf(const std::vector<NotificationEntry> &messages)
 {
     std::map<QString, Rules> rules;
     SqlValues keys;
     for (const NotificationEntry &message : messages)
-        keys.push_back(message.nkey);
+        keys.push_back(message.idempotencyKey);
     if (keys.empty())
         return rules;
     const QString marks = QStringList(static_cast<qsizetype>(keys.size()), u"?"_s).join(u',');
-    return m_database
-        .forEach(u"SELECT r.nkey, r.rule_uid, o.grid_from, o.decided_at FROM alert_message_rule r JOIN alert_outbox o ON o.nkey = r.nkey"
-                 " WHERE r.nkey IN (%1) ORDER BY r.rule_uid"_s.arg(marks),
-                 keys,
-                 [&](const Row &row) {
-                     Rules &named = rules[row.text(0)];
-                     named.uids.append(row.text(1));
-                     named.groupStartedAt = row.integer(2);
-                     named.decidedAt = row.integer(3);
-                 })
-        .map([&] { return std::move(rules); });
+    TRY(m_database.forEach(
+        u"SELECT r.nkey, r.rule_uid, o.grid_from, o.decided_at FROM alert_message_rule r JOIN alert_outbox o ON o.nkey = r.nkey"
+        " WHERE r.nkey IN (%1) ORDER BY r.rule_uid"_s.arg(marks),
+        keys, [&](const Row &row) {
+            Rules &named = rules[row.text(0)];
+            named.uids.append(row.text(1));
+            named.groupStartedAt = row.integer(2);
+            named.decidedAt = row.integer(3);
+        }));
+    return rules;
 }
 
-/// Of rules and integrations.
-Result<void> MessageLedger::addNames(OrgId orgId, std::span<NotificationEntry> messages)
+/// Adds the names of rules and integrations.
+Result<void> NotificationHistory::addNames(OrgId orgId, std::span<NotificationEntry> messages)
 {
     if (messages.empty())
         return {};
     std::map<QString, NotificationEntry *> byKey;
     SqlValues keys;
     for (NotificationEntry &message : messages) {
-        byKey[message.nkey] = &message;
-        keys.push_back(message.nkey);
+        byKey[message.idempotencyKey] = &message;
+        keys.push_back(message.idempotencyKey);
     }
     const auto named = m_database.forEach(
         u"SELECT m.nkey, m.rule_uid, COALESCE(r.title, m.rule_title) FROM alert_message_rule m"
@@ -227,7 +248,7 @@ Result<void> MessageLedger::addNames(OrgId orgId, std::span<NotificationEntry> m
         keys, [&](const Row &row) {
             NotificationEntry &message = *byKey.at(row.text(0));
             ++message.ruleCount;
-            if (message.rules.size() < mostNamedRules)
+            if (message.rules.size() < maxNamedRules)
                 message.rules.push_back({row.text(1), row.text(2)});
         });
     if (!named || std::ranges::none_of(messages, &QString::isEmpty, &NotificationEntry::integrationName))
@@ -240,41 +261,38 @@ Result<void> MessageLedger::addNames(OrgId orgId, std::span<NotificationEntry> m
     });
 }
 
-Result<QMap<QString, QString>> MessageLedger::lastErrors(OrgId orgId, bool showsReasons)
+Result<QMap<QString, QString>> NotificationHistory::lastErrors(OrgId orgId, bool showsReasons)
 {
-    const auto current = readCurrentIntegrations(m_database, orgId);
-    if (!current)
-        return tl::unexpected(current.error());
+    const auto current = TRY(readCurrentIntegrations(m_database, orgId));
     QMap<QString, QString> errors;
-    return m_database
-        .forEach(u"SELECT o.integration_uid, o.receiver, o.last_error, %1 FROM (SELECT MIN(o.nkey) AS nkey FROM (SELECT o.integration_uid,"
-                 " MAX(o.decided_at) AS decided_at FROM alert_outbox o WHERE %2 GROUP BY o.integration_uid) AS newest JOIN alert_outbox o"
-                 " ON o.integration_uid = newest.integration_uid AND o.decided_at = newest.decided_at WHERE %2 GROUP BY o.integration_uid)"
-                 " AS chosen JOIN alert_outbox o ON o.nkey = chosen.nkey ORDER BY o.decided_at"_s.arg(
-                     lastReasonColumn, outboxsql::isOfOrganisation + u" AND o.last_error <> '' AND "_s + outboxsql::hasProblem),
-                 {orgId, orgId},
-                 [&](const Row &row) {
-                     const auto known = current->find(row.text(0));
-                     errors[known == current->end() ? row.text(1) : known->second.contactPoint] =
-                         withFailureReason(row.text(2), row.text(3), showsReasons);
-                 })
-        .map([&] { return std::move(errors); });
+    TRY(m_database.forEach(
+        u"SELECT o.integration_uid, o.receiver, o.last_error, %1 FROM (SELECT MIN(o.nkey) AS nkey FROM (SELECT o.integration_uid,"
+        " MAX(o.decided_at) AS decided_at FROM alert_outbox o WHERE %2 GROUP BY o.integration_uid) AS newest JOIN alert_outbox o"
+        " ON o.integration_uid = newest.integration_uid AND o.decided_at = newest.decided_at WHERE %2 GROUP BY o.integration_uid)"
+        " AS chosen JOIN alert_outbox o ON o.nkey = chosen.nkey ORDER BY o.decided_at"_s.arg(
+            lastReasonColumn, outboxsql::isOfOrganisation + u" AND o.last_error <> '' AND "_s + outboxsql::hasProblem),
+        {orgId, orgId}, [&](const Row &row) {
+            const auto known = current.find(row.text(0));
+            errors[known == current.end() ? row.text(1) : known->second.contactPoint] =
+                withFailureReason(row.text(2), row.text(3), showsReasons);
+        }));
+    return errors;
 }
 
-Result<std::vector<MessageLedger::Group>> MessageLedger::groups(OrgId orgId)
+Result<std::vector<NotificationHistory::Group>> NotificationHistory::groups(OrgId orgId)
 {
     std::map<QString, Group> found;
     const auto read = m_database.forEach(
         u"SELECT group_id, group_labels, next_flush_at, last_why, grid_from FROM alert_group WHERE org_id = ? ORDER BY next_flush_at LIMIT %1"_s
-            .arg(mostGroups),
+            .arg(maxGroups),
         {orgId}, [&](const Row &row) {
             NotificationGroup group{
-                .groupId = row.text(0), .labels = {}, .alerts = 0, .lookedAt = {}, .nextLookAt = {}, .integrations = {}};
+                .groupId = row.text(0), .labels = {}, .alerts = 0, .flushedAt = {}, .nextFlushAt = {}, .integrations = {}};
             for (const auto &[name, value] : readLabels(row.utf8(1)))
                 group.labels[QString::fromStdString(name)] = QString::fromStdString(value);
-            if (row.integer(2) != neverFlushed)
-                group.nextLookAt = row.integer(2);
-            readWhy(row.utf8(3), group);
+            if (fromEpochMillis(row.integer(2)) != neverFlushed)
+                group.nextFlushAt = row.integer(2);
+            readReason(row.utf8(3), group);
             const QString id = group.groupId;
             found[id] = {std::move(group), {{}, row.integer(4), row.integer(4)}};
         });
@@ -297,40 +315,39 @@ Result<std::vector<MessageLedger::Group>> MessageLedger::groups(OrgId orgId)
     });
 }
 
-/// Deletes from @p tables the rows whose @p column is among what @p select finds.
-Result<qint64> MessageLedger::removeByKey(const QString &select, const SqlValues &values, const QString &column, const QStringList &tables)
+/// Deletes from @p tables the rows whose @p column is in the result of @p select.
+Result<qint64> NotificationHistory::removeByKey(const QString &select, const SqlValues &values, const QString &column,
+                                                const QStringList &tables)
 {
     const auto keys = m_database.select(select, values, [](const Row &row) { return SqlValue(row.text(0)); });
     if (!keys || keys->empty())
         return keys.map([](const auto &) { return qint64(0); });
     const QString marks = QStringList(static_cast<qsizetype>(keys->size()), u"?"_s).join(u',');
-    for (const QString &table : tables) {
-        if (const auto removed = m_database.execute(u"DELETE FROM %1 WHERE %2 IN (%3)"_s.arg(table, column, marks), *keys); !removed)
-            return removed;
-    }
+    for (const QString &table : tables)
+        TRY(m_database.execute(u"DELETE FROM %1 WHERE %2 IN (%3)"_s.arg(table, column, marks), *keys));
     return static_cast<qint64>(keys->size());
 }
 
-Result<qint64> MessageLedger::removeMessages(Millis olderThan, qint64 most)
+Result<qint64> NotificationHistory::removeMessages(Millis olderThan, qint64 limit)
 {
-    // A delivered one outlives the failed ones before it, which would count again without it.
+    // A delivered notification is kept longer than the failed ones before it, which would otherwise count as failed again.
     return removeByKey(
         u"SELECT o.nkey FROM alert_outbox o WHERE o.finished_at < DBNOW - ?"
         " AND o.state IN ('sent', 'unknown', 'dead', 'superseded', 'withheld') AND NOT %1"
         " AND NOT EXISTS (SELECT 1 FROM alert_outbox f WHERE o.state = 'sent' AND f.group_id = o.group_id"
         " AND f.integration_uid = o.integration_uid AND f.state IN ('dead', 'unknown') AND f.seq < o.seq)"
-        " AND NOT EXISTS (SELECT 1 FROM alert_told WHERE open_nkey = o.nkey) LIMIT %2"_s.arg(outboxsql::isFailed, QString::number(most)),
+        " AND NOT EXISTS (SELECT 1 FROM alert_told WHERE open_nkey = o.nkey) LIMIT %2"_s.arg(outboxsql::isFailed, QString::number(limit)),
         {static_cast<qint64>(olderThan.count())}, u"nkey"_s, {u"alert_attempt"_s, u"alert_message_rule"_s, u"alert_outbox"_s});
 }
 
-Result<qint64> MessageLedger::removeIdleGroups(Millis olderThan, qint64 most)
+Result<qint64> NotificationHistory::removeIdleGroups(Millis olderThan, qint64 limit)
 {
     return removeByKey(
         u"SELECT group_id FROM alert_group WHERE next_flush_at = ? AND grid_from < DBNOW - ?"
         " AND NOT EXISTS (SELECT 1 FROM alert_group_member WHERE alert_group_member.group_id = alert_group.group_id)"
         " AND NOT EXISTS (SELECT 1 FROM alert_outbox WHERE alert_outbox.group_id = alert_group.group_id AND (finished_at IS NULL OR finished_at > DBNOW - ?))"
-        " LIMIT %1 {forupdate} {skiplocked}"_s.arg(most), // whoever wakes one now waits, and makes it anew
-        {neverFlushed, static_cast<qint64>(olderThan.count()), static_cast<qint64>(olderThan.count())}, u"group_id"_s,
+        " LIMIT %1 {forupdate} {skiplocked}"_s.arg(limit), // a transaction that wakes one of these groups waits, then recreates it
+        {epochMillisOf(neverFlushed), static_cast<qint64>(olderThan.count()), static_cast<qint64>(olderThan.count())}, u"group_id"_s,
         {u"alert_told"_s, u"alert_group"_s});
 }
 

@@ -11,23 +11,23 @@
 
 namespace mdash {
 
-/// The messages of an organisation with their attempts, for who asks what was told and why.
-class MessageLedger
+/// Reads the notifications of an organisation and their delivery attempts.
+class NotificationHistory
 {
 public:
     struct Filter
     {
         QString rule, group, integration; // empty: any
         QString state; // also "pending", "overdue", "failed" (see api/deliverystatus.h), or "problem" for either of the last two
-        qint64 from = 0, to = 0; // when it was decided, ms; 0: any
-        /// Of the last message of the page before.
+        qint64 from = 0, to = 0; // bounds of the creation time, ms; 0: any
+        /// Cursor: the last notification of the previous page.
         qint64 beforeTime = 0;
         QString beforeKey;
-        bool showsReasons = false; // why connections failed: for server administrators only
+        bool showsReasons = false; // include why connections failed; for server administrators only
         QString receiver{}; // the current name of a contact point
     };
 
-    explicit MessageLedger(Database &database) : m_database(database) {}
+    explicit NotificationHistory(Database &database) : m_database(database) {}
 
     /// Newest first.
     [[nodiscard]] Result<std::vector<NotificationEntry>> list(OrgId orgId, const Filter &filter, qint64 limit);
@@ -37,19 +37,19 @@ public:
         QString decidedBy; // the node's name
         std::string payload;
     };
-    [[nodiscard]] Result<std::optional<Found>> find(OrgId orgId, const QString &nkey, bool showsReasons = false);
-    /// In the order in which they were made.
-    [[nodiscard]] Result<std::vector<NotificationAttempt>> attempts(const QString &nkey, bool showsReasons = false);
-    /// Whose alerts a message or a group has.
+    [[nodiscard]] Result<std::optional<Found>> find(OrgId orgId, const QString &idempotencyKey, bool showsReasons = false);
+    /// In chronological order.
+    [[nodiscard]] Result<std::vector<NotificationAttempt>> attempts(const QString &idempotencyKey, bool showsReasons = false);
+    /// The rules whose alerts are in a notification or a group.
     struct Rules
     {
         QStringList uids;
-        qint64 groupStartedAt = 0, decidedAt = 0; // ms; both are its start for a group
+        qint64 groupStartedAt = 0, decidedAt = 0; // ms; for a group, both are its start time
     };
-    /// By message.
+    /// By notification.
     [[nodiscard]] Result<std::map<QString, Rules>> rulesOf(const std::vector<NotificationEntry> &messages);
 
-    /// By the current name of a contact point: the error of its newest overdue or failed notification that has one.
+    /// The error of the newest overdue or failed notification that has one, by current contact point name.
     [[nodiscard]] Result<QMap<QString, QString>> lastErrors(OrgId orgId, bool showsReasons);
 
     struct Group
@@ -57,13 +57,13 @@ public:
         NotificationGroup group;
         Rules rules;
     };
-    /// Groups that have something to tell, or had lately.
+    /// Groups that are active or were active recently.
     [[nodiscard]] Result<std::vector<Group>> groups(OrgId orgId);
 
-    // For clean-up, within a transaction; each answers how many rows it removed. An integration's last notification is kept, and so
-    // is a failed one while it counts.
-    Result<qint64> removeMessages(Millis olderThan, qint64 most);
-    Result<qint64> removeIdleGroups(Millis olderThan, qint64 most);
+    // Clean-up functions. Call them within a transaction. Each returns the number of deleted rows. The last notification of an integration
+    // is kept, and so is a failed one while it counts as failed.
+    Result<qint64> removeMessages(Millis olderThan, qint64 limit);
+    Result<qint64> removeIdleGroups(Millis olderThan, qint64 limit);
 
 private:
     Result<void> addNames(OrgId orgId, std::span<NotificationEntry> messages);
@@ -71,7 +71,7 @@ private:
     Database &m_database;
 };
 
-/// What a flush that found @p reason did, for people.
-[[nodiscard]] QString flushSentence(QStringView reason, const QStringList &detail);
+/// Describes the outcome of a flush with @p reason for users.
+[[nodiscard]] UserText flushMessage(QStringView reason, const QStringList &detail);
 
 } // namespace mdash

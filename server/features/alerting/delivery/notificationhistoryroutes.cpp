@@ -1,42 +1,45 @@
-#include "features/alerting/delivery/messageledgerroutes.h"
+#include "features/alerting/delivery/notificationhistoryroutes.h"
 
 #include "api/deliverystatus.h"
 #include "api/describedjson.h"
 #include "base/timerange.h"
+#include "base/try.h"
 #include "features/alerting/alerts/alertstatesservice.h"
-#include "features/alerting/delivery/messageexplanation.h"
+#include "features/alerting/delivery/notificationexplanation.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-constexpr qint64 usualPage = 100, largestPage = 500;
-constexpr int mostPages = 20; // read for one that is asked for, since the caller may not see all
+constexpr qint64 defaultPage = 100, maxPageSize = 500;
+constexpr int maxPages = 20; // pages read per requested page, because the caller may not see every row
 
 } // namespace
 
-bool isReadableNotification(const MessageLedger::Rules &rules, const ReadableAlerts &readable)
+bool isReadableNotification(const NotificationHistory::Rules &rules, const ReadableAlerts &readable)
 {
     return std::ranges::all_of(rules.uids,
                                [&](const QString &uid) { return readable.hasNotification(uid, rules.groupStartedAt, rules.decidedAt); });
 }
 
-void MessageLedgerRoutes::declare(Router &router)
+void NotificationHistoryRoutes::declare(Router &router)
 {
     const Access reads = Access::to("alert.rules:read"), writes = Access::to("alert.notifications:write");
-    router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &MessageLedgerRoutes::list)});
-    router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &MessageLedgerRoutes::read)});
-    router.add({Method::Post, "/api/alerting/notifications/:nkey/settle", writes, 1_KiB, handler(this, &MessageLedgerRoutes::settle)});
-    router.add({Method::Post, "/api/alerting/notifications/:nkey/retry", writes, 1_KiB, handler(this, &MessageLedgerRoutes::retry)});
-    router.add({Method::Post, "/api/alerting/notifications/:nkey/dismiss", writes, 1_KiB, handler(this, &MessageLedgerRoutes::dismiss)});
-    router.add({Method::Post, "/api/alerting/notifications/dismiss", writes, 1_KiB, handler(this, &MessageLedgerRoutes::dismissAll)});
-    router.add({Method::Get, "/api/alerting/groups", reads, 0, handler(this, &MessageLedgerRoutes::groups)});
+    router.add({Method::Get, "/api/alerting/notifications", reads, 0, handler(this, &NotificationHistoryRoutes::list)});
+    router.add({Method::Get, "/api/alerting/notifications/:nkey", reads, 0, handler(this, &NotificationHistoryRoutes::read)});
+    router.add(
+        {Method::Post, "/api/alerting/notifications/:nkey/settle", writes, 1_KiB, handler(this, &NotificationHistoryRoutes::resolve)});
+    router.add({Method::Post, "/api/alerting/notifications/:nkey/retry", writes, 1_KiB, handler(this, &NotificationHistoryRoutes::retry)});
+    router.add(
+        {Method::Post, "/api/alerting/notifications/:nkey/dismiss", writes, 1_KiB, handler(this, &NotificationHistoryRoutes::dismiss)});
+    router.add({Method::Post, "/api/alerting/notifications/dismiss", writes, 1_KiB, handler(this, &NotificationHistoryRoutes::dismissAll)});
+    router.add({Method::Get, "/api/alerting/groups", reads, 0, handler(this, &NotificationHistoryRoutes::groups)});
 }
 
-Result<MessageLedger::Filter> MessageLedgerRoutes::filterOf(const Request &request) const
+Result<NotificationHistory::Filter> NotificationHistoryRoutes::filterOf(const Request &request) const
 {
-    MessageLedger::Filter filter;
+    NotificationHistory::Filter filter;
     filter.rule = request.query("rule").value_or(QString());
     filter.group = request.query("group").value_or(QString());
     filter.integration = request.query("integration").value_or(QString());
@@ -47,165 +50,145 @@ Result<MessageLedger::Filter> MessageLedgerRoutes::filterOf(const Request &reque
         const std::string text = request.query(name).value_or(QString()).toStdString();
         if (text.empty())
             continue;
-        const auto time = parseTime(text, m_clock.now(), QTimeZone::utc(), round);
-        if (!time)
-            return tl::unexpected(time.error());
-        end = time->time_since_epoch().count();
+        const auto time = TRY(parseTime(text, m_clock.now(), QTimeZone::utc(), round));
+        end = time.time_since_epoch().count();
     }
     const QString cursor = request.query("cursor").value_or(QString());
     filter.beforeTime = cursor.section(u'.', 0, 0).toLongLong();
     filter.beforeKey = cursor.section(u'.', 1);
     if (!cursor.isEmpty() && (filter.beforeTime <= 0 || filter.beforeKey.isEmpty()))
-        return fail(ErrorCode::InvalidInput, u"cursor is \"%1\", expected what a page before called \"next\""_s.arg(cursor.left(100)));
+        return fail(ErrorCode::InvalidInput,
+                    userText("notifications.invalidCursor", uR"(cursor is "%1", expected the value of "next" from the previous page)"_s,
+                             cursor.left(100)));
     return filter;
 }
 
-Result<Response> MessageLedgerRoutes::list(const Request &request, const Principal &caller)
+Result<Response> NotificationHistoryRoutes::list(const Request &request, const Principal &caller)
 {
-    auto filter = filterOf(request);
-    const auto visible = filter ? m_visibleRules(caller) : tl::unexpected(filter.error());
-    if (!visible)
-        return tl::unexpected(visible.error());
-    const auto limit = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("limit", usualPage), 1, largestPage));
-    filter->showsReasons = caller.isServerAdmin;
+    auto filter = TRY(filterOf(request));
+    const auto visible = TRY(m_visibleRules(caller));
+    const auto limit = static_cast<std::size_t>(std::clamp<qint64>(request.queryInteger("limit", defaultPage), 1, maxPageSize));
+    filter.showsReasons = caller.isServerAdmin;
     NotificationList page;
-    for (int i = 0; i < mostPages; ++i) {
-        const auto found = m_ledger.list(caller.orgId, *filter, static_cast<qint64>(limit));
-        auto rules = found && visible->uids ? m_ledger.rulesOf(*found) : Result<std::map<QString, MessageLedger::Rules>>();
-        if (!found || !rules)
-            return tl::unexpected(found ? rules.error() : found.error());
+    for (int i = 0; i < maxPages; ++i) {
+        const auto found = TRY(m_history.list(caller.orgId, filter, static_cast<qint64>(limit)));
+        std::map<QString, NotificationHistory::Rules> rules;
+        if (visible.uids)
+            rules = TRY(m_history.rulesOf(found));
         page.next.reset();
-        for (const NotificationEntry &entry : *found) {
-            if (isReadableNotification((*rules)[entry.nkey], *visible))
+        for (const NotificationEntry &entry : found) {
+            if (isReadableNotification(rules[entry.idempotencyKey], visible))
                 page.notifications.push_back(entry);
-            filter->beforeTime = entry.decidedAt;
-            filter->beforeKey = entry.nkey;
+            filter.beforeTime = entry.decidedAt;
+            filter.beforeKey = entry.idempotencyKey;
             if (page.notifications.size() == limit)
                 break;
         }
-        if (!found->empty() && (found->size() == limit || page.notifications.size() == limit))
-            page.next = u"%1.%2"_s.arg(filter->beforeTime).arg(filter->beforeKey);
+        if (!found.empty() && (found.size() == limit || page.notifications.size() == limit))
+            page.next = u"%1.%2"_s.arg(filter.beforeTime).arg(filter.beforeKey);
         if (!page.next || page.notifications.size() == limit)
             break;
     }
     return Response::json(jsonOf(page));
 }
 
-Result<MessageLedger::Found> MessageLedgerRoutes::found(const Request &request, const Principal &caller, QStringList *rules)
+Result<NotificationHistory::Found> NotificationHistoryRoutes::found(const Request &request, const Principal &caller, QStringList *rules)
 {
-    const auto missing = fail(ErrorCode::NotFound, u"notification not found"_s);
-    auto message = m_ledger.find(caller.orgId, request.param("nkey"), caller.isServerAdmin);
+    const auto missing = fail(ErrorCode::NotFound, userText("notifications.notFound", u"notification not found"_s));
+    auto message = TRY(m_history.find(caller.orgId, request.param("nkey"), caller.isServerAdmin));
     if (!message)
-        return tl::unexpected(message.error());
-    if (!*message)
         return missing;
-    const auto named = m_ledger.rulesOf({(*message)->entry});
-    const auto visible = named ? m_visibleRules(caller) : tl::unexpected(named.error());
-    if (!visible)
-        return tl::unexpected(visible.error());
-    const MessageLedger::Rules listed = named->empty() ? MessageLedger::Rules() : named->begin()->second;
-    if (!isReadableNotification(listed, *visible))
+    const auto named = TRY(m_history.rulesOf({message->entry}));
+    const auto visible = TRY(m_visibleRules(caller));
+    const NotificationHistory::Rules listed = named.empty() ? NotificationHistory::Rules() : named.begin()->second;
+    if (!isReadableNotification(listed, visible))
         return missing;
     if (rules)
         *rules = listed.uids;
-    return **std::move(message);
+    return *std::move(message);
 }
 
-Result<Response> MessageLedgerRoutes::read(const Request &request, const Principal &caller)
+Result<Response> NotificationHistoryRoutes::read(const Request &request, const Principal &caller)
 {
     QStringList rules;
-    const auto message = found(request, caller, &rules);
-    const auto attempts = message ? m_ledger.attempts(message->entry.nkey, caller.isServerAdmin) : tl::unexpected(message.error());
-    if (!attempts)
-        return tl::unexpected(attempts.error());
-    const NotificationEntry &entry = message->entry;
+    const auto message = TRY(found(request, caller, &rules));
+    const auto attempts = TRY(m_history.attempts(message.entry.idempotencyKey, caller.isServerAdmin));
+    const NotificationEntry &entry = message.entry;
     const bool hasFailed = entry.state == "dead"_L1 || entry.state == "unknown"_L1;
-    const auto refusal = hasFailed ? m_failed.retryRefusal(caller.orgId, entry) : Result<QString>();
-    if (!refusal)
-        return tl::unexpected(refusal.error());
+    const auto rejection = TRY(hasFailed ? m_failed.retryRejection(caller.orgId, entry) : Result<UserText>());
     return Response::json(jsonOf(NotificationDetails{.notification = entry,
                                                      .rules = rules,
-                                                     .attempts = *attempts,
-                                                     .explanation = explain(*message, *attempts),
-                                                     .payload = {message->payload},
-                                                     .alerts = alertsInPayload(message->payload),
-                                                     .retryRefusal = *refusal}));
+                                                     .attempts = attempts,
+                                                     .explanation = explain(message, attempts),
+                                                     .payload = {message.payload},
+                                                     .alerts = alertsInPayload(message.payload),
+                                                     .retryRejection = rejection}));
 }
 
-Result<Response> MessageLedgerRoutes::settle(const Request &request, const Principal &caller)
+Result<Response> NotificationHistoryRoutes::resolve(const Request &request, const Principal &caller)
 {
-    const auto settlement = request.json().and_then([](const JsonDocument &body) { return readBody<NotificationSettlement>(body.root()); });
-    const auto message = settlement ? found(request, caller) : tl::unexpected(settlement.error());
-    if (!message)
-        return tl::unexpected(message.error());
-    if (message->entry.state != "unknown"_L1)
-        return fail(ErrorCode::Conflict, u"the notification is in state \"%1\", expected \"unknown\""_s.arg(message->entry.state));
-    if (settlement->as != "sent"_L1)
+    const JsonDocument body = TRY(request.json());
+    const auto resolution = TRY(readBody<NotificationResolution>(body.root()));
+    const auto message = TRY(found(request, caller));
+    if (message.entry.state != "unknown"_L1)
+        return fail(ErrorCode::Conflict, userText("notifications.stateNotUnknown",
+                                                  uR"(the notification is in state "%1", expected "unknown")"_s, message.entry.state));
+    if (resolution.as != "sent"_L1)
         return retry(request, caller);
-    return m_failed.markDelivered(caller.orgId, message->entry, caller.login).map([] {
-        return Response::message("Notification marked as delivered");
-    });
+    TRY(m_failed.markDelivered(caller.orgId, message.entry, caller.login));
+    return Response::message("Notification marked as delivered");
 }
 
-Result<Response> MessageLedgerRoutes::retry(const Request &request, const Principal &caller)
+Result<Response> NotificationHistoryRoutes::retry(const Request &request, const Principal &caller)
 {
-    return found(request, caller)
-        .and_then([&](const MessageLedger::Found &message) { return m_failed.retry(caller.orgId, message.entry, caller.login); })
-        .map([] { return Response::message("Notification queued for retry"); });
+    const NotificationHistory::Found message = TRY(found(request, caller));
+    return m_failed.retry(caller.orgId, message.entry, caller.login).map([] { return Response::message("Notification queued for retry"); });
 }
 
-Result<Response> MessageLedgerRoutes::dismiss(const Request &request, const Principal &caller)
+Result<Response> NotificationHistoryRoutes::dismiss(const Request &request, const Principal &caller)
 {
-    const auto message = found(request, caller);
-    const auto dismissed = message ? m_failed.dismiss(caller.orgId, {message->entry.nkey}, caller.login) : tl::unexpected(message.error());
-    if (!dismissed)
-        return tl::unexpected(dismissed.error());
-    if (*dismissed == 0 && message->entry.state != "dead"_L1 && message->entry.state != "unknown"_L1)
+    const auto message = TRY(found(request, caller));
+    const auto dismissed = TRY(m_failed.dismiss(caller.orgId, {message.entry.idempotencyKey}, caller.login));
+    if (dismissed == 0 && message.entry.state != "dead"_L1 && message.entry.state != "unknown"_L1)
         return fail(ErrorCode::Conflict,
-                    u"only a failed notification can be dismissed, and this one is in state \"%1\""_s.arg(message->entry.state));
+                    userText("notifications.dismissNeedsFailure",
+                             u"only a failed notification can be dismissed, and this one is in state \"%1\""_s, message.entry.state));
     return Response::message("Notification dismissed");
 }
 
-Result<Response> MessageLedgerRoutes::dismissAll(const Request &request, const Principal &caller)
+Result<Response> NotificationHistoryRoutes::dismissAll(const Request &request, const Principal &caller)
 {
-    const auto dismissal = request.json().and_then([](const JsonDocument &body) { return readBody<NotificationDismissal>(body.root()); });
-    const auto visible = dismissal ? m_visibleRules(caller) : tl::unexpected(dismissal.error());
-    if (!visible)
-        return tl::unexpected(visible.error());
-    MessageLedger::Filter filter{.state = u"failed"_s, .receiver = dismissal->receiver};
+    const JsonDocument body = TRY(request.json());
+    const auto dismissal = TRY(readBody<NotificationDismissal>(body.root()));
+    const auto visible = TRY(m_visibleRules(caller));
+    NotificationHistory::Filter filter{.state = u"failed"_s, .receiver = dismissal.receiver};
     qint64 count = 0;
     for (bool hasMore = true; hasMore;) {
-        const auto page = m_ledger.list(caller.orgId, filter, largestPage);
-        auto rules = page ? m_ledger.rulesOf(*page) : tl::unexpected(page.error());
-        if (!rules)
-            return tl::unexpected(rules.error());
-        QStringList nkeys;
-        for (const NotificationEntry &entry : *page) {
-            if (entry.finishedAt <= dismissal->until && isReadableNotification((*rules)[entry.nkey], *visible))
-                nkeys.append(entry.nkey);
+        const auto page = TRY(m_history.list(caller.orgId, filter, maxPageSize));
+        auto rules = TRY(m_history.rulesOf(page));
+        QStringList idempotencyKeys;
+        for (const NotificationEntry &entry : page) {
+            if (entry.finishedAt <= dismissal.until && isReadableNotification(rules[entry.idempotencyKey], visible))
+                idempotencyKeys.append(entry.idempotencyKey);
             filter.beforeTime = entry.decidedAt;
-            filter.beforeKey = entry.nkey;
+            filter.beforeKey = entry.idempotencyKey;
         }
-        const auto dismissed = m_failed.dismiss(caller.orgId, nkeys, caller.login);
-        if (!dismissed)
-            return tl::unexpected(dismissed.error());
-        count += *dismissed;
-        hasMore = std::ssize(*page) == largestPage;
+        const auto dismissed = TRY(m_failed.dismiss(caller.orgId, idempotencyKeys, caller.login));
+        count += dismissed;
+        hasMore = std::ssize(page) == maxPageSize;
     }
     return Response::json(jsonBody(
         [&](JsonWriter &json) { json.beginObject().member("message", "Notifications dismissed").member("dismissed", count).endObject(); }));
 }
 
-Result<Response> MessageLedgerRoutes::groups(const Request &, const Principal &caller)
+Result<Response> NotificationHistoryRoutes::groups(const Request &, const Principal &caller)
 {
-    auto groups = m_ledger.groups(caller.orgId);
-    const auto visible = groups ? m_visibleRules(caller) : tl::unexpected(groups.error());
-    if (!visible)
-        return tl::unexpected(visible.error());
+    auto groups = TRY(m_history.groups(caller.orgId));
+    const auto visible = TRY(m_visibleRules(caller));
     NotificationGroupList list;
-    for (MessageLedger::Group &group : *groups) {
-        // A group without alerts tells nothing of anybody's rules but its labels.
-        if (isReadableNotification(group.rules, *visible) && (!group.rules.uids.isEmpty() || !visible->uids))
+    for (NotificationHistory::Group &group : groups) {
+        // A group without alerts is still hidden from restricted callers, because its labels come from rules.
+        if (isReadableNotification(group.rules, visible) && (!group.rules.uids.isEmpty() || !visible.uids))
             list.groups.push_back(std::move(group.group));
     }
     return Response::json(jsonOf(list));

@@ -1,11 +1,13 @@
-#include "features/alerting/delivery/messagesender.h"
+#include "features/alerting/delivery/notificationsender.h"
 
 #include "base/failpoint.h"
+#include "base/try.h"
 #include "features/alerting/integrations/alertmail.h"
 #include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/integrations/receiptsstore.h"
 #include "features/alerting/integrations/serviceexchange.h"
-#include "features/compatibility/compatibilitystore.h"
+#include "features/operations/compatibility/compatibilitystore.h"
+#include "platform/cluster/clockjumpguard.h"
 
 #include <QLoggingCategory>
 
@@ -19,60 +21,63 @@ Q_LOGGING_CATEGORY(lcNotify, "mdash.notify")
 namespace mdash {
 namespace {
 
-constexpr Millis connectTime = 3s, guardTime = 5s;
-constexpr Millis shortestPatience = 30s, longestPatience = 120s;
-constexpr int mostOpen = 50, mostOfOneReceiver = 8, mostMails = 4;
-constexpr Millis storesAgainAfter = 1s;
-constexpr Millis pictureTime = 3s, pictureLook = 20ms;
-static_assert(pictureTime + connectTime < OutboxStore::claimTime);
-constexpr Millis grace = 5s; // for messages under way when the node stops
+constexpr Millis connectTimeout = 3s, guardTimeout = 5s;
+constexpr Millis minTimeout = 30s, maxTimeout = 120s;
+static_assert(connectTimeout + minTimeout + guardTimeout == ClockJumpGuard::takeoverPause);
+constexpr int maxOpen = 50, maxPerReceiver = 8, maxMails = 4;
+constexpr Millis storeRetryDelay = 1s;
+constexpr Millis imageTimeout = 3s, imagePollInterval = 20ms;
+static_assert(imageTimeout + connectTimeout < OutboxStore::claimDuration);
+constexpr Millis gracePeriod = 5s; // for in-flight notifications when the node stops
 
 } // namespace
 
-/// A message under way. Its network thread and the noting one hand it to each other.
-struct MessageSender::Sending
+/// An in-flight notification. Passed between its network thread and the sender's database thread.
+struct NotificationSender::Sending
 {
-    Sending(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis now)
+    Sending(const ClaimedNotification &claim, const Integration &integration, const TemplateLibrary::Files &templates, Millis now)
         : outgoing(claim, integration, templates), startedAt(now)
     {}
 
-    OutgoingMessage outgoing;
-    const ClaimedMessage &message = outgoing.claim;
+    OutgoingNotification outgoing;
+    const ClaimedNotification &message = outgoing.claim;
     const Millis startedAt; // by the boot clock
-    Millis patience{}; // from the first byte of the body to the answer
-    bool hasBegun = false, isWithheld = false;
-    std::atomic<qint64> armedAt{0}; // by the database's clock; 0: the body was not let go
-    std::shared_ptr<BodyGate> gate; // of a request
+    Millis timeout{}; // from the first byte of the body to the response
+    bool hasStarted = false, isShadowed = false;
+    std::atomic<TimePoint> armedAt{TimePoint()}; // by the database's clock; valid if isArmed()
+    /// Whether the request body was released.
+    [[nodiscard]] bool isArmed() const { return armedAt.load() > TimePoint(); }
+    std::shared_ptr<BodyGate> gate; // for an HTTP request
     Behaviour behaviour = Behaviour::Current; // read for e-mail only
-    std::promise<bool> mayBegin; // of a mail
-    std::string receipt; // that this try leaves
-    QFuture<Result<std::string>> picture; // finished without a result where none is wanted
+    std::promise<bool> mayStart; // for an e-mail
+    std::string receipt; // produced by this attempt
+    QFuture<Result<std::string>> image; // finished without a result if no image is wanted
 };
 
-MessageSender::MessageSender(SenderMeans means)
-    : m_means(std::move(means)), m_journal(m_means.dataFolder, m_means.clock), m_egress(m_means.egress), m_thread([this] { run(); })
+NotificationSender::NotificationSender(SenderDependencies deps)
+    : m_deps(std::move(deps)), m_journal(m_deps.dataFolder, m_deps.clock), m_egress(m_deps.egress), m_thread([this] { run(); })
 {
     m_link->sender = this;
 }
 
-MessageSender::~MessageSender()
+NotificationSender::~NotificationSender()
 {
     stop();
 }
 
-QString MessageSender::whyUnsendable(const Integration &integration) const
+UserText NotificationSender::unsendableReason(const Integration &integration) const
 {
-    return whyIntegrationFails(integration, m_means.mailer.isOn());
+    return integrationConfigError(integration, m_deps.mailer.isOn());
 }
 
-bool MessageSender::hasRoomFor(const Receiver &receiver, bool isMail) const
+bool NotificationSender::hasCapacityFor(const Receiver &receiver, bool isMail) const
 {
-    if (m_openCount >= mostOpen || receiver.open >= (receiver.isTroubled ? 1 : mostOfOneReceiver))
+    if (m_openCount >= maxOpen || receiver.open >= (receiver.isFailing ? 1 : maxPerReceiver))
         return false;
-    return !isMail || openMails() < mostMails;
+    return !isMail || openMails() < maxMails;
 }
 
-int MessageSender::openMails() const
+int NotificationSender::openMails() const
 {
     int mails = 0;
     for (const auto &[uid, receiver] : m_receivers)
@@ -80,39 +85,40 @@ int MessageSender::openMails() const
     return mails;
 }
 
-bool MessageSender::hasRoom(const QString &integrationUid, const std::string &type) const
+bool NotificationSender::hasCapacity(const QString &integrationUid, const std::string &type) const
 {
     const std::lock_guard lock(m_mutex);
     const auto found = m_receivers.find(integrationUid);
-    return hasRoomFor(found == m_receivers.end() ? Receiver() : found->second, type == "email");
+    return hasCapacityFor(found == m_receivers.end() ? Receiver() : found->second, type == "email");
 }
 
-QStringList MessageSender::busyIntegrations() const
+QStringList NotificationSender::busyIntegrations() const
 {
     const std::lock_guard lock(m_mutex);
     QStringList busy;
     for (const auto &[uid, receiver] : m_receivers) {
-        if (!hasRoomFor(receiver, receiver.isMail))
+        if (!hasCapacityFor(receiver, receiver.isMail))
             busy.append(uid);
     }
     return busy;
 }
 
-void MessageSender::send(const ClaimedMessage &message, const Integration &integration, const TemplateLibrary::Files &templates)
+void NotificationSender::send(const ClaimedNotification &message, const Integration &integration, const TemplateLibrary::Files &templates)
 {
-    const auto sending = std::make_shared<Sending>(message, integration, templates, m_means.boot.now());
+    const auto sending = std::make_shared<Sending>(message, integration, templates, m_deps.boot.now());
     {
         const std::lock_guard lock(m_mutex);
         Receiver &receiver = m_receivers[integration.uid];
         receiver.isMail = integration.type == "email";
-        sending->patience = receiver.patience;
+        sending->timeout = receiver.timeout;
         ++receiver.open;
-        m_means.metrics.open.Set(++m_openCount);
+        m_deps.metrics.open.Set(++m_openCount);
     }
     static_cast<void>(failPoint(FailPoint::NotifyClaimed));
-    if (m_journal.has(message.nkey))
-        end(sending, {{.result = DeliveryResult::Delivered, .detail = u"it had arrived before"_s}});
-    else if (const QString problem = whyUnsendable(integration); !problem.isEmpty())
+    if (m_journal.has(message.idempotencyKey))
+        end(sending, {{.result = DeliveryResult::Delivered,
+                       .detail = userText("notifications.alreadyDelivered", u"it had already been delivered"_s)}});
+    else if (const UserText problem = unsendableReason(integration); !problem.isEmpty())
         end(sending, {{.result = DeliveryResult::Rejected, .detail = problem}});
     else if (const QString ofUrl = sending->outgoing.urlProblem(); !ofUrl.isEmpty())
         end(sending, {{.result = DeliveryResult::Rejected, .detail = ofUrl}});
@@ -120,35 +126,35 @@ void MessageSender::send(const ClaimedMessage &message, const Integration &integ
         post({sending, std::nullopt});
 }
 
-void MessageSender::giveUp(const ClaimedMessage &message, const QString &reason)
+void NotificationSender::failPermanently(const ClaimedNotification &message, const QString &reason)
 {
-    const auto sending = std::make_shared<Sending>(message, Integration(), TemplateLibrary::Files(), m_means.boot.now());
+    const auto sending = std::make_shared<Sending>(message, Integration(), TemplateLibrary::Files(), m_deps.boot.now());
     post({sending, DeliveryReport{.result = DeliveryResult::Rejected, .detail = reason}});
 }
 
-bool MessageSender::isLeftToOthers(Database &database, OrgId orgId)
+bool NotificationSender::isLeftToOthers(Database &database, OrgId orgId)
 {
-    if (const Millis now = m_means.boot.now(); now >= m_leftToOthersUntil) {
+    if (const Millis now = m_deps.boot.now(); now >= m_leftToOthersUntil) {
         m_leftToOthersUntil = now + 2s;
         m_leftToOthers.clear();
         for (const AlertmanagerSource &source : ForwardingStore(database).sources().value_or(std::vector<AlertmanagerSource>())) {
-            if (source.getsThemAlone())
+            if (source.receivesAlertsExclusively())
                 m_leftToOthers.insert(source.orgId);
         }
     }
     return m_leftToOthers.contains(orgId);
 }
 
-/// On the noting thread, since what is sent may depend on what the database knows.
-void MessageSender::begin(const SendingPtr &sending)
+/// Runs on the database thread, because the request may depend on stored data.
+void NotificationSender::begin(const SendingPtr &sending)
 {
-    sending->hasBegun = true;
-    OutgoingMessage &outgoing = sending->outgoing;
+    sending->hasStarted = true;
+    OutgoingNotification &outgoing = sending->outgoing;
     Database *database = connection();
     if (!database)
-        return end(sending, {{.detail = u"the database is away"_s}});
-    sending->isWithheld = isLeftToOthers(*database, outgoing.claim.orgId);
-    if (sending->isWithheld)
+        return end(sending, {{.detail = userText("notifications.databaseUnavailable", u"the database is unavailable"_s)}});
+    sending->isShadowed = isLeftToOthers(*database, outgoing.claim.orgId);
+    if (sending->isShadowed)
         return end(sending, {});
     auto receipt =
         ReceiptsStore(*database).find(outgoing.claim, outgoing.settings.type().type == "slack" && outgoing.settings.isOn("editInPlace"));
@@ -161,18 +167,18 @@ void MessageSender::begin(const SendingPtr &sending)
             return end(sending, {{.detail = behaviour.error().detail}});
         sending->behaviour = *behaviour;
     }
-    if (outgoing.wantsPicture() && outgoing.claim.attempt == 0)
-        sending->picture = m_means.pictureAt(QString::fromStdString(outgoing.imageUrl()));
+    if (outgoing.wantsImage() && outgoing.claim.attempt == 0)
+        sending->image = m_deps.imageAt(QString::fromStdString(outgoing.imageUrl()));
     if (!dispatch(sending))
-        m_begun.push_back(sending);
+        m_started.push_back(sending);
 }
 
-bool MessageSender::dispatch(const SendingPtr &sending)
+bool NotificationSender::dispatch(const SendingPtr &sending)
 {
-    if (!sending->picture.isFinished() && m_means.boot.now() - sending->startedAt < pictureTime)
+    if (!sending->image.isFinished() && m_deps.boot.now() - sending->startedAt < imageTimeout)
         return false;
-    if (sending->picture.resultCount() > 0)
-        sending->outgoing.picture = sending->picture.result().value_or(std::string());
+    if (sending->image.resultCount() > 0)
+        sending->outgoing.image = sending->image.result().value_or(std::string());
     if (sending->outgoing.settings.type().type == "email")
         sendMail(sending);
     else
@@ -180,11 +186,12 @@ bool MessageSender::dispatch(const SendingPtr &sending)
     return true;
 }
 
-void MessageSender::sendRequests(const SendingPtr &sending)
+void NotificationSender::sendRequests(const SendingPtr &sending)
 {
     ServiceRequests requests = serviceRequests(sending->outgoing);
     if (requests.empty())
-        return end(sending, {{.result = DeliveryResult::Delivered, .detail = u"by its settings there was nothing to send"_s}});
+        return end(sending, {{.result = DeliveryResult::Delivered,
+                              .detail = userText("notifications.nothingToSend", u"nothing to send with the integration's settings"_s)}});
     sending->gate = std::make_shared<BodyGate>([this, weak = std::weak_ptr(sending)] {
         if (auto still = weak.lock())
             post({std::move(still), std::nullopt});
@@ -192,33 +199,36 @@ void MessageSender::sendRequests(const SendingPtr &sending)
     requests.front().gate = sending->gate;
     for (EgressRequest &request : requests) {
         const bool counts = request.gate != nullptr;
-        request.connectTimeout = connectTime;
-        request.timeout = connectTime + sending->patience;
-        request.isUnwanted = m_isEnding;
-        m_client.send(std::move(request), sending->outgoing.settings, [this, sending, counts](const Result<EgressResponse> &answer) {
+        request.connectTimeout = connectTimeout;
+        request.timeout = connectTimeout + sending->timeout;
+        request.isUnwanted = m_isStopping;
+        m_client.send(std::move(request), sending->outgoing.settings, [this, sending, counts](const Result<EgressResponse> &response) {
             if (counts)
-                end(sending, serviceOutcome(sending->outgoing, answer, sending->armedAt > 0));
+                end(sending, serviceOutcome(sending->outgoing, response, sending->isArmed()));
         });
     }
 }
 
-void MessageSender::sendMail(const SendingPtr &sending)
+void NotificationSender::sendMail(const SendingPtr &sending)
 {
-    const auto withSender = [link = m_link](const std::function<void(MessageSender &)> &job) {
+    const auto withSender = [link = m_link](const std::function<void(NotificationSender &)> &job) {
         const std::lock_guard lock(link->mutex);
         if (link->sender)
             job(*link->sender);
         return link->sender != nullptr;
     };
-    const auto mayBegin = [withSender, sending] {
-        return withSender([&](MessageSender &sender) { sender.post({sending, std::nullopt}); }) && sending->mayBegin.get_future().get();
+    const auto mayStart = [withSender, sending] {
+        return withSender([&](NotificationSender &sender) {
+                   sender.post({sending, std::nullopt});
+               }) &&
+               sending->mayStart.get_future().get();
     };
-    sendAlertMails(m_means.mailer, sending->outgoing, sending->behaviour, mayBegin, [withSender, sending](const SendOutcome &outcome) {
-        withSender([&](MessageSender &sender) { sender.end(sending, outcome); });
+    sendAlertMails(m_deps.mailer, sending->outgoing, sending->behaviour, mayStart, [withSender, sending](const SendOutcome &outcome) {
+        withSender([&](NotificationSender &sender) { sender.end(sending, outcome); });
     });
 }
 
-void MessageSender::post(Event event)
+void NotificationSender::post(Event event)
 {
     {
         const std::lock_guard lock(m_mutex);
@@ -227,63 +237,63 @@ void MessageSender::post(Event event)
     m_changed.notify_all();
 }
 
-/// On any thread.
-void MessageSender::end(const SendingPtr &sending, SendOutcome outcome)
+/// Callable from any thread.
+void NotificationSender::end(const SendingPtr &sending, SendOutcome outcome)
 {
     DeliveryReport &report = outcome.report;
     sending->receipt = std::move(outcome.receipt);
-    if (report.result == DeliveryResult::Rejected && sending->armedAt > 0 && !sending->outgoing.picture.empty())
-        report.result = DeliveryResult::NotDelivered; // perhaps for its picture, which the next try leaves out
-    report.armedAt = sending->armedAt;
+    if (report.result == DeliveryResult::Rejected && sending->isArmed() && !sending->outgoing.image.empty())
+        report.result = DeliveryResult::NotDelivered; // perhaps because of its image, which the next attempt omits
+    report.armedAt = sending->isArmed() ? std::optional(sending->armedAt.load()) : std::nullopt;
     report.endedAt = databaseTime(*sending);
     {
         const std::lock_guard lock(m_mutex);
         Receiver &receiver = m_receivers[sending->message.integrationUid];
         const bool hasArrived = report.result == DeliveryResult::Delivered;
-        receiver.isTroubled = !hasArrived && !sending->isWithheld;
-        if (report.isTimeout && report.armedAt > 0)
-            receiver.patience = std::min(receiver.patience * 2, longestPatience);
-        else if (hasArrived && Millis(report.endedAt - report.armedAt) < shortestPatience / 2)
-            receiver.patience = shortestPatience;
+        receiver.isFailing = !hasArrived && !sending->isShadowed;
+        if (report.isTimeout && report.armedAt)
+            receiver.timeout = std::min(receiver.timeout * 2, maxTimeout);
+        else if (hasArrived && report.armedAt && report.endedAt - *report.armedAt < minTimeout / 2)
+            receiver.timeout = minTimeout;
         --receiver.open;
-        m_means.metrics.open.Set(--m_openCount);
+        m_deps.metrics.open.Set(--m_openCount);
         m_events.push_back({sending, std::move(report)});
     }
     m_changed.notify_all();
 }
 
-qint64 MessageSender::databaseTime(const Sending &sending) const
+TimePoint NotificationSender::databaseTime(const Sending &sending) const
 {
-    return sending.message.claimedAt + (m_means.boot.now() - sending.startedAt).count();
+    return sending.message.claimedAt + (m_deps.boot.now() - sending.startedAt);
 }
 
-void MessageSender::run()
+void NotificationSender::run()
 {
     pthread_setname_np(pthread_self(), "alert-sending");
     std::unique_lock lock(m_mutex);
     for (;;) {
         const auto isWoken = [this] { return !m_events.empty() || m_isOver; };
-        if (m_unstored.empty() && m_begun.empty())
+        if (m_unstored.empty() && m_started.empty())
             m_changed.wait(lock, isWoken);
         else
-            m_changed.wait_for(lock, m_begun.empty() ? storesAgainAfter : pictureLook, isWoken);
+            m_changed.wait_for(lock, m_started.empty() ? storeRetryDelay : imagePollInterval, isWoken);
         std::deque<Event> events;
         events.swap(m_events);
         const bool isOver = m_isOver;
         lock.unlock();
         for (const Event &event : events) {
             if (event.report)
-                note(event.sending, *event.report);
-            else if (event.sending->hasBegun)
+                record(event.sending, *event.report);
+            else if (event.sending->hasStarted)
                 arm(*event.sending);
             else
                 begin(event.sending);
         }
-        m_begun.remove_if([this](const SendingPtr &sending) { return dispatch(sending); });
+        m_started.remove_if([this](const SendingPtr &sending) { return dispatch(sending); });
         std::deque<Event> unstored;
         unstored.swap(m_unstored);
         for (Event &event : unstored) {
-            if (!m_unstored.empty() || !store(*event.sending, *event.report)) // the database is still away
+            if (!m_unstored.empty() || !store(*event.sending, *event.report)) // the database is still unavailable
                 m_unstored.push_back(std::move(event));
         }
         if (isOver) {
@@ -295,49 +305,51 @@ void MessageSender::run()
     }
 }
 
-/// Null while the database cannot be reached.
-Database *MessageSender::connection()
+/// Returns null while the database is unreachable.
+Database *NotificationSender::connection()
 {
     if (m_database)
         return m_database.get();
-    auto opened = Database::open(m_means.database);
+    auto opened = Database::open(m_deps.database);
     if (!opened)
         return nullptr;
     m_database = *std::move(opened);
-    m_outbox = std::make_unique<OutboxStore>(*m_database, m_means.owner);
+    m_outbox = std::make_unique<OutboxStore>(*m_database, m_deps.owner);
     return m_database.get();
 }
 
-/// The head of a message has left. Its body follows if the database knows that it will, and if what is left of the lease is enough for it.
-void MessageSender::arm(Sending &sending)
+/// Called after the headers have been sent. Releases the body only if that has been recorded in the database and enough of the lease
+/// remains.
+void NotificationSender::arm(Sending &sending)
 {
     static_cast<void>(failPoint(FailPoint::NotifyConnected));
-    const Millis askedAt = m_means.boot.now(), lease = connectTime + sending.patience + guardTime;
-    const bool isArmed = !*m_isEnding && connection() && m_outbox->arm(sending.message, lease).value_or(false);
-    if (!isArmed || m_means.boot.now() - askedAt > connectTime)
-        return answer(sending, false);
+    const Millis requestedAt = m_deps.boot.now(), lease = connectTimeout + sending.timeout + guardTimeout;
+    const bool isArmed = !*m_isStopping && connection() && m_outbox->arm(sending.message, lease).value_or(false);
+    if (!isArmed || m_deps.boot.now() - requestedAt > connectTimeout)
+        return resolveGate(sending, false);
     sending.armedAt = databaseTime(sending);
     static_cast<void>(failPoint(FailPoint::NotifyArmed));
-    answer(sending, true);
+    resolveGate(sending, true);
 }
 
-void MessageSender::answer(Sending &sending, bool mayGo)
+void NotificationSender::resolveGate(Sending &sending, bool mayProceed)
 {
     if (!sending.gate)
-        return sending.mayBegin.set_value(mayGo);
-    if (mayGo)
+        return sending.mayStart.set_value(mayProceed);
+    if (mayProceed)
         sending.gate->open();
     else
-        sending.gate->refuse();
+        sending.gate->reject();
     m_egress.resume();
 }
 
-void MessageSender::note(const SendingPtr &sending, const DeliveryReport &report)
+void NotificationSender::record(const SendingPtr &sending, const DeliveryReport &report)
 {
     if (report.result == DeliveryResult::Delivered) {
-        if (const auto noted = m_journal.add(sending->message.nkey, sending->message.fence); !noted) {
-            m_means.metrics.journalErrors.Increment();
-            qCWarning(lcNotify).noquote() << "a delivery is noted in the database only:" << noted.error().detail;
+        if (const auto recorded = m_journal.add(sending->message.idempotencyKey, sending->message.fence); !recorded) {
+            m_deps.metrics.journalErrors.Increment();
+            qCWarning(lcNotify).noquote() << "cannot write to the delivery journal; the delivery is recorded in the database only:"
+                                          << recorded.error().detail;
         }
         static_cast<void>(failPoint(FailPoint::NotifyAnswered));
     }
@@ -347,69 +359,67 @@ void MessageSender::note(const SendingPtr &sending, const DeliveryReport &report
         static_cast<void>(failPoint(FailPoint::NotifyStored));
 }
 
-/// Fails only if the database may take it later.
-Result<void> MessageSender::store(const Sending &sending, const DeliveryReport &report)
+/// Fails only if a later retry may succeed.
+Result<void> NotificationSender::store(const Sending &sending, const DeliveryReport &report)
 {
     if (!connection())
-        return fail(ErrorCode::Unavailable, u"the database is away"_s);
-    Result<void> noted;
-    if (sending.isWithheld)
-        noted = ForwardingStore(*m_database).withhold(sending.message);
-    else if (!sending.receipt.empty()) // first, for the next message may follow at once
-        noted = ReceiptsStore(*m_database).write(sending.message, sending.receipt);
-    if (!noted && noted.error().code == ErrorCode::Unavailable)
-        return noted;
-    if (sending.isWithheld)
+        return fail(ErrorCode::Unavailable, userText("notifications.databaseUnavailable", u"the database is unavailable"_s));
+    Result<void> recorded;
+    if (sending.isShadowed)
+        recorded = ForwardingStore(*m_database).markShadowed(sending.message);
+    else if (!sending.receipt.empty()) // stored first, because the next notification may follow immediately
+        recorded = ReceiptsStore(*m_database).write(sending.message, sending.receipt);
+    if (!recorded && recorded.error().code == ErrorCode::Unavailable)
+        return recorded;
+    if (sending.isShadowed)
         return {};
-    const auto isOurs = m_outbox->finish(sending.message, report);
-    if (!isOurs && isOurs.error().code == ErrorCode::Unavailable)
-        return tl::unexpected(isOurs.error());
-    if (!isOurs)
-        qCCritical(lcNotify).noquote() << "the result of message" << QString::fromStdString(sending.message.nkey)
-                                       << "is lost:" << isOurs.error().detail;
-    count(sending, report, isOurs.value_or(false));
+    const auto isOwned = m_outbox->finish(sending.message, report);
+    if (!isOwned && isOwned.error().code == ErrorCode::Unavailable)
+        return tl::unexpected(isOwned.error());
+    if (!isOwned)
+        qCCritical(lcNotify).noquote() << "the delivery result of notification" << QString::fromStdString(sending.message.idempotencyKey)
+                                       << "could not be stored:" << isOwned.error().detail;
+    count(sending, report, isOwned.value_or(false));
     return {};
 }
 
-void MessageSender::count(const Sending &sending, const DeliveryReport &report, bool isOurs)
+void NotificationSender::count(const Sending &sending, const DeliveryReport &report, bool isOwned)
 {
-    DeliveryMetrics &metrics = m_means.metrics;
-    if (!isOurs)
+    DeliveryMetrics &metrics = m_deps.metrics;
+    if (!isOwned)
         metrics.fenced.Increment();
     if (report.result == DeliveryResult::Delivered) {
         metrics.sent.Increment();
-        metrics.decideToSent.Observe(static_cast<double>(report.endedAt - sending.message.decidedAt) / 1'000);
+        metrics.decideToSent.Observe(std::chrono::duration<double>(report.endedAt - sending.message.decidedAt).count());
         return;
     }
     metrics.failed.Increment();
     if (report.result == DeliveryResult::Rejected)
-        metrics.dead.Increment();
-    if (report.result == DeliveryResult::Unsure)
-        (sending.message.isSentOnce ? metrics.unknown : metrics.repeatPossible).Increment();
-    qCWarning(lcNotify).noquote() << "message not delivered"
+        metrics.failedPermanently.Increment();
+    if (report.result == DeliveryResult::Ambiguous)
+        (sending.message.isAtMostOnce ? metrics.unknown : metrics.possibleDuplicates).Increment();
+    qCWarning(lcNotify).noquote() << "notification not delivered"
                                   << "integration" << sending.message.integrationUid << "message"
-                                  << QString::fromStdString(sending.message.nkey) << "reason" << report.detail;
+                                  << QString::fromStdString(sending.message.idempotencyKey) << "reason" << report.detail;
 }
 
-Result<void> MessageSender::replayJournal(Database &database)
+Result<void> NotificationSender::replayJournal(Database &database)
 {
-    OutboxStore outbox(database, m_means.owner);
-    for (const auto &[nkey, entry] : m_journal.entries()) {
-        if (const auto done = outbox.finishDelivered(nkey, entry.fence); !done)
-            return tl::unexpected(done.error());
-    }
+    OutboxStore outbox(database, m_deps.owner);
+    for (const auto &[idempotencyKey, entry] : m_journal.entries())
+        TRY(outbox.finishDelivered(idempotencyKey, entry.fence));
     return {};
 }
 
-void MessageSender::stop()
+void NotificationSender::stop()
 {
     if (!m_thread.joinable())
         return;
     {
         std::unique_lock lock(m_mutex);
-        m_changed.wait_for(lock, grace, [this] { return m_openCount == 0; });
+        m_changed.wait_for(lock, gracePeriod, [this] { return m_openCount == 0; });
     }
-    *m_isEnding = true; // requests end, and their ends are noted; mails go on without us
+    *m_isStopping = true; // requests are aborted and their results recorded; e-mails continue detached
     std::unique_lock lock(m_mutex);
     m_changed.wait(lock, [this] { return m_openCount == openMails(); });
     lock.unlock();

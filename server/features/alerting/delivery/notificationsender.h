@@ -21,8 +21,8 @@ namespace mdash {
 
 struct SendOutcome;
 
-/// What a node sends with. All of it outlives the sender.
-struct SenderMeans
+/// All dependencies must outlive the sender.
+struct SenderDependencies
 {
     DatabaseOptions database;
     QString owner; // "node id/incarnation"
@@ -32,35 +32,35 @@ struct SenderMeans
     const Clock &clock;
     const BootClock &boot;
     DeliveryMetrics &metrics;
-    std::function<QFuture<Result<std::string>>(const QString &url)> pictureAt;
+    std::function<QFuture<Result<std::string>>(const QString &url)> imageAt;
 };
 
-/// Brings claimed messages to their receivers. A message's body is let go only after the database knows that it may arrive. One thread with
-/// a connection of its own notes what happens; the network has others. A receiver that hangs or fails has few messages under way at a time,
-/// so that others do not wait for it. Thread-safe.
-class MessageSender
+/// Delivers claimed notifications. A request body is released only after the database has recorded that it may arrive. One thread with its
+/// own database connection records progress, and network I/O runs on other threads. A hanging or failing receiver is limited to a few
+/// in-flight notifications, so that it does not delay others. Thread-safe.
+class NotificationSender
 {
 public:
-    explicit MessageSender(SenderMeans means);
-    ~MessageSender();
-    MessageSender(const MessageSender &) = delete;
-    MessageSender &operator=(const MessageSender &) = delete;
+    explicit NotificationSender(SenderDependencies deps);
+    ~NotificationSender();
+    NotificationSender(const NotificationSender &) = delete;
+    NotificationSender &operator=(const NotificationSender &) = delete;
 
-    /// Why nobody can send by @p integration as it is set up; empty if one can.
-    [[nodiscard]] QString whyUnsendable(const Integration &integration) const;
-    /// Whether a message of @p integration would go at once.
-    [[nodiscard]] bool hasRoom(const QString &integrationUid, const std::string &type) const;
-    /// Those that have no room.
+    /// The reason why @p integration cannot send as configured, or empty if it can.
+    [[nodiscard]] UserText unsendableReason(const Integration &integration) const;
+    /// Whether a notification for the integration would be sent immediately.
+    [[nodiscard]] bool hasCapacity(const QString &integrationUid, const std::string &type) const;
+    /// The integrations that have no free capacity.
     [[nodiscard]] QStringList busyIntegrations() const;
 
-    /// @p templates are those of the organisation.
-    void send(const ClaimedMessage &message, const Integration &integration, const TemplateLibrary::Files &templates = {});
-    /// A message that was claimed and cannot be sent, since @p reason.
-    void giveUp(const ClaimedMessage &message, const QString &reason);
-    /// Notes in the database what was delivered and only the journal knows.
+    /// @p templates are the organisation's templates.
+    void send(const ClaimedNotification &message, const Integration &integration, const TemplateLibrary::Files &templates = {});
+    /// Fails a claimed notification permanently with @p reason.
+    void failPermanently(const ClaimedNotification &message, const QString &reason);
+    /// Writes deliveries that only the journal contains to the database.
     Result<void> replayJournal(Database &database);
 
-    /// Waits a moment for what is under way; then the rest ends, and other nodes go on with it.
+    /// Waits briefly for in-flight notifications, then aborts the rest. Other nodes take them over.
     void stop();
 
 private:
@@ -69,64 +69,64 @@ private:
     struct Event
     {
         SendingPtr sending;
-        std::optional<DeliveryReport> report; // none: it is to begin, or has, and its body is about to leave
+        std::optional<DeliveryReport> report; // nullopt: the attempt is about to start, or to release its body
     };
-    /// What is known of an integration's receiver.
+    /// The state of an integration's receiver.
     struct Receiver
     {
         int open = 0;
         bool isMail = false;
-        bool isTroubled = false; // the last message did not arrive
-        Millis patience{30'000};
+        bool isFailing = false; // the last notification was not delivered
+        Millis timeout{30'000};
     };
 
-    [[nodiscard]] int openMails() const; // with m_mutex
+    [[nodiscard]] int openMails() const; // requires m_mutex
 
     void begin(const SendingPtr &sending);
     [[nodiscard]] bool isLeftToOthers(Database &database, OrgId orgId);
-    /// False while it waits for its picture.
+    /// Returns false while the notification waits for its image.
     bool dispatch(const SendingPtr &sending);
     void sendRequests(const SendingPtr &sending);
     void sendMail(const SendingPtr &sending);
     void post(Event event);
     void end(const SendingPtr &sending, SendOutcome outcome);
-    [[nodiscard]] bool hasRoomFor(const Receiver &receiver, bool isMail) const; // with m_mutex
+    [[nodiscard]] bool hasCapacityFor(const Receiver &receiver, bool isMail) const; // requires m_mutex
 
     void run();
     void arm(Sending &sending);
-    void answer(Sending &sending, bool mayGo);
-    void note(const SendingPtr &sending, const DeliveryReport &report);
+    void resolveGate(Sending &sending, bool mayProceed);
+    void record(const SendingPtr &sending, const DeliveryReport &report);
     Result<void> store(const Sending &sending, const DeliveryReport &report);
-    void count(const Sending &sending, const DeliveryReport &report, bool isOurs);
-    [[nodiscard]] qint64 databaseTime(const Sending &sending) const;
+    void count(const Sending &sending, const DeliveryReport &report, bool isOwned);
+    [[nodiscard]] TimePoint databaseTime(const Sending &sending) const;
     [[nodiscard]] Database *connection();
 
-    /// How mails that the mail server is slow with find the sender, as long as there is one.
+    /// Lets slow e-mail deliveries reach the sender for as long as it exists.
     struct Link
     {
-        std::mutex mutex; // taken before m_mutex
-        MessageSender *sender = nullptr;
+        std::mutex mutex; // lock before m_mutex
+        NotificationSender *sender = nullptr;
     };
 
-    const SenderMeans m_means;
+    const SenderDependencies m_deps;
     const std::shared_ptr<Link> m_link = std::make_shared<Link>();
     DeliveryJournal m_journal;
 
-    // The noting thread's own:
+    // Used only by the database thread:
     std::unique_ptr<Database> m_database;
     std::unique_ptr<OutboxStore> m_outbox;
-    std::deque<Event> m_unstored; // results that the database has not taken yet
-    std::list<SendingPtr> m_begun; // and not yet dispatched
-    std::set<OrgId> m_leftToOthers; // their alerts go to external Alertmanagers only
+    std::deque<Event> m_unstored; // results not yet written to the database
+    std::list<SendingPtr> m_started; // started but not yet dispatched
+    std::set<OrgId> m_leftToOthers; // organisations whose alerts go only to external Alertmanagers
     Millis m_leftToOthersUntil{0};
 
-    mutable std::mutex m_mutex; // guards what follows
+    mutable std::mutex m_mutex; // guards the members below
     std::condition_variable m_changed;
     std::deque<Event> m_events;
     std::map<QString, Receiver> m_receivers; // by integration
     int m_openCount = 0;
-    bool m_isOver = false; // nothing is under way any more
-    const std::shared_ptr<std::atomic<bool>> m_isEnding = std::make_shared<std::atomic<bool>>(false); // no body is let go any more
+    bool m_isOver = false; // nothing is in flight any more
+    const std::shared_ptr<std::atomic<bool>> m_isStopping = std::make_shared<std::atomic<bool>>(false); // no more bodies are released
     Egress m_egress;
     const ServiceClient m_client{m_egress};
     std::thread m_thread;

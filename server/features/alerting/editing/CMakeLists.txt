@@ -1,4 +1,4 @@
 mdash_add_feature(
-    STORE ruletalliesstore.cpp
+    STORE rulecountsstore.cpp
     SERVICE rulecatalogue.cpp rulelistservice.cpp ruleversionsservice.cpp
     ROUTES ruleeditorfeature.cpp ruleeditorroutes.cpp)

@@ -1,5 +1,6 @@
 #include "features/alerting/editing/rulecatalogue.h"
 
+#include "base/try.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerows.h"
 
@@ -17,22 +18,20 @@ bool isListedBefore(const std::shared_ptr<const CataloguedRule> &first, const st
     return std::tie(a.folderUid, a.group, a.groupIndex, a.id) < std::tie(b.folderUid, b.group, b.groupIndex, b.id);
 }
 
-/// What is written meanwhile has a number above @p change, so the next edition reads it again.
-Result<RuleCatalogue::Edition> editionAfter(const RuleCatalogue::Edition &known, AlertRulesStore &store, OrgId orgId, qint64 change)
+/// A concurrent write gets a number above @p change, so the next snapshot reads it again.
+Result<RuleCatalogue::Snapshot> snapshotAfter(const RuleCatalogue::Snapshot &known, AlertRulesStore &store, OrgId orgId, qint64 change)
 {
-    auto changed = store.list(orgId, {.changedAfter = known.change});
-    const auto ids = store.ids(orgId);
-    if (!changed || !ids)
-        return tl::unexpected(changed ? ids.error() : changed.error());
-    std::unordered_set<qint64> unchanged(ids->begin(), ids->end());
-    RuleCatalogue::Edition next{change, {}};
-    for (AlertRule &rule : *changed) {
+    auto changed = TRY(store.list(orgId, {.changedAfter = known.change}));
+    const auto ids = TRY(store.ids(orgId));
+    std::unordered_set<qint64> unchanged(ids.begin(), ids.end());
+    RuleCatalogue::Snapshot next{change, {}};
+    for (AlertRule &rule : changed) {
         unchanged.erase(rule.id);
         next.rules.push_back(std::make_shared<const CataloguedRule>(std::move(rule)));
     }
     std::ranges::sort(next.rules, isListedBefore);
     std::ranges::copy_if(known.rules, std::back_inserter(next.rules), [&](const auto &each) { return unchanged.contains(each->rule.id); });
-    std::inplace_merge(next.rules.begin(), next.rules.begin() + std::ssize(*changed), next.rules.end(), isListedBefore);
+    std::inplace_merge(next.rules.begin(), next.rules.begin() + std::ssize(changed), next.rules.end(), isListedBefore);
     return next;
 }
 
@@ -50,33 +49,31 @@ CataloguedRule::CataloguedRule(AlertRule whole)
     rule.otherSettings = "{}";
 }
 
-Result<std::shared_ptr<const RuleCatalogue::Edition>> RuleCatalogue::read(AlertRulesStore &store, OrgId orgId)
+Result<std::shared_ptr<const RuleCatalogue::Snapshot>> RuleCatalogue::read(AlertRulesStore &store, OrgId orgId)
 {
     std::unique_lock lock(m_mutex);
-    std::shared_ptr<const Edition> known = m_editions[orgId];
-    const int clearings = m_clearings;
+    std::shared_ptr<const Snapshot> known = m_snapshots[orgId];
+    const int invalidations = m_invalidations;
     lock.unlock();
-    const auto change = store.lastChange();
-    if (!change)
-        return tl::unexpected(change.error());
-    if (known && known->change == *change)
+    const auto change = TRY(store.lastChange());
+    if (known && known->change == change)
         return known;
-    if (!known || known->change > *change)
-        known = std::make_shared<const Edition>();
-    return editionAfter(*known, store, orgId, *change).map([&](Edition next) {
-        auto edition = std::make_shared<const Edition>(std::move(next));
+    if (!known || known->change > change)
+        known = std::make_shared<const Snapshot>();
+    return snapshotAfter(*known, store, orgId, change).map([&](Snapshot next) {
+        auto snapshot = std::make_shared<const Snapshot>(std::move(next));
         lock.lock();
-        if (clearings == m_clearings)
-            m_editions[orgId] = edition;
-        return edition;
+        if (invalidations == m_invalidations)
+            m_snapshots[orgId] = snapshot;
+        return snapshot;
     });
 }
 
 void RuleCatalogue::clear()
 {
     const std::lock_guard lock(m_mutex);
-    m_editions.clear();
-    ++m_clearings;
+    m_snapshots.clear();
+    ++m_invalidations;
 }
 
 } // namespace mdash

@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// What lists show of a rule and find it by.
+/// The fields that rule lists show and search.
 struct CataloguedRule
 {
     explicit CataloguedRule(AlertRule whole);
@@ -16,27 +16,27 @@ struct CataloguedRule
     AlertRule rule; // without queries, annotations and settings
     QStringList sources, receivers;
     bool isRecording = false;
-    QString problem; // of a panel's alert
+    QString problem; // for a legacy panel alert
 };
 
-/// The rules of each organisation that somebody has listed on this node. Never older than the database: each read compares the number
-/// of the last change, and loads only the rules above the one it knows. Thread-safe.
+/// Caches the rules of each organisation that has been listed on this node. Never stale: each read compares the number of the last change
+/// and loads only the rules that changed since. Thread-safe.
 class RuleCatalogue
 {
 public:
-    struct Edition
+    struct Snapshot
     {
         qint64 change = 0;
-        std::vector<std::shared_ptr<const CataloguedRule>> rules; // by title of the folder, group and place
+        std::vector<std::shared_ptr<const CataloguedRule>> rules; // sorted by folder title, group and position
     };
-    /// Not within a transaction that writes rules.
-    [[nodiscard]] Result<std::shared_ptr<const Edition>> read(AlertRulesStore &store, OrgId orgId);
+    /// Do not call within a transaction that writes rules.
+    [[nodiscard]] Result<std::shared_ptr<const Snapshot>> read(AlertRulesStore &store, OrgId orgId);
     void clear();
 
 private:
-    std::mutex m_mutex; // guards the rest
-    std::map<OrgId, std::shared_ptr<const Edition>> m_editions;
-    int m_clearings = 0;
+    std::mutex m_mutex; // guards the other members
+    std::map<OrgId, std::shared_ptr<const Snapshot>> m_snapshots;
+    int m_invalidations = 0;
 };
 
 } // namespace mdash

@@ -6,21 +6,22 @@
 
 namespace mdash {
 
-/// How things stand with a rule, in numbers.
-struct RuleTally
+/// The instance counts and health of a rule.
+struct RuleCounts
 {
     qint64 firing = 0, pending = 0;
-    QString health; // error or nodata; empty: well
+    QString health; // error or nodata; empty: healthy
     QString lastError, errorReason; // see AlertRuleState
+    bool isEvaluated = true;
 };
 
-/// Counts what evaluation has written, without reading an instance.
-class RuleTalliesStore
+/// Counts the stored alert states without loading any instance.
+class RuleCountsStore
 {
 public:
-    explicit RuleTalliesStore(Database &database) : m_database(database) {}
-    /// By uid, of the rules with which not all is well.
-    [[nodiscard]] Result<QHash<QString, RuleTally>> of(OrgId orgId);
+    explicit RuleCountsStore(Database &database) : m_database(database) {}
+    /// By rule uid. Omits the rules whose last evaluation was normal.
+    [[nodiscard]] Result<QHash<QString, RuleCounts>> of(OrgId orgId);
 
 private:
     Database &m_database;

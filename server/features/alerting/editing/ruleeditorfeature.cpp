@@ -8,39 +8,40 @@ namespace mdash {
 
 std::vector<PeriodicJob> RuleEditorNode::jobs(NodeBase &node)
 {
-    // A deleted rule's alerts resolve, and are notified of, after its deletion; and other jobs delete them.
-    constexpr Millis margin = std::chrono::days(2), transitionsKeptFor = std::chrono::days(30);
-    const Millis keptFor =
-        margin + std::max(transitionsKeptFor, node.settings->duration(u"unified_alerting"_s, u"notification_log_retention"_s));
+    // The alerts of a deleted rule resolve and are notified after the deletion, and other jobs delete them.
+    constexpr Millis margin = std::chrono::days(2), transitionsRetention = std::chrono::days(30);
+    const Millis retention =
+        margin + std::max(transitionsRetention, node.settings->duration(u"unified_alerting"_s, u"notification_log_retention"_s));
     return {guardedJob(u"alert-rule-versions"_s, std::chrono::hours(1),
-                       [keptFor](Database &database) { return RuleVersionsStore(database).removeOld(Jobs::batchRows, keptFor); })};
+                       [retention](Database &database) { return RuleVersionsStore(database).removeOld(Jobs::batchRows, retention); })};
 }
 
-struct RuleEditorWorker::Rooms
+struct RuleEditorWorker::Components
 {
-    Rooms(Database &database, RuleCatalogue &catalogue, EvaluationNode &evaluation, AlertingWorker &alerting, DataSourceRegistry &sources)
-        : tallies(database), versionsStore(database),
-          list(catalogue, alerting.rulesStore, tallies, alerting.folders, [&evaluation](OrgId org) { return evaluation.durations(org); }),
+    Components(Database &database, RuleCatalogue &catalogue, EvaluationNode &evaluation, AlertingWorker &alerting,
+               DataSourceRegistry &sources)
+        : counts(database), versionsStore(database),
+          list(catalogue, alerting.rulesStore, counts, alerting.folders, [&evaluation](OrgId org) { return evaluation.durations(org); }),
           versions(versionsStore, alerting.rules, alerting.folders), routes(list, alerting.rules, versions, alerting.folders, sources)
     {}
 
-    RuleTalliesStore tallies;
+    RuleCountsStore counts;
     RuleVersionsStore versionsStore;
     RuleListService list;
     RuleVersionsService versions;
     RuleEditorRoutes routes;
 };
 
-RuleEditorWorker::RuleEditorWorker(WorkerBase &worker, Needs needs)
-    : m_rooms(std::make_unique<Rooms>(worker.database, needs.get<RuleEditorNode>().catalogue, needs.get<EvaluationNode>(),
-                                      needs.get<AlertingWorker>(), needs.get<DataSourcesWorker>().service))
+RuleEditorWorker::RuleEditorWorker(WorkerBase &worker, Dependencies deps)
+    : m_components(std::make_unique<Components>(worker.database, deps.get<RuleEditorNode>().catalogue, deps.get<EvaluationNode>(),
+                                                deps.get<AlertingWorker>(), deps.get<DataSourcesWorker>().service))
 {}
 
 RuleEditorWorker::~RuleEditorWorker() = default;
 
 void RuleEditorWorker::declare(Router &router)
 {
-    m_rooms->routes.declare(router);
+    m_components->routes.declare(router);
 }
 
 } // namespace mdash

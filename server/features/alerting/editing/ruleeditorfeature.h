@@ -3,32 +3,32 @@
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/editing/rulecatalogue.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
-#include "features/datasources/datasourcesfeature.h"
+#include "features/datasources/datasources/datasourcesfeature.h"
 #include "platform/cluster/jobs.h"
 
 namespace mdash {
 
-struct RuleEditorNode
+struct RuleEditorNode final : NodePart, HasJobs
 {
     explicit RuleEditorNode(NodeBase &) {}
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
-    void forget() { catalogue.clear(); }
+    void forget() override { catalogue.clear(); }
 
     RuleCatalogue catalogue;
 };
 
-/// Rules as people's editors list, change and bring back.
-class RuleEditorWorker
+/// Listing, editing and restoring rules for the rule editors.
+class RuleEditorWorker final : public WorkerPart
 {
 public:
-    using Needs = Uses<RuleEditorNode, EvaluationNode, DataSourcesWorker, AlertingWorker>;
-    RuleEditorWorker(WorkerBase &worker, Needs needs);
-    ~RuleEditorWorker();
-    void declare(Router &router);
+    using Dependencies = Uses<RuleEditorNode, EvaluationNode, DataSourcesWorker, AlertingWorker>;
+    RuleEditorWorker(WorkerBase &worker, Dependencies deps);
+    ~RuleEditorWorker() override;
+    void declare(Router &router) override;
 
 private:
-    struct Rooms;
-    std::unique_ptr<Rooms> m_rooms;
+    struct Components;
+    std::unique_ptr<Components> m_components;
 };
 
 } // namespace mdash

@@ -1,11 +1,13 @@
 #include "features/alerting/editing/ruleeditorroutes.h"
 
 #include "api/describedjson.h"
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/matchertext.h"
 #include "features/alerting/rules/alertrulejson.h"
 #include "features/alerting/rules/bulkedit.h"
-#include "features/dashboards/dashboarddifference.h"
+#include "features/dashboards/dashboards/dashboarddifference.h"
 
 #include <QSet>
 
@@ -16,7 +18,7 @@ namespace {
 
 Result<RuleSearch> readRuleSearch(const Request &request)
 {
-    constexpr qint64 usualRules = 100, mostRules = 10'000;
+    constexpr qint64 defaultRules = 100, maxRules = 10'000;
     const auto text = [&](std::string_view name) { return request.query(name).value_or(QString()); };
     RuleSearch search;
     search.words = text("query").split(u' ', Qt::SkipEmptyParts);
@@ -27,17 +29,17 @@ Result<RuleSearch> readRuleSearch(const Request &request)
     search.datasourceUid = text("datasourceUid");
     search.receiver = text("receiver");
     search.dashboardUid = text("dashboardUid");
-    search.limit = request.queryInteger("limit", usualRules);
+    search.limit = request.queryInteger("limit", defaultRules);
     search.offset = request.queryInteger("offset", 0);
-    if (search.limit < 0 || search.limit > mostRules)
-        return fail(ErrorCode::InvalidInput, u"limit: expected 0 to %1, got %2"_s.arg(mostRules).arg(search.limit));
+    if (search.limit < 0 || search.limit > maxRules)
+        return fail(ErrorCode::InvalidInput, withLabel(u"limit"_s, userText("validation.outOfRangeFromZero", u"expected 0 to %1, got %2"_s,
+                                                                            maxRules, search.limit)));
     if (search.offset < 0)
-        return fail(ErrorCode::InvalidInput, u"offset: expected 0 or more, got %1"_s.arg(search.offset));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"offset"_s, userText("validation.negative", u"expected 0 or more, got %1"_s, search.offset)));
     for (const QString &each : request.queryAll("matcher")) {
-        const auto matchers = each.isEmpty() ? std::vector<LabelMatcher>() : parseMatchers(each.toStdString());
-        if (!matchers)
-            return tl::unexpected(matchers.error());
-        std::ranges::copy(*matchers, std::back_inserter(search.matchers));
+        const auto matchers = TRY(each.isEmpty() ? std::vector<LabelMatcher>() : parseMatchers(each.toStdString()));
+        std::ranges::copy(matchers, std::back_inserter(search.matchers));
     }
     return search;
 }
@@ -54,9 +56,9 @@ std::vector<RuleChange> changesOfRule(const AlertRule &before, const AlertRule &
                                                        {{"updated", "0"}, {"intervalSeconds", std::to_string(rule.interval.count())}}));
     };
     const auto side = [](const std::string &text) { return text.empty() ? RawJson() : RawJson{text}; };
-    const auto former = comparable(before), later = comparable(after);
+    const auto previous = comparable(before), later = comparable(after);
     std::vector<RuleChange> changes;
-    for (const JsonDifference &each : (former && later) ? differencesOf(former->root(), later->root()) : std::vector<JsonDifference>())
+    for (const JsonDifference &each : (previous && later) ? differencesOf(previous->root(), later->root()) : std::vector<JsonDifference>())
         changes.push_back({each.path, side(each.before), side(each.after)});
     return changes;
 }
@@ -77,7 +79,7 @@ void RuleEditorRoutes::declare(Router &router)
     router.add({Method::Get, "/api/ruler/grafana/api/v1/rule/:uid/versions", read, 1_KiB, handler(this, &RuleEditorRoutes::rulerVersions)});
     router.add({Method::Post, rules + "/:uid/restore", write, 1_KiB, handler(this, &RuleEditorRoutes::restore)});
     router.add({Method::Post, "/api/alerting/bulk-edit", write, 1_MiB, handler(this, &RuleEditorRoutes::editMany)});
-    router.add({Method::Get, deleted, read, 1_KiB, handler(this, &RuleEditorRoutes::bin)});
+    router.add({Method::Get, deleted, read, 1_KiB, handler(this, &RuleEditorRoutes::trash)});
     router.add({Method::Post, deleted + "/:uid/restore", create, 1_KiB, handler(this, &RuleEditorRoutes::undelete), WithoutDatabase::Fails,
                 "alert_rule"});
     router.add({Method::Delete, deleted + "/:uid", erase, 1_KiB, handler(this, &RuleEditorRoutes::purge)});
@@ -93,9 +95,8 @@ Result<Response> RuleEditorRoutes::formOf(const Principal &caller, const Result<
 
 Result<Response> RuleEditorRoutes::list(const Request &request, const Principal &caller)
 {
-    return readRuleSearch(request)
-        .and_then([&](const RuleSearch &search) { return m_list.page(caller, search); })
-        .map([](const RuleListPage &page) { return Response::json(jsonOf(page)); });
+    const RuleSearch search = TRY(readRuleSearch(request));
+    return m_list.page(caller, search).map([](const RuleListPage &page) { return Response::json(jsonOf(page)); });
 }
 
 Result<Response> RuleEditorRoutes::get(const Request &request, const Principal &caller)
@@ -105,44 +106,41 @@ Result<Response> RuleEditorRoutes::get(const Request &request, const Principal &
 
 Result<Response> RuleEditorRoutes::save(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    BodyReader body(document.root());
     const JsonValue given = body.requiredObject("rule");
-    RuleSaving saving{.knownVersion = body.version("version")};
+    RuleSaveOptions options{.knownVersion = body.version("version")};
     if (const auto seconds = body.optionalInteger("intervalSeconds"))
-        saving.groupInterval = std::chrono::seconds(*seconds);
-    auto rule = body.done().and_then([&] { return readProvisionedRule(given); });
-    if (!rule)
-        return tl::unexpected(rule.error());
+        options.groupInterval = std::chrono::seconds(*seconds);
+    TRY(body.done());
+    auto rule = TRY(readProvisionedRule(given));
     if (request.method == Method::Post)
-        return formOf(caller, m_rules.create(caller, *std::move(rule), ChangedBy::People, saving));
-    rule->uid = request.param("uid");
-    return formOf(caller, m_rules.update(caller, *std::move(rule), ChangedBy::People, saving));
+        return formOf(caller, m_rules.create(caller, std::move(rule), ChangedBy::User, options));
+    rule.uid = request.param("uid");
+    return formOf(caller, m_rules.update(caller, std::move(rule), ChangedBy::User, options));
 }
 
 Result<Response> RuleEditorRoutes::remove(const Request &request, const Principal &caller)
 {
-    return m_rules.remove(caller, request.param("uid"), ChangedBy::People).map([] { return Response::message("rule deleted"); });
+    return m_rules.remove(caller, request.param("uid"), ChangedBy::User).map([] { return Response::message("rule deleted"); });
 }
 
 Result<Response> RuleEditorRoutes::editMany(const Request &request, const Principal &caller)
 {
-    const auto edit = request.json().and_then([](const JsonDocument &body) { return readBulkEdit(body.root()); });
-    if (!edit)
-        return tl::unexpected(edit.error());
-    if (!edit->toDatasource.empty()) {
-        const auto source = m_sources.find(caller.orgId, {{}, edit->toDatasource});
+    const JsonDocument body = TRY(request.json());
+    const auto edit = TRY(readBulkEdit(body.root()));
+    if (!edit.toDatasource.empty()) {
+        const auto source = m_sources.find(caller.orgId, {{}, edit.toDatasource});
         if (!source && source.error().code != ErrorCode::NotFound)
             return tl::unexpected(source.error());
         if (!source || !*source)
-            return badRequestData(u"datasource.to: there is no data source with uid \"%1\""_s.arg(fromUtf8(edit->toDatasource)));
+            return badRequestData(withLabel(
+                u"datasource.to"_s, userText("datasources.uidNotFound", u"there is no data source with uid \"%1\""_s, edit.toDatasource)));
     }
-    return m_rules.updateMany(caller, *edit).map([&](const QStringList &uids) {
+    return m_rules.updateMany(caller, edit).map([&](const QStringList &uids) {
         const QSet<QString> changed(uids.begin(), uids.end());
         BulkEditOutcome outcome;
-        for (const QString &uid : edit->uids)
+        for (const QString &uid : edit.uids)
             (changed.contains(uid) ? outcome.changed : outcome.unchanged).append(uid);
         return Response::json(jsonOf(outcome));
     });
@@ -151,13 +149,13 @@ Result<Response> RuleEditorRoutes::editMany(const Request &request, const Princi
 Result<Response> RuleEditorRoutes::versions(const Request &request, const Principal &caller)
 {
     return m_versions.versions(caller, request.param("uid")).map([](const std::vector<PastRule> &all) {
-        RuleVersionList answer;
+        RuleVersionList result;
         for (std::size_t i = 0; i < all.size(); ++i) {
             const AlertRule &rule = all[i].rule;
-            answer.versions.push_back({rule.version, rule.updatedAt, all[i].updatedBy, provisionedFormOf(rule),
+            result.versions.push_back({rule.version, rule.updatedAt, all[i].updatedBy, provisionedFormOf(rule),
                                        i + 1 < all.size() ? changesOfRule(all[i + 1].rule, rule) : std::vector<RuleChange>()});
         }
-        return Response::json(jsonOf(answer));
+        return Response::json(jsonOf(result));
     });
 }
 
@@ -175,40 +173,36 @@ Result<Response> RuleEditorRoutes::rulerVersions(const Request &request, const P
 
 Result<Response> RuleEditorRoutes::restore(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    BodyReader body(document.root());
     const int version = body.version("version");
     if (version < 1)
-        body.refuse("version", u"the number of a version"_s);
+        body.refuse("version", userText("expected.versionNumber", u"a version number"_s));
     return formOf(caller, body.done().and_then([&] { return m_versions.restore(caller, request.param("uid"), version); }));
 }
 
-Result<Response> RuleEditorRoutes::bin(const Request &, const Principal &caller)
+Result<Response> RuleEditorRoutes::trash(const Request &, const Principal &caller)
 {
-    return m_versions.bin(caller).map([](const std::vector<PastRule> &all) {
-        RuleBin answer;
+    return m_versions.trash(caller).map([](const std::vector<PastRule> &all) {
+        RuleTrash result;
         for (const PastRule &each : all)
-            answer.rules.push_back(
+            result.rules.push_back(
                 {each.rule.uid, each.rule.title, each.rule.folderTitle, each.rule.group, each.deletedAt, each.deletedBy});
-        return Response::json(jsonOf(answer));
+        return Response::json(jsonOf(result));
     });
 }
 
 Result<Response> RuleEditorRoutes::undelete(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    BodyReader body(document.root());
     const QString folderUid = body.text("folderUid");
     return formOf(caller, body.done().and_then([&] { return m_versions.undelete(caller, request.param("uid"), folderUid); }));
 }
 
 Result<Response> RuleEditorRoutes::purge(const Request &request, const Principal &caller)
 {
-    return m_versions.purge(caller, request.param("uid")).map([] { return Response::message("rule deleted for good"); });
+    return m_versions.purge(caller, request.param("uid")).map([] { return Response::message("rule deleted permanently"); });
 }
 
 } // namespace mdash

@@ -2,12 +2,12 @@
 
 #include "features/alerting/editing/rulelistservice.h"
 #include "features/alerting/editing/ruleversionsservice.h"
-#include "features/datasources/datasourceregistry.h"
+#include "features/datasources/datasources/datasourceregistry.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// `/api/alerting/` rules, bin and bulk-edit: single rules as people's editors list, change and bring back. One per worker.
+/// `/api/alerting/` rules, trash and bulk-edit: the routes with which editors list, change and restore single rules. One per worker.
 class RuleEditorRoutes
 {
 public:
@@ -26,7 +26,7 @@ private:
     Result<Response> versions(const Request &request, const Principal &caller);
     Result<Response> rulerVersions(const Request &request, const Principal &caller);
     Result<Response> restore(const Request &request, const Principal &caller);
-    Result<Response> bin(const Request &request, const Principal &caller);
+    Result<Response> trash(const Request &request, const Principal &caller);
     Result<Response> undelete(const Request &request, const Principal &caller);
     Result<Response> purge(const Request &request, const Principal &caller);
     Result<Response> formOf(const Principal &caller, const Result<AlertRule> &rule);

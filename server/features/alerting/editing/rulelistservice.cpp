@@ -1,6 +1,8 @@
 #include "features/alerting/editing/rulelistservice.h"
 
-#include "base/regexwatch.h"
+#include "base/commontexts.h"
+#include "base/regexbudget.h"
+#include "base/try.h"
 #include "model/failurereason.h"
 
 #include <algorithm>
@@ -10,34 +12,34 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-bool isSoughtRule(const CataloguedRule &listed, const RuleSearch &search)
+bool matchesRuleSearch(const CataloguedRule &listed, const RuleSearch &search)
 {
     const AlertRule &rule = listed.rule;
     const auto is = [](const QString &wanted, const QString &given) { return wanted.isEmpty() || wanted == given; };
-    const auto isAmong = [](const QString &wanted, const QStringList &given) { return wanted.isEmpty() || given.contains(wanted); };
+    const auto isOneOf = [](const QString &wanted, const QStringList &given) { return wanted.isEmpty() || given.contains(wanted); };
     const auto hasWord = [&](const QString &word) {
         return rule.title.contains(word, Qt::CaseInsensitive) || rule.group.contains(word, Qt::CaseInsensitive) ||
                rule.folderTitle.contains(word, Qt::CaseInsensitive) || rule.uid == word;
     };
     return is(search.folderUid, rule.folderUid) && is(search.group, rule.group) && is(search.dashboardUid, rule.dashboardUid) &&
-           isAmong(search.datasourceUid, listed.sources) && isAmong(search.receiver, listed.receivers) &&
+           isOneOf(search.datasourceUid, listed.sources) && isOneOf(search.receiver, listed.receivers) &&
            std::ranges::all_of(search.words, hasWord) && matchesAll(search.matchers, rule.labels);
 }
 
-QString listedStateOf(const CataloguedRule &listed, const RuleTally &tally)
+QString listedStateOf(const CataloguedRule &listed, const RuleCounts &ruleCounts)
 {
     if (listed.rule.isPaused)
         return u"paused"_s;
-    if (listed.isRecording && tally.health != "error"_L1)
+    if (listed.isRecording && ruleCounts.health != "error"_L1)
         return u"recording"_s;
-    if (tally.firing > 0)
+    if (ruleCounts.firing > 0)
         return u"firing"_s;
-    if (!tally.health.isEmpty())
-        return tally.health;
-    return tally.pending > 0 ? u"pending"_s : u"normal"_s;
+    if (!ruleCounts.health.isEmpty())
+        return ruleCounts.health;
+    return ruleCounts.pending > 0 ? u"pending"_s : u"normal"_s;
 }
 
-RuleListEntry listEntryOf(const CataloguedRule &listed, const RuleTally &tally)
+RuleListEntry listEntryOf(const CataloguedRule &listed, const RuleCounts &ruleCounts)
 {
     const AlertRule &rule = listed.rule;
     return {.uid = rule.uid,
@@ -46,15 +48,16 @@ RuleListEntry listEntryOf(const CataloguedRule &listed, const RuleTally &tally)
             .folderTitle = rule.folderTitle,
             .group = rule.group,
             .intervalSeconds = rule.interval.count(),
-            .state = listedStateOf(listed, tally),
-            .lastError = listed.problem.isEmpty() ? tally.lastError : listed.problem,
+            .state = listedStateOf(listed, ruleCounts),
+            .lastError = listed.problem.isEmpty() ? ruleCounts.lastError : listed.problem,
             .labels = rule.labels,
-            .firing = tally.firing,
-            .pending = tally.pending,
+            .firing = ruleCounts.firing,
+            .pending = ruleCounts.pending,
             .provenance = rule.provenance,
             .dashboardUid = rule.dashboardUid,
             .panelId = rule.panelId,
-            .receivers = listed.receivers};
+            .receivers = listed.receivers,
+            .notEvaluated = !ruleCounts.isEvaluated};
 }
 
 } // namespace
@@ -64,33 +67,31 @@ Result<RuleListPage> RuleListService::page(const Principal &caller, const RuleSe
     const QStringList states{u"firing"_s, u"pending"_s, u"normal"_s, u"error"_s, u"nodata"_s, u"paused"_s, u"recording"_s};
     for (const QString &state : search.states) {
         if (!states.contains(state))
-            return fail(ErrorCode::InvalidInput, u"state: expected one of %1, got \"%2\""_s.arg(states.join(u", "_s), state));
+            return fail(ErrorCode::InvalidInput, withLabel(u"state"_s, userText("validation.notOneOf", u"expected one of %1, got \"%2\""_s,
+                                                                                states.join(u", "_s), state)));
     }
-    const auto edition = m_catalogue.read(m_store, caller.orgId);
-    const auto tallies = m_tallies.of(caller.orgId);
-    if (!edition || !tallies)
-        return tl::unexpected(edition ? tallies.error() : edition.error());
-    std::vector<const CataloguedRule *> sought;
-    RegexWatch watch;
-    for (const auto &each : (*edition)->rules) {
-        if (isSoughtRule(*each, search))
-            sought.push_back(each.get());
+    const auto snapshot = TRY(m_catalogue.read(m_store, caller.orgId));
+    const auto counts = TRY(m_counts.of(caller.orgId));
+    std::vector<const CataloguedRule *> searched;
+    RegexBudget watch;
+    for (const auto &each : snapshot->rules) {
+        if (matchesRuleSearch(*each, search))
+            searched.push_back(each.get());
     }
     if (watch.hasFailed())
         return tl::unexpected(watch.result().error());
-    const auto seen = m_folders.allowed(caller, std::move(sought), Right::View, [](const CataloguedRule *each) { return &each->rule; });
-    if (!seen)
-        return tl::unexpected(seen.error());
+    const auto seen =
+        TRY(m_folders.allowed(caller, std::move(searched), Right::View, [](const CataloguedRule *each) { return &each->rule; }));
     RuleListPage found;
-    for (const CataloguedRule *each : *seen) {
-        RuleTally tally = tallies->value(each->rule.uid);
-        tally.lastError = withFailureReason(tally.lastError, tally.errorReason, caller.isServerAdmin);
-        const QString state = listedStateOf(*each, tally);
+    for (const CataloguedRule *each : seen) {
+        RuleCounts ruleCounts = counts.value(each->rule.uid);
+        ruleCounts.lastError = withFailureReason(ruleCounts.lastError, ruleCounts.errorReason, caller.isServerAdmin);
+        const QString state = listedStateOf(*each, ruleCounts);
         ++found.totals[state];
         if (!search.states.isEmpty() && !search.states.contains(state))
             continue;
         if (found.total++ >= search.offset && std::ssize(found.rules) < search.limit)
-            found.rules.push_back(listEntryOf(*each, tally));
+            found.rules.push_back(listEntryOf(*each, ruleCounts));
     }
     const auto durations = found.rules.empty() ? QHash<QString, qint64>() : m_durations(caller.orgId);
     for (RuleListEntry &entry : found.rules) {

@@ -2,16 +2,16 @@
 
 #include "api/alertrules.h"
 #include "features/alerting/editing/rulecatalogue.h"
-#include "features/alerting/editing/ruletalliesstore.h"
+#include "features/alerting/editing/rulecountsstore.h"
 #include "features/alerting/routing/notificationconfig.h"
 #include "features/alerting/rules/rulefolders.h"
 
 namespace mdash {
 
-/// Which rules to list; what is empty asks for any.
+/// A rule filter. An empty field matches any rule.
 struct RuleSearch
 {
-    QStringList words; // each in the title, the group or the folder's title, or the uid itself
+    QStringList words; // each must occur in the title, group or folder title, or equal the UID
     QStringList states;
     QString folderUid, group, datasourceUid, receiver, dashboardUid;
     std::vector<LabelMatcher> matchers; // on the rule's own labels
@@ -22,19 +22,19 @@ struct RuleSearch
 class RuleListService
 {
 public:
-    /// How long the newest evaluations took on this node, in ms by uid.
+    /// Duration of the latest evaluations on this node, in ms by UID.
     using Durations = std::function<QHash<QString, qint64>(OrgId)>;
-    RuleListService(RuleCatalogue &catalogue, AlertRulesStore &store, RuleTalliesStore &tallies, RuleFolders &folders, Durations durations)
-        : m_catalogue(catalogue), m_store(store), m_tallies(tallies), m_folders(folders), m_durations(std::move(durations))
+    RuleListService(RuleCatalogue &catalogue, AlertRulesStore &store, RuleCountsStore &counts, RuleFolders &folders, Durations durations)
+        : m_catalogue(catalogue), m_store(store), m_counts(counts), m_folders(folders), m_durations(std::move(durations))
     {}
 
-    /// Fails with InvalidInput for a state that there is not.
+    /// Fails with InvalidInput for an unknown state.
     [[nodiscard]] Result<RuleListPage> page(const Principal &caller, const RuleSearch &search);
 
 private:
     RuleCatalogue &m_catalogue;
     AlertRulesStore &m_store;
-    RuleTalliesStore &m_tallies;
+    RuleCountsStore &m_counts;
     RuleFolders &m_folders;
     const Durations m_durations;
 };

@@ -1,5 +1,7 @@
 #include "features/alerting/editing/ruleversionsservice.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "model/accessdenied.h"
 
 #include <algorithm>
@@ -16,23 +18,23 @@ Result<std::vector<PastRule>> RuleVersionsService::versions(const Principal &cal
 
 Result<AlertRule> RuleVersionsService::restore(const Principal &caller, const QString &uid, int version)
 {
-    const auto all = versions(caller, uid);
-    if (!all)
-        return tl::unexpected(all.error());
-    const auto wanted = std::ranges::find(*all, version, [](const PastRule &each) { return each.rule.version; });
-    if (wanted == all->end())
-        return fail(ErrorCode::NotFound, u"version: the rule has no version %1"_s.arg(version), u"alerting.versionNotFound"_s);
-    const AlertRule &present = all->front().rule;
+    const auto all = TRY(versions(caller, uid));
+    const auto wanted = std::ranges::find(all, version, [](const PastRule &each) { return each.rule.version; });
+    if (wanted == all.end())
+        return fail(ErrorCode::NotFound,
+                    withLabel(u"version"_s, userText("rules.versionNotFound", u"the rule has no version %1"_s, version)),
+                    u"alerting.versionNotFound"_s);
+    const AlertRule &present = all.front().rule;
     AlertRule rule = wanted->rule;
     rule.folderUid = present.folderUid;
     rule.group = present.group;
     rule.isPaused = present.isPaused;
-    return m_rules.update(caller, std::move(rule), ChangedBy::People, {.knownVersion = present.version});
+    return m_rules.update(caller, std::move(rule), ChangedBy::User, {.knownVersion = present.version});
 }
 
-Result<std::vector<PastRule>> RuleVersionsService::bin(const Principal &caller)
+Result<std::vector<PastRule>> RuleVersionsService::trash(const Principal &caller)
 {
-    return m_store.bin(caller.orgId, {})
+    return m_store.trash(caller.orgId, {})
         .and_then([&](std::vector<PastRule> rules) { return m_folders.allowedDeleted(caller, std::move(rules), Right::View); })
         .map([](std::vector<PastRule> rules) {
             std::set<QString> uids;
@@ -41,11 +43,12 @@ Result<std::vector<PastRule>> RuleVersionsService::bin(const Principal &caller)
         });
 }
 
-Result<std::vector<PastRule>> RuleVersionsService::inBin(const Principal &caller, const QString &uid)
+Result<std::vector<PastRule>> RuleVersionsService::inTrash(const Principal &caller, const QString &uid)
 {
-    auto found = m_store.bin(caller.orgId, uid);
+    auto found = m_store.trash(caller.orgId, uid);
     if (found && found->empty())
-        return fail(ErrorCode::NotFound, u"the bin has no rule with uid \"%1\""_s.arg(uid), u"alerting.ruleNotFound"_s);
+        return fail(ErrorCode::NotFound, userText("rules.notInTrash", u"no recently deleted rule has the uid \"%1\""_s, uid),
+                    u"alerting.ruleNotFound"_s);
     found = found.and_then([&](const std::vector<PastRule> &rules) { return m_folders.allowedDeleted(caller, rules, Right::Edit); });
     if (found && found->empty())
         return tl::unexpected(accessDenied(u"alert.rules:write"_s));
@@ -54,25 +57,23 @@ Result<std::vector<PastRule>> RuleVersionsService::inBin(const Principal &caller
 
 Result<AlertRule> RuleVersionsService::undelete(const Principal &caller, const QString &uid, const QString &folderUid)
 {
-    return inBin(caller, uid).and_then([&](const std::vector<PastRule> &found) {
-        AlertRule rule = found.front().rule;
-        if (!folderUid.isEmpty())
-            rule.folderUid = folderUid;
-        return m_rules.create(caller, std::move(rule), ChangedBy::People, {.isFromBin = true});
-    });
+    const std::vector<PastRule> found = TRY(inTrash(caller, uid));
+    AlertRule rule = found.front().rule;
+    if (!folderUid.isEmpty())
+        rule.folderUid = folderUid;
+    return m_rules.create(caller, std::move(rule), ChangedBy::User, {.isFromTrash = true});
 }
 
-/// With the earlier rules of that uid in the same folder, which would else take its place in the list.
+/// Also purges earlier rules with that UID in the same folder, which would otherwise replace it in the list.
 Result<void> RuleVersionsService::purge(const Principal &caller, const QString &uid)
 {
-    return inBin(caller, uid).and_then([&](const std::vector<PastRule> &found) {
-        Result<void> done;
-        for (const PastRule &each : found) {
-            if (done && each.rule.folderUid == found.front().rule.folderUid)
-                done = m_store.purge(each.rule);
-        }
-        return done;
-    });
+    const std::vector<PastRule> found = TRY(inTrash(caller, uid));
+    Result<void> done;
+    for (const PastRule &each : found) {
+        if (done && each.rule.folderUid == found.front().rule.folderUid)
+            done = m_store.purge(each.rule);
+    }
+    return done;
 }
 
 } // namespace mdash

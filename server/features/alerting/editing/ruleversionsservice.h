@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Former versions of rules and the bin, as far as the caller's rights reach. One per worker.
+/// Earlier versions of rules and the trash, limited by the caller's permissions. One per worker.
 class RuleVersionsService
 {
 public:
@@ -15,18 +15,18 @@ public:
 
     /// Newest first.
     [[nodiscard]] Result<std::vector<PastRule>> versions(const Principal &caller, const QString &uid);
-    /// Saves an earlier version as the next one. The rule stays in its folder and group, and paused or not.
+    /// Saves an earlier version as the next version. The rule keeps its folder, group and paused state.
     Result<AlertRule> restore(const Principal &caller, const QString &uid, int version);
 
-    /// Of each uid, the last one that the caller may see.
-    [[nodiscard]] Result<std::vector<PastRule>> bin(const Principal &caller);
-    /// As a rule of people's, into its former folder if @p folderUid is empty.
+    /// For each UID, the last deleted rule that the caller may see.
+    [[nodiscard]] Result<std::vector<PastRule>> trash(const Principal &caller);
+    /// Restores the rule without provenance. An empty @p folderUid means its previous folder.
     Result<AlertRule> undelete(const Principal &caller, const QString &uid, const QString &folderUid);
     Result<void> purge(const Principal &caller, const QString &uid);
 
 private:
     /// The rules of @p uid that the caller may change, most recently deleted first; at least one.
-    Result<std::vector<PastRule>> inBin(const Principal &caller, const QString &uid);
+    Result<std::vector<PastRule>> inTrash(const Principal &caller, const QString &uid);
 
     RuleVersionsStore &m_store;
     AlertRulesService &m_rules;

@@ -3,36 +3,36 @@
 namespace mdash {
 namespace {
 
-constexpr Millis scheduleEvery{100};
-constexpr Millis connectAgainAfter{500};
-constexpr std::size_t mostWaitingJobs = 100'000;
+constexpr Millis scheduleInterval{100};
+constexpr Millis reconnectDelay{500};
+constexpr std::size_t maxWaitingJobs = 100'000;
 
 } // namespace
 
-AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationSurroundings surroundings)
-    : m_options(options), m_surroundings(std::move(surroundings)),
-      m_share{m_surroundings.owner, m_surroundings.keys,    m_surroundings.sourceSettings, m_surroundings.backendsOn(m_idle.executor()),
-              m_idle.executor(),    &m_surroundings.egress, options.recordingTarget,       m_surroundings.recorded},
-      m_shards(m_surroundings.owner, options.mode, m_surroundings.clock), m_time(m_surroundings.clock), m_metrics(m_surroundings.registry),
-      m_scheduler({m_share, m_book, m_shards, m_time, m_metrics}, options.mode, options.limits, m_surroundings.clock,
-                  [this](std::function<void(EvaluationGraph &)> job) { post(std::move(job)); }),
-      m_keeper({m_share, m_book, m_shards, m_time, m_metrics}, m_surroundings.clock,
-               [this](std::shared_ptr<TrackedRule> rule) { m_scheduler.settleSoon(std::move(rule)); }),
-      m_workers(std::make_unique<WorkerPool>(options.threads, mostWaitingJobs, [this](Worker &worker) -> std::shared_ptr<void> {
-          auto graph = connect();
+AlertEvaluation::AlertEvaluation(EvaluationOptions options, EvaluationEnvironment environment)
+    : m_options(options), m_environment(std::move(environment)),
+      m_shared{m_environment.owner, m_environment.keys,    m_environment.sourceSettings, m_environment.backendsOn(m_idle.executor()),
+               m_idle.executor(),   &m_environment.egress, options.recordingTarget,      m_environment.recorded},
+      m_shards(m_environment.owner, options.mode, m_environment.clock), m_time(m_environment.clock), m_metrics(m_environment.registry),
+      m_scheduler({m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, options.mode, options.limits, m_environment.clock,
+                  [this](std::function<void(EvaluationContext &)> job) { post(std::move(job)); }),
+      m_coordinator({m_shared, m_ruleRegistry, m_shards, m_time, m_metrics}, m_environment.clock,
+                    [this](std::shared_ptr<TrackedRule> rule) { m_scheduler.schedulePersist(std::move(rule)); }),
+      m_workers(std::make_unique<WorkerPool>(options.threads, maxWaitingJobs, [this](Worker &worker) -> std::shared_ptr<void> {
+          auto context = connect();
           const std::lock_guard lock(m_mutex);
-          if (graph)
+          if (context)
               m_spare.push_back(&worker);
-          return graph;
+          return context;
       }))
 {
     m_idle.attach(*m_workers);
     m_keeping = std::make_unique<RepeatingThread>(
-        AlertShards::lookEvery, [this] { keep(); }, [this] { leave(); });
-    m_scheduling = std::make_unique<RepeatingThread>(scheduleEvery, [this] { schedule(); });
+        AlertShards::pollInterval, [this] { keep(); }, [this] { leave(); });
+    m_scheduling = std::make_unique<RepeatingThread>(scheduleInterval, [this] { schedule(); });
 }
 
-/// What was answered is still recorded, before the shards go.
+/// Records the results already received before releasing the shards.
 AlertEvaluation::~AlertEvaluation()
 {
     m_isStopping = true;
@@ -43,29 +43,29 @@ AlertEvaluation::~AlertEvaluation()
     m_keeping.reset();
 }
 
-/// Waits for a database that does not answer. Null when evaluation ends.
-std::shared_ptr<EvaluationGraph> AlertEvaluation::connect()
+/// Waits while the database is unavailable. Returns null if evaluation stops.
+std::shared_ptr<EvaluationContext> AlertEvaluation::connect()
 {
     for (;;) {
-        if (auto connection = Database::open(m_surroundings.database))
-            return std::make_shared<EvaluationGraph>(m_share, std::move(*connection));
+        if (auto connection = Database::open(m_environment.database))
+            return std::make_shared<EvaluationContext>(m_shared, std::move(*connection));
         if (m_isStopping)
             return nullptr;
-        std::this_thread::sleep_for(connectAgainAfter);
+        std::this_thread::sleep_for(reconnectDelay);
     }
 }
 
-/// The pool refuses jobs while it is slow, as behind a database that hangs; results must not be lost by that.
-void AlertEvaluation::post(std::function<void(EvaluationGraph &)> job)
+/// The pool rejects jobs while it is slow, for example when the database hangs. That must not lose results.
+void AlertEvaluation::post(std::function<void(EvaluationContext &)> job)
 {
-    const auto shared = std::make_shared<std::function<void(EvaluationGraph &)>>(std::move(job));
-    if (m_workers->post([shared](Worker &worker) { (*shared)(worker.graph<EvaluationGraph>()); }))
+    const auto shared = std::make_shared<std::function<void(EvaluationContext &)>>(std::move(job));
+    if (m_workers->post([shared](Worker &worker) { (*shared)(worker.graph<EvaluationContext>()); }))
         return;
     const std::lock_guard lock(m_mutex);
     if (m_spare.empty())
         return;
     Worker &worker = *m_spare[m_nextSpare++ % m_spare.size()];
-    worker.post([shared, &worker] { (*shared)(worker.graph<EvaluationGraph>()); });
+    worker.post([shared, &worker] { (*shared)(worker.graph<EvaluationContext>()); });
 }
 
 void AlertEvaluation::schedule()
@@ -79,30 +79,30 @@ void AlertEvaluation::schedule()
 
 void AlertEvaluation::keep()
 {
-    if (!m_keepersGraph)
-        m_keepersGraph = connect();
-    if (m_keepersGraph)
-        static_cast<void>(m_keeper.run(*m_keepersGraph, mayHold())); // the next look tries again
+    if (!m_coordinatorContext)
+        m_coordinatorContext = connect();
+    if (m_coordinatorContext)
+        static_cast<void>(m_coordinator.run(*m_coordinatorContext, mayHold())); // the next poll retries
 }
 
 void AlertEvaluation::leave()
 {
-    if (m_keepersGraph)
-        static_cast<void>(m_shards.giveBack(*m_keepersGraph->database));
-    m_keepersGraph.reset();
+    if (m_coordinatorContext)
+        static_cast<void>(m_shards.releaseAll(*m_coordinatorContext->database));
+    m_coordinatorContext.reset();
 }
 
-void AlertEvaluation::readRulesAnew()
+void AlertEvaluation::reloadRules()
 {
-    m_keeper.readRulesAnew();
+    m_coordinator.reloadRules();
     wake();
 }
 
 void AlertEvaluation::forget()
 {
-    m_share.sources.forget();
-    m_share.configs.forget();
-    readRulesAnew();
+    m_shared.sources.forget();
+    m_shared.configs.forget();
+    reloadRules();
 }
 
 } // namespace mdash

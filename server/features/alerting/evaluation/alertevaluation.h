@@ -6,24 +6,24 @@
 
 namespace mdash {
 
-/// `[unified_alerting]`, as far as evaluation goes.
+/// The evaluation settings of `[unified_alerting]`.
 struct EvaluationOptions
 {
     bool executes = true;
     EvaluationMode mode = EvaluationMode::All;
     EvaluationRun::Limits limits{};
-    std::chrono::seconds leastInterval{10};
+    std::chrono::seconds minInterval{10};
     int threads = 2;
     std::string recordingTarget{};
 };
 
-/// What evaluation needs of its node; outlives it.
-struct EvaluationSurroundings
+/// What evaluation needs from its node. Must outlive the evaluation.
+struct EvaluationEnvironment
 {
-    DatabaseOptions database; // for connections of its own
+    DatabaseOptions database; // for dedicated connections
     QString owner; // "node id/incarnation"
     const BootClock &clock;
-    std::function<bool()> isReady; // the node; any thread
+    std::function<bool()> isReady; // whether the node is ready; callable from any thread
     std::function<QueryBackends(const Executor &)> backendsOn;
     KeyRing &keys;
     DataSourceSettingsCache &sourceSettings;
@@ -32,46 +32,46 @@ struct EvaluationSurroundings
     AlertRecorder::Listener recorded{};
 };
 
-/// Evaluates alert rules while it lives, on threads and connections that serve no request: two or more evaluate and record, one knows what
-/// is due, one follows rules, policies and shards. Its end gives the node's shards to others.
+/// Evaluates alert rules during its lifetime, on threads and connections that serve no requests. Two or more threads evaluate and record,
+/// one schedules, and one tracks rules, policies and shards. The destructor releases the node's shards.
 class AlertEvaluation
 {
 public:
-    AlertEvaluation(EvaluationOptions options, EvaluationSurroundings surroundings);
+    AlertEvaluation(EvaluationOptions options, EvaluationEnvironment environment);
     ~AlertEvaluation();
 
-    /// Look at the cluster now: a node came or went. Any thread.
+    /// Polls the cluster now, because a node joined or left. Callable from any thread.
     void wake() { m_keeping->wake(); }
-    /// A folder may have got another name. Any thread.
-    void readRulesAnew();
-    /// Settings of data sources have changed, or the database has lost its newest commits. Any thread.
+    /// Call when a folder may have been renamed. Callable from any thread.
+    void reloadRules();
+    /// Call when data source settings have changed or the database has lost its latest commits. Callable from any thread.
     void forget();
 
     [[nodiscard]] int shardsHeld() const { return m_shards.heldCount(); }
-    [[nodiscard]] std::shared_ptr<const AlertBook::Rules> rules() const { return m_book.rules(); }
+    [[nodiscard]] std::shared_ptr<const RuleRegistry::Rules> rules() const { return m_ruleRegistry.rules(); }
 
 private:
-    void post(std::function<void(EvaluationGraph &)> job);
+    void post(std::function<void(EvaluationContext &)> job);
     void schedule();
     void keep();
     void leave();
-    [[nodiscard]] std::shared_ptr<EvaluationGraph> connect();
-    [[nodiscard]] bool mayHold() const { return m_options.executes && m_surroundings.isReady(); }
+    [[nodiscard]] std::shared_ptr<EvaluationContext> connect();
+    [[nodiscard]] bool mayHold() const { return m_options.executes && m_environment.isReady(); }
 
     const EvaluationOptions m_options;
-    const EvaluationSurroundings m_surroundings;
-    IdleWorker m_idle; // reads answers of data sources
-    EvaluationShare m_share;
-    AlertBook m_book{m_options.leastInterval};
+    const EvaluationEnvironment m_environment;
+    IdleWorker m_idle; // parses data source responses
+    EvaluationSharedState m_shared;
+    RuleRegistry m_ruleRegistry{m_options.minInterval};
     AlertShards m_shards;
     DatabaseTime m_time;
     EvaluationMetrics m_metrics;
     AlertScheduler m_scheduler;
-    AlertKeeper m_keeper;
-    std::shared_ptr<EvaluationGraph> m_keepersGraph; // of the keeper's thread
+    ShardCoordinator m_coordinator;
+    std::shared_ptr<EvaluationContext> m_coordinatorContext; // used by the coordinator's thread
     std::atomic<bool> m_isStopping{false}, m_heldLast{false};
     std::mutex m_mutex; // guards m_spare
-    std::vector<Worker *> m_spare; // all threads; for jobs that must not be refused
+    std::vector<Worker *> m_spare; // all threads; for jobs that must not be rejected
     std::size_t m_nextSpare = 0;
     std::unique_ptr<WorkerPool> m_workers;
     std::unique_ptr<RepeatingThread> m_keeping, m_scheduling;

@@ -8,26 +8,27 @@
 
 namespace mdash {
 
-/// The groups that a record of a rule's state concerns. Used inside its transaction: note what changed, then touch() before anything else
-/// is written, then join().
+/// The groups affected by recording a rule's state. Use inside that transaction: add the changes, call touch() before writing anything
+/// else, then call join().
 class AlertGrouping
 {
 public:
-    /// alert_group.next_flush_at of a group that has nothing to tell.
-    static constexpr qint64 idle = std::numeric_limits<qint64>::max();
+    /// alert_group.next_flush_at of a group with nothing to notify.
+    static constexpr TimePoint idle = TimePoint::max();
 
     AlertGrouping(Database &database, const NotificationConfig &config, OwnRoutes routes)
         : m_database(database), m_config(config), m_routes(std::move(routes))
     {}
 
-    /// @p instance began or ceased to fire.
+    /// @p instance started or stopped firing.
     void add(const AlertInstance &instance);
-    /// The policies or the rule have changed: members of the rule whose groups they are not any more move, with what was told of them.
+    /// Call after the policies or the rule changed. Moves the rule's instances that now belong to other groups, together with their
+    /// notification log entries.
     Result<void> regroup(OrgId orgId, const QString &ruleUid);
 
-    /// Locks every group and wakes those that are idle: their first flush is a group wait after @p tick. Ascending, so that two records do
-    /// not wait for each other.
-    Result<void> touch(qint64 tick);
+    /// Locks every group and wakes the idle ones, whose first flush is one group wait after @p tick. Locks in ascending order to avoid
+    /// deadlocks.
+    Result<void> touch(TimePoint tick);
     /// Makes firing instances members of their groups.
     Result<void> join();
 
@@ -50,16 +51,16 @@ private:
         Millis wait{0};
         std::string ownRoute;
     };
-    void note(const std::vector<AlertGroupKey> &keys);
+    void record(const std::vector<AlertGroupKey> &keys);
     void move(const Member &member, const std::vector<AlertGroupKey> &keys);
-    Result<void> wake(const std::string &groupId, const Group &group, qint64 tick);
+    Result<void> wake(const std::string &groupId, const Group &group, TimePoint tick);
 
     Database &m_database;
     const NotificationConfig &m_config;
     const OwnRoutes m_routes;
     std::map<std::string, Group> m_groups; // by id
     std::set<Member> m_joining, m_leaving;
-    /// Hashes of told sets by the group that is left, the one that is joined, and the integrations that are left out.
+    /// Instance hashes, keyed by source group, target group and the integrations to skip.
     std::map<std::tuple<std::string, std::string, QStringList>, std::vector<quint64>> m_moves;
 };
 

@@ -1,9 +1,11 @@
 #include "features/alerting/evaluation/alertoutcome.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/states/alertinstance.h"
 #include "features/alerting/states/storabletext.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/resultmemory.h"
 
 #include <set>
 
@@ -12,13 +14,13 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-using Trouble = AlertOutcome::Trouble;
-using Verdict = AlertOutcome::Verdict;
+using EvaluationError = AlertOutcome::EvaluationError;
+using Condition = AlertOutcome::Condition;
 using Values = PreparedExpressions::Values;
 
-std::string tooMany(std::size_t count)
+UserText tooMany(std::size_t count)
 {
-    return u"%1 series: a rule may watch %2 at most"_s.arg(count).arg(AlertOutcome::mostInstances).toStdString();
+    return userText("evaluation.tooManySeries", u"%1 series: the limit for a rule is %2"_s, count, AlertOutcome::maxInstances);
 }
 
 const std::string &sourceOf(const PreparedRule &rule, const std::string &refId)
@@ -31,53 +33,55 @@ const std::string &sourceOf(const PreparedRule &rule, const std::string &refId)
     return expression;
 }
 
-Trouble troubleOf(const PreparedRule &rule, const std::string &refId, const std::string &what, const Error &error)
+EvaluationError evaluationErrorOf(const PreparedRule &rule, const std::string &refId, const UserText &what, const Error &error)
 {
-    constexpr qsizetype longest = 4'000;
-    return {true, refId, sourceOf(rule, refId), storableText(what + ": " + error.detail.left(longest).toStdString()), false, error.reason};
+    constexpr qsizetype maxLength = 4'000;
+    const UserText text = withLabel(what, keepIdIfUnchanged(error.detail, error.detail.left(maxLength)));
+    return {true, refId, sourceOf(rule, refId), keepIdIfUnchanged(text, fromUtf8(storableText(text.toStdString()))), false, error.reason};
 }
 
-/// The query that gave too much to compute with.
-std::optional<Trouble> excess(const PreparedRule &rule, const QueryResults &data)
+/// Finds a query whose result is too large to process.
+std::optional<EvaluationError> excess(const PreparedRule &rule, const QueryResults &data)
 {
     for (const auto &[refId, result] : data) {
-        if (result.frames.size() > AlertOutcome::mostInstances)
-            return Trouble{true, refId, sourceOf(rule, refId), "query " + refId + " gave " + tooMany(result.frames.size())};
+        if (result.frames.size() > AlertOutcome::maxInstances)
+            return EvaluationError{true, refId, sourceOf(rule, refId),
+                                   userText("evaluation.queryReturned", u"query %1 returned %2"_s, refId, tooMany(result.frames.size()))};
     }
     return std::nullopt;
 }
 
-/// Names the query or expression where it began, not all that depends on it.
-Trouble causeOf(const PreparedRule &rule, const QueryResults &data, const Values &values, const Error &error)
+/// Names the query or expression where the error originated, not those that depend on it.
+EvaluationError causeOf(const PreparedRule &rule, const QueryResults &data, const Values &values, const Error &error)
 {
     if (error.messageId == "sse.dependencyError"_L1) {
         for (const auto &[refId, result] : data) {
             if (result.error)
-                return troubleOf(rule, refId, "query " + refId, *result.error);
+                return evaluationErrorOf(rule, refId, userText("evaluation.query", u"query %1"_s, refId), *result.error);
         }
         for (const auto &[refId, value] : values) {
             if (!value && value.error().messageId != "sse.dependencyError"_L1)
-                return troubleOf(rule, refId, "expression " + refId, value.error());
+                return evaluationErrorOf(rule, refId, userText("evaluation.expression", u"expression %1"_s, refId), value.error());
         }
     }
-    return troubleOf(rule, rule.condition(), rule.condition(), error);
+    return evaluationErrorOf(rule, rule.condition(), fromUtf8(rule.condition()), error);
 }
 
-Trouble withoutData(const PreparedRule &rule, const QueryResults &data)
+EvaluationError withoutData(const PreparedRule &rule, const QueryResults &data)
 {
-    Trouble trouble;
+    EvaluationError error;
     for (const PreparedRule::Query &one : rule.queries) {
         const auto result = data.find(one.query.refId);
         if (result != data.end() && std::ranges::any_of(result->second.frames, [](const Frame &frame) { return frame.rows() > 0; }))
             continue;
-        trouble.refId += (trouble.refId.empty() ? "" : ",") + one.query.refId;
-        if (trouble.datasourceUid.empty())
-            trouble.datasourceUid = one.query.datasourceUid;
+        error.refId += (error.refId.empty() ? "" : ",") + one.query.refId;
+        if (error.datasourceUid.empty())
+            error.datasourceUid = one.query.datasourceUid;
     }
-    return trouble;
+    return error;
 }
 
-/// The last value of a series, the one of everything else.
+/// The last value of a series, or the single value of any other type.
 std::optional<double> lastOf(const MathValue &value)
 {
     if (const auto *series = std::get_if<Series>(&value))
@@ -94,7 +98,7 @@ struct LabelsBefore
     bool operator()(const Labels *a, const Labels *b) const { return *a < *b; }
 };
 
-/// Finds what each query and expression gave for a label set. Series are no single values, so they are not in it.
+/// Looks up the result of each query and expression for a label set. Series are excluded, because they are not single values.
 class ValuesByLabels
 {
 public:
@@ -118,10 +122,10 @@ public:
         for (const auto &[refId, found] : m_byRefId) {
             auto value = found.find(&labels);
             if (value == found.end())
-                value = found.find(&none); // holds for all
+                value = found.find(&none); // applies to all label sets
             if (value == found.end() && found.size() == 1 && labels.empty())
                 value = found.begin();
-            if (value == found.end()) // what maths joins by fewer labels
+            if (value == found.end()) // math expressions also join on a subset of the labels
                 value = findPart(found, labels);
             if (value != found.end())
                 all.push_back({refId, storableLabels(*value->first), value->second});
@@ -141,21 +145,21 @@ private:
     std::vector<std::pair<std::string, Found>> m_byRefId;
 };
 
-Verdict verdictOf(const std::optional<double> &value)
+Condition conditionOf(const std::optional<double> &value)
 {
     if (!value)
-        return Verdict::NoData;
-    return *value != 0 ? Verdict::Alerting : Verdict::Normal;
+        return Condition::NoData;
+    return *value != 0 ? Condition::Alerting : Condition::Normal;
 }
 
 /// The series that matched classic conditions, as `B0`, `B1`, …
 AlertValues classicMatchesOf(const std::string &refId, const std::string &matches)
 {
-    constexpr std::size_t most = 100;
+    constexpr std::size_t limit = 100;
     const auto document = JsonDocument::parse(matches, {.bytes = matches.size()});
     const auto all = document ? document->root().elements() : std::vector<JsonValue>();
     AlertValues values;
-    for (std::size_t i = 0; i < std::min(all.size(), most); ++i) {
+    for (std::size_t i = 0; i < std::min(all.size(), limit); ++i) {
         bool isNumber = false;
         const double value = all[i]["value"].text().toDouble(&isNumber);
         values.push_back({refId + std::to_string(i), storableLabels(readLabels(all[i]["labels"].json())),
@@ -169,18 +173,18 @@ void addClassicMatches(AlertOutcome::Series &series, const PreparedRule &rule, c
 {
     if (rule.rule.behaviour != Behaviour::Legacy) {
         series.values = classicMatchesOf(rule.condition(), matches);
-    } else if (series.verdict == Verdict::Alerting) {
+    } else if (series.condition == Condition::Alerting) {
         for (AlertValue &match : classicMatchesOf(rule.condition(), matches))
             series.values.emplace_back(std::move(match)).metric.reset();
     }
 }
 
-/// Of series that become one alert, the most urgent one counts.
-int urgencyOf(const AlertOutcome::Series &series)
+/// If several series map to one alert, the most severe one wins.
+int severityOf(const AlertOutcome::Series &series)
 {
-    if (series.verdict == Verdict::Normal)
+    if (series.condition == Condition::Normal)
         return series.isRecovered.value_or(true) ? 0 : 2;
-    return series.verdict == Verdict::NoData ? 1 : 3;
+    return series.condition == Condition::NoData ? 1 : 3;
 }
 
 /// Long texts count four times, for their copies in the rule's state and in the rows that store it.
@@ -194,26 +198,27 @@ std::size_t sizeOfInstance(const AlertOutcome::Series &series)
 }
 
 /// Collects the instances of one evaluation.
-class JudgedSeries
+class EvaluatedSeries
 {
 public:
-    JudgedSeries(const PreparedRule &rule, const MemoryBudget &budget) : m_rule(rule), m_memory(budget) {}
+    EvaluatedSeries(const PreparedRule &rule, const MemoryBudget &budget) : m_rule(rule), m_memory(budget) {}
 
     /// @p own are the labels that the query gave the series; they must outlive this object.
     Result<void> add(AlertOutcome::Series series, const Labels &own)
     {
-        if (auto room = m_memory.add(sizeOfInstance(series)); !room)
-            return room;
-        if (const std::size_t bytes = textBytesOf(series.labels); bytes > 2 * mostAlertLabelBytes && !m_rule.settings.recording)
+        TRY(m_memory.add(sizeOfInstance(series)));
+        if (const std::size_t bytes = textBytesOf(series.labels); bytes > 2 * maxAlertLabelBytes && !m_rule.settings.recording)
             return fail(ErrorCode::TooLarge,
-                        u"a series has %1 bytes of labels: at most %2 are accepted"_s.arg(bytes).arg(2 * mostAlertLabelBytes));
-        const auto [place, isNew] = m_known.try_emplace(series.labelsHash, Known{m_all.size(), {}});
+                        userText("evaluation.labelsTooLarge", u"a series has %1 bytes of labels: at most %2 are accepted"_s, bytes,
+                                 2 * maxAlertLabelBytes));
+        const auto [it, isNew] = m_known.try_emplace(series.labelsHash, Known{m_all.size(), {}});
         const bool mayMerge = !m_rule.isOfPrometheus && !m_rule.settings.recording;
-        if (!place->second.sources.insert(&own).second || (!isNew && !mayMerge))
-            return fail(ErrorCode::Unprocessable, u"there are two series with the labels "_s + fromUtf8(writeLabels(series.labels)));
+        if (!it->second.sources.insert(&own).second || (!isNew && !mayMerge))
+            return fail(ErrorCode::Unprocessable,
+                        userText("evaluation.duplicateSeries", u"there are two series with the labels %1"_s, writeLabels(series.labels)));
         if (isNew)
             m_all.push_back(std::move(series));
-        else if (AlertOutcome::Series &first = m_all[place->second.position]; urgencyOf(series) > urgencyOf(first))
+        else if (AlertOutcome::Series &first = m_all[it->second.position]; severityOf(series) > severityOf(first))
             first = std::move(series);
         return {};
     }
@@ -233,20 +238,20 @@ private:
     std::map<std::string, Known> m_known; // by the hash of the instance's labels
 };
 
-/// @p recovered has an entry for each of @p set, or none.
-Result<std::vector<AlertOutcome::Series>> judgeSeries(const PreparedRule &rule, const Values &values, const ValueSet &set,
-                                                      const ValueSet &recovered, const MemoryBudget &budget)
+/// @p recovered has an entry for each element of @p set, or is empty.
+Result<std::vector<AlertOutcome::Series>> evaluateSeries(const PreparedRule &rule, const Values &values, const ValueSet &set,
+                                                         const ValueSet &recovered, const MemoryBudget &budget)
 {
-    if (set.values.size() > AlertOutcome::mostInstances)
-        return fail(ErrorCode::TooLarge, fromUtf8(tooMany(set.values.size())));
+    if (set.values.size() > AlertOutcome::maxInstances)
+        return fail(ErrorCode::TooLarge, tooMany(set.values.size()));
     const ValuesByLabels byLabels(values);
-    JudgedSeries judged(rule, budget);
+    EvaluatedSeries evaluated(rule, budget);
     for (std::size_t i = 0; i < set.values.size(); ++i) {
         const Labels &labels = labelsOf(set.values[i]);
         const std::optional<double> value = lastOf(set.values[i]);
         if (!value && labels.empty())
             continue; // nothing, or the "no value" of classic conditions
-        AlertOutcome::Series series{.values = byLabels.of(labels), .verdict = verdictOf(value), .value = value};
+        AlertOutcome::Series series{.values = byLabels.of(labels), .condition = conditionOf(value), .value = value};
         if (i < recovered.values.size())
             series.isRecovered = lastOf(recovered.values[i]) == 1.0;
         if (!set.customJson.empty())
@@ -254,36 +259,40 @@ Result<std::vector<AlertOutcome::Series>> judgeSeries(const PreparedRule &rule, 
         series.labels = rule.labelsFor(labels, series.values);
         series.labelsHash = labelsHashOf(series.labels);
         series.replaced = rule.replacedIn(labels);
-        if (const auto added = judged.add(std::move(series), labels); !added)
-            return tl::unexpected(added.error());
+        TRY(evaluated.add(std::move(series), labels));
     }
-    return judged.take();
+    return evaluated.take();
 }
 
 } // namespace
 
-AlertOutcome judge(const PreparedRule &rule, qint64 tick, const QueryResults &data)
+AlertOutcome evaluateResults(const PreparedRule &rule, TimePoint tick, const QueryResults &data)
 {
-    if (auto trouble = excess(rule, data))
-        return {tick, {}, std::move(trouble)};
+    if (auto error = excess(rule, data))
+        return {tick, {}, std::move(error)};
     const std::string &condition = rule.condition();
     const MemoryBudget budget = budgetAfter(data, rule.memoryOwner);
-    Values values = rule.expressions.evaluate(data, budget, Millis(tick));
+    Values values = rule.expressions.evaluate(data, budget, tick.time_since_epoch());
     const auto recovered = values.extract(std::string(PreparedRule::recoveryRefId));
-    if (const auto asked = data.find(condition); asked != data.end() && !values.contains(condition))
-        values.emplace(condition,
-                       asked->second.error ? tl::unexpected(*asked->second.error) : valuesOf(asked->second.frames, condition, budget));
-    const auto judged = values.find(condition);
-    if (judged == values.end() || !judged->second) {
-        const Error unknown{ErrorCode::InvalidInput, u"the condition is none of the rule's queries and expressions"_s, {}, {}};
-        return {tick, {}, causeOf(rule, data, values, judged == values.end() ? unknown : judged->second.error())};
+    if (const auto requested = data.find(condition); requested != data.end() && !values.contains(condition))
+        values.emplace(condition, requested->second.error ? tl::unexpected(*requested->second.error)
+                                                          : valuesOf(requested->second.frames, condition, budget));
+    const auto evaluated = values.find(condition);
+    if (evaluated == values.end() || !evaluated->second) {
+        const Error unknown{
+            ErrorCode::InvalidInput,
+            userText("evaluation.conditionNotFound", u"the condition does not refer to a query or expression of the rule"_s),
+            {},
+            {}};
+        return {tick, {}, causeOf(rule, data, values, evaluated == values.end() ? unknown : evaluated->second.error())};
     }
     if (recovered && !recovered.mapped())
-        return {tick, {}, troubleOf(rule, condition, "unloadEvaluator", recovered.mapped().error())};
+        return {tick, {}, evaluationErrorOf(rule, condition, u"unloadEvaluator"_s, recovered.mapped().error())};
     static const ValueSet none;
-    auto series = judgeSeries(rule, values, *judged->second, recovered ? *recovered.mapped() : none, budget);
+    auto series = evaluateSeries(rule, values, *evaluated->second, recovered ? *recovered.mapped() : none, budget);
     if (!series)
-        return {tick, {}, troubleOf(rule, condition, "condition " + condition, series.error())};
+        return {
+            tick, {}, evaluationErrorOf(rule, condition, userText("evaluation.condition", u"condition %1"_s, condition), series.error())};
     if (series->empty())
         return {tick, {}, withoutData(rule, data)};
     return {tick, *std::move(series), {}};

@@ -1,9 +1,11 @@
 #include "features/alerting/evaluation/alertrecorder.h"
 
+#include "base/try.h"
 #include "features/alerting/alerts/silencesstore.h"
 #include "features/alerting/evaluation/alertgrouping.h"
-#include "features/alerting/evaluation/severalrows.h"
+#include "features/alerting/evaluation/batchwrite.h"
 #include "features/alerting/states/storabletext.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -20,63 +22,84 @@ bool touchesGroups(const AlertTransition &transition)
 
 } // namespace
 
-Result<bool> AlertRecorder::claim(const ShardHold &hold, const AlertRecord &record, qint64 configVersion)
+Result<bool> AlertRecorder::claim(const ShardLease &lease, const AlertRecord &record, qint64 configVersion)
 {
     if (record.version == 0) {
-        const auto made = m_database.insertIfAbsent(u"alert_rule_state"_s,
-                                                    {u"org_id"_s, u"rule_uid"_s, u"version"_s, u"epoch"_s, u"last_tick"_s,
-                                                     u"rule_version"_s, u"config_version"_s, u"health"_s, u"last_error"_s, u"normal"_s},
-                                                    {record.orgId, record.ruleUid, 0, 0, 0, 0, 0, QString(), QString(), QByteArray("")});
-        if (!made || !*made)
-            return made;
+        const ColumnValues row{
+            {"org_id", record.orgId},  {"rule_uid", record.ruleUid}, {"version", 0},        {"epoch", 0},
+            {"last_tick", 0},          {"rule_version", 0},          {"config_version", 0}, {"health", QString()},
+            {"last_error", QString()}, {"normal", QByteArray("")},
+        };
+        const auto created = m_database.insertIfAbsent(u"alert_rule_state"_s, row.names(), row.values());
+        if (!created || !*created)
+            return created;
     }
+    const ColumnValues changes{
+        {"version", SqlExpression("version + 1")},
+        {"epoch", lease.epoch},
+        {"last_tick", record.tick},
+        {"rule_version", record.ruleVersion},
+        {"config_version", configVersion},
+        {"health", SqlValue::text(record.health)},
+        {"last_error", SqlValue::text(storableText(record.error))},
+        {"error_reason", SqlValue::text(storableText(record.errorReason.toStdString()))},
+        {"reason_version", record.version + 1},
+        {"normal", packNormal(record.normal)},
+    };
     return m_database
-        .execute(
-            u"UPDATE alert_rule_state SET version = version + 1, epoch = ?, last_tick = ?, rule_version = ?, config_version = ?, health = ?,"
-            " last_error = ?, error_reason = ?, reason_version = ?, normal = ?"
-            " WHERE org_id = ? AND rule_uid = ? AND version = ? AND epoch <= ? AND last_tick < ?"
-            " AND rule_version <= ? AND config_version <= ?"
-            " AND EXISTS (SELECT 1 FROM alert_shard WHERE shard = ? AND owner = ? AND epoch = ?)"_s,
-            {hold.epoch, record.tick, record.ruleVersion, configVersion, SqlValue::text(record.health),
-             SqlValue::text(storableText(record.error)), SqlValue::text(storableText(record.errorReason.toStdString())), record.version + 1,
-             packNormal(record.normal), record.orgId, record.ruleUid, record.version, hold.epoch, record.tick, record.ruleVersion,
-             configVersion, hold.shard, m_owner, hold.epoch})
+        .execute(changes.update(u"alert_rule_state"_s,
+                                u"org_id = ? AND rule_uid = ? AND version = ? AND epoch <= ? AND last_tick < ? AND rule_version <= ? AND "
+                                "config_version <= ? AND EXISTS (SELECT 1 FROM alert_shard WHERE shard = ? AND owner = ? AND epoch = ?)"_s),
+                 changes.values({record.orgId, record.ruleUid, record.version, lease.epoch, epochMillisOf(record.tick), record.ruleVersion,
+                                 configVersion, lease.shard, m_owner, lease.epoch}))
         .map(anyRow);
 }
 
 Result<void> AlertRecorder::writeInstances(const AlertRecord &record)
 {
-    std::vector<SqlValues> rows;
+    std::vector<ColumnValues> rows;
     for (const AlertInstance *one : record.instances) {
-        rows.push_back({record.orgId, record.ruleUid, SqlValue::text(one->labelsHash), SqlValue::text(writeLabels(one->labels)),
-                        SqlValue::text(writeLabels(one->annotations)), nameOf(one->state), SqlValue::text(one->reason),
-                        SqlValue::text(storableText(one->value)), one->startsAt, one->since, SqlValue(one->resolvedAt), one->lastTick});
+        rows.push_back({
+            {"org_id", record.orgId},
+            {"rule_uid", record.ruleUid},
+            {"labels_hash", SqlValue::text(one->labelsHash)},
+            {"labels", SqlValue::text(writeLabels(one->labels))},
+            {"annotations", SqlValue::text(writeLabels(one->annotations))},
+            {"state", nameOf(one->state)},
+            {"reason", SqlValue::text(one->reason)},
+            {"value", SqlValue::text(storableText(one->value))},
+            {"starts_at", one->startsAt},
+            {"since", one->since},
+            {"resolved_at", one->resolvedAt ? SqlValue(epochMillisOf(*one->resolvedAt)) : SqlValue(std::nullopt)},
+            {"last_tick", one->lastTick},
+        });
     }
-    return writeRows(m_database, rows, [](const Dialect &dialect, qsizetype count) {
-        return dialect.upsert(u"alert_instance"_s, {u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s},
-                              {u"labels"_s, u"annotations"_s, u"state"_s, u"reason"_s, u"value"_s, u"starts_at"_s, u"since"_s,
-                               u"resolved_at"_s, u"last_tick"_s},
-                              count);
-    });
+    return writeRows(m_database, u"alert_instance"_s, {.keyColumns = 3, .updatesExisting = true}, rows);
 }
 
 Result<void> AlertRecorder::writeTransitions(const AlertRecord &record)
 {
-    std::vector<SqlValues> rows;
+    std::vector<ColumnValues> rows;
     std::map<std::string_view, const Labels *> labels;
     for (const AlertInstance *one : record.instances)
         labels.emplace(one->labelsHash, &one->labels);
     const SqlValue routes = SqlValue::text(ownRoutesText(record.routes));
     for (const AlertTransition &one : record.transitions) {
         const Labels *known = labels[one.labelsHash];
-        rows.push_back({record.orgId, record.ruleUid, SqlValue::text(one.labelsHash), record.tick, nameOf(one.from), nameOf(one.to),
-                        SqlValue::text(one.reason), SqlValue::text(storableText(one.value)),
-                        known ? SqlValue::text(writeLabels(*known)) : SqlValue(std::nullopt), routes});
+        rows.push_back({
+            {"org_id", record.orgId},
+            {"rule_uid", record.ruleUid},
+            {"labels_hash", SqlValue::text(one.labelsHash)},
+            {"tick", record.tick},
+            {"from_state", nameOf(one.from)},
+            {"to_state", nameOf(one.to)},
+            {"reason", SqlValue::text(one.reason)},
+            {"value", SqlValue::text(storableText(one.value))},
+            {"labels", known ? SqlValue::text(writeLabels(*known)) : SqlValue(std::nullopt)},
+            {"routes", routes},
+        });
     }
-    return writeRows(m_database, rows, [](const Dialect &dialect, qsizetype count) {
-        return dialect.insertIfAbsent(u"alert_transition"_s, {u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s, u"tick"_s},
-                                      {u"from_state"_s, u"to_state"_s, u"reason"_s, u"value"_s, u"labels"_s, u"routes"_s}, count);
-    });
+    return writeRows(m_database, u"alert_transition"_s, {.keyColumns = 4}, rows);
 }
 
 Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationConfig &config)
@@ -91,25 +114,22 @@ Result<void> AlertRecorder::write(const AlertRecord &record, const NotificationC
         if (concerned.contains(one->labelsHash))
             grouping.add(*one);
     }
-    const auto regrouped = record.isRegrouped ? grouping.regroup(record.orgId, record.ruleUid) : Result<void>();
-    return regrouped.and_then([&] { return grouping.touch(record.tick); })
-        .and_then([&] { return writeInstances(record); })
-        .and_then([&] { return grouping.join(); })
-        .and_then([&] { return writeTransitions(record); })
-        .and_then([&] {
-            return SilencesStore(m_database).followAcknowledged(record.orgId, record.ruleUid, record.instances, record.isMissingWell);
-        });
+    if (record.isRegrouped)
+        TRY(grouping.regroup(record.orgId, record.ruleUid));
+    TRY(grouping.touch(record.tick));
+    TRY(writeInstances(record));
+    TRY(grouping.join());
+    TRY(writeTransitions(record));
+    return SilencesStore(m_database).updateAcknowledged(record.orgId, record.ruleUid, record.instances, record.isMissingNormal);
 }
 
-Result<bool> AlertRecorder::claimed(const ShardHold &hold, const AlertRecord &record, qint64 configVersion,
+Result<bool> AlertRecorder::claimed(const ShardLease &lease, const AlertRecord &record, qint64 configVersion,
                                     const std::function<Result<void>()> &writeMore)
 {
     const auto done = m_database.transact([&](Transaction &) -> Result<void> {
-        const auto isOurs = claim(hold, record, configVersion);
-        if (!isOurs)
-            return tl::unexpected(isOurs.error());
-        if (!*isOurs)
-            return fail(ErrorCode::Conflict, u"another node has gone on with the rule"_s, fenced);
+        const auto isOwned = TRY(claim(lease, record, configVersion));
+        if (!isOwned)
+            return fail(ErrorCode::Conflict, userText("evaluation.ruleTakenOver", u"another node has taken over the rule"_s), fenced);
         return writeMore();
     });
     if (!done && done.error().messageId == fenced)
@@ -117,17 +137,17 @@ Result<bool> AlertRecorder::claimed(const ShardHold &hold, const AlertRecord &re
     return done.map([] { return true; });
 }
 
-Result<bool> AlertRecorder::record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config)
+Result<bool> AlertRecorder::record(const ShardLease &lease, const AlertRecord &record, const NotificationConfig &config)
 {
-    const auto written = claimed(hold, record, config.version, [&] { return write(record, config); });
+    const auto written = claimed(lease, record, config.version, [&] { return write(record, config); });
     if (written.value_or(false) && m_listener)
         m_listener(record);
     return written;
 }
 
-Result<bool> AlertRecorder::recordHealth(const ShardHold &hold, const AlertRecord &record, qint64 configVersion)
+Result<bool> AlertRecorder::recordHealth(const ShardLease &lease, const AlertRecord &record, qint64 configVersion)
 {
-    return claimed(hold, record, configVersion, [] { return Result<void>(); });
+    return claimed(lease, record, configVersion, [] { return Result<void>(); });
 }
 
 bool AlertRecorder::isWritable(OrgId orgId, const QString &ruleUid)

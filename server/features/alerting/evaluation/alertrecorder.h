@@ -1,41 +1,41 @@
 #pragma once
 
-#include "features/alerting/evaluation/alertprogress.h"
+#include "features/alerting/evaluation/alertstateupdate.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/alertstatesstore.h"
 
 namespace mdash {
 
-/// The right to write the states of a shard's rules: it ends when another node takes the shard, which makes its epoch grow.
-struct ShardHold
+/// The lease for writing the states of a shard's rules. It ends when another node takes over the shard, which increases the epoch.
+struct ShardLease
 {
     int shard = 0;
     qint64 epoch = 0;
 };
 
-/// What a node wants to write of a rule after an evaluation that changed something.
+/// The data to write for a rule after an evaluation that changed something.
 struct AlertRecord
 {
     OrgId orgId;
     QString ruleUid;
     int ruleVersion = 0;
-    qint64 tick = 0;
-    qint64 version = 0; // of the row that this follows; 0: there is none
+    TimePoint tick{};
+    qint64 version = 0; // of the row that this record replaces; 0: no row
     std::string health, error;
     NormalInstances normal;
     std::vector<const AlertInstance *> instances; // whose rows change
     std::vector<AlertTransition> transitions;
-    bool isRegrouped = false; // the policies or the rule are newer than those that its instances are grouped by
+    bool isRegrouped = false; // the policies or the rule changed since the instances were grouped
     OwnRoutes routes;
-    bool isMissingWell = false; // a series that is left out has resolved, as in Prometheus' rules
+    bool isMissingNormal = false; // a missing series counts as resolved, as in Prometheus rules
     QString errorReason{}; // see AlertRuleState
 };
 
-/// Writes states of rules, and wakes the groups that have to be told. One per thread that needs it.
+/// Writes rule states and wakes the groups that need a flush. One per thread.
 class AlertRecorder
 {
 public:
-    /// Is told on the recorder's thread what record() has committed.
+    /// Called on the recorder's thread with what record() has committed.
     using Listener = std::function<void(const AlertRecord &)>;
 
     /// @p owner is "node id/incarnation", as in alert_shard.
@@ -43,23 +43,25 @@ public:
         : m_database(database), m_owner(std::move(owner)), m_listener(std::move(listener))
     {}
 
-    /// One transaction. False if another node holds the shard, or somebody knew a newer version of the rule, its state or the policies:
-    /// then nothing is written, and what this node knows of the rule is old.
-    [[nodiscard]] Result<bool> record(const ShardHold &hold, const AlertRecord &record, const NotificationConfig &config);
-    /// Writes only the rule's own row, with its health and error; @p configVersion is the one that the row has. False as for record().
-    [[nodiscard]] Result<bool> recordHealth(const ShardHold &hold, const AlertRecord &record, qint64 configVersion);
+    /// Writes in one transaction. Returns false if another node owns the shard, or if a newer version of the rule, its state or the
+    /// policies exists. In that case nothing is written, and this node's copy of the rule is stale.
+    [[nodiscard]] Result<bool> record(const ShardLease &lease, const AlertRecord &record, const NotificationConfig &config);
+    /// Writes only the rule's own row, with its health and error. @p configVersion is the version in that row. Returns false in the same
+    /// cases as record().
+    [[nodiscard]] Result<bool> recordHealth(const ShardLease &lease, const AlertRecord &record, qint64 configVersion);
     /// Whether the database accepts a write to the rule's row now. Changes nothing.
     [[nodiscard]] bool isWritable(OrgId orgId, const QString &ruleUid);
-    /// Instances, groups and history alone, in a transaction of the caller, who sees to it that nobody else writes these instances.
+    /// Writes only instances, groups and history, in the caller's transaction. The caller must prevent concurrent writes to these
+    /// instances.
     Result<void> write(const AlertRecord &record, const NotificationConfig &config);
-    /// A rule that was deleted and made again counts its versions anew: lets a state of its former life be followed. False if the rule has
-    /// another version than @p ruleVersion by now.
+    /// A deleted and recreated rule restarts its version numbers. This allows a state left by the deleted rule to be replaced. Returns
+    /// false if the rule's version is no longer @p ruleVersion.
     [[nodiscard]] Result<bool> adopt(OrgId orgId, const QString &ruleUid, int ruleVersion);
 
 private:
-    Result<bool> claim(const ShardHold &hold, const AlertRecord &record, qint64 configVersion);
+    Result<bool> claim(const ShardLease &lease, const AlertRecord &record, qint64 configVersion);
     /// claim() and @p writeMore in one transaction, which is rolled back if the node is fenced.
-    Result<bool> claimed(const ShardHold &hold, const AlertRecord &record, qint64 configVersion,
+    Result<bool> claimed(const ShardLease &lease, const AlertRecord &record, qint64 configVersion,
                          const std::function<Result<void>()> &writeMore);
     Result<void> writeInstances(const AlertRecord &record);
     Result<void> writeTransitions(const AlertRecord &record);

@@ -2,17 +2,19 @@
 
 #include "features/alerting/evaluation/remotewrite.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 namespace {
 
-constexpr std::size_t mostRulesOfRun = 100; // so that several threads share the work of one instant
+constexpr std::size_t maxRulesPerRun = 100; // so that several threads share the work of one evaluation time
 
 } // namespace
 
-AlertScheduler::AlertScheduler(AlertKeeper::Knowledge knowledge, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock,
+AlertScheduler::AlertScheduler(ShardCoordinator::Caches caches, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock,
                                Post post)
-    : m_knowledge(knowledge), m_mode(mode), m_limits(limits), m_clock(clock), m_post(std::move(post))
+    : m_caches(caches), m_mode(mode), m_limits(limits), m_clock(clock), m_post(std::move(post))
 {}
 
 void AlertScheduler::close()
@@ -27,144 +29,147 @@ void AlertScheduler::run()
     std::erase_if(m_runs, [](const auto &run) { return run->isOver(); });
     for (const auto &run : m_runs) {
         if (run->follow())
-            m_post([run](EvaluationGraph &graph) { run->ask(graph.queries); });
+            m_post([run](EvaluationContext &context) { run->runQueries(context.queries); });
     }
-    const auto now = m_knowledge.time.now();
-    if (!now || *now / 1'000 == m_lookedAt / 1'000)
+    const auto now = m_caches.time.now();
+    if (!now || std::chrono::floor<std::chrono::seconds>(*now) == std::chrono::floor<std::chrono::seconds>(m_polledAt))
         return; // rules are due at whole seconds
-    const qint64 before = std::exchange(m_lookedAt, *now);
-    std::map<qint64, std::vector<EvaluationRun::Rule>> due; // by instant
-    const auto known = m_knowledge.book.rules(); // kept, since the keeper's thread may replace the list meanwhile
+    const TimePoint before = std::exchange(m_polledAt, *now);
+    std::map<TimePoint, std::vector<EvaluationRun::Rule>> due; // by evaluation time
+    const auto known = m_caches.ruleRegistry.rules(); // keeps the list alive, because the coordinator's thread may replace it
     for (const auto &tracked : *known) {
         PreparedRulePtr rule = tracked->rule();
-        if ((m_mode != EvaluationMode::All || rule->settings.recording) && m_knowledge.shards.epochOf(rule->grid.shard) == 0)
+        if ((m_mode != EvaluationMode::All || rule->settings.recording) && m_caches.shards.epochOf(rule->schedule.shard) == 0)
             continue;
-        const qint64 tick = rule->grid.newest(*now);
-        const auto begun = tracked->begin(tick);
-        if (begun == TrackedRule::Begin::Now)
+        const TimePoint tick = rule->schedule.newest(*now);
+        const auto started = tracked->begin(tick);
+        if (started == TrackedRule::Begin::Now)
             due[tick].push_back({tracked, std::move(rule)});
-        else if (begun == TrackedRule::Begin::Busy)
-            m_knowledge.metrics.countMissed();
+        else if (started == TrackedRule::Begin::Busy)
+            m_caches.metrics.countMissed();
     }
     for (auto &[tick, rules] : due)
-        begin(tick, tick > before ? tick : *now, std::move(rules)); // nobody could have begun earlier with what is new
+        begin(tick, tick > before ? tick : *now, std::move(rules)); // a new rule could not have started earlier, so it is not late
 }
 
-void AlertScheduler::begin(qint64 tick, qint64 dueAt, std::vector<EvaluationRun::Rule> rules)
+void AlertScheduler::begin(TimePoint tick, TimePoint dueAt, std::vector<EvaluationRun::Rule> rules)
 {
-    for (std::size_t first = 0; first < rules.size(); first += mostRulesOfRun) {
+    for (std::size_t first = 0; first < rules.size(); first += maxRulesPerRun) {
         const auto from = rules.begin() + static_cast<std::ptrdiff_t>(first);
-        const auto to = rules.begin() + static_cast<std::ptrdiff_t>(std::min(rules.size(), first + mostRulesOfRun));
+        const auto to = rules.begin() + static_cast<std::ptrdiff_t>(std::min(rules.size(), first + maxRulesPerRun));
         const auto run = std::make_shared<EvaluationRun>(
             tick, std::vector(std::make_move_iterator(from), std::make_move_iterator(to)), m_limits, m_clock,
-            [this, begunAt = m_clock.now()](const EvaluationRun::Rule &rule, qint64 at, EvaluationRun::Answers answers) {
-                rule.tracked->setTook(m_clock.now() - begunAt);
-                judgeSoon(rule, at, std::move(answers));
+            [this, startedAt = m_clock.now()](const EvaluationRun::Rule &rule, TimePoint at, EvaluationRun::Results results) {
+                rule.tracked->setDuration(m_clock.now() - startedAt);
+                scheduleEvaluation(rule, at, std::move(results));
             });
         m_runs.push_back(run);
-        m_post([this, run, dueAt](EvaluationGraph &graph) {
-            m_knowledge.metrics.setBehind(static_cast<double>(m_knowledge.time.now().value_or(dueAt) - dueAt) / 1'000);
-            run->ask(graph.queries);
+        m_post([this, run, dueAt](EvaluationContext &context) {
+            m_caches.metrics.setBehind(std::chrono::duration<double>(m_caches.time.now().value_or(dueAt) - dueAt).count());
+            run->runQueries(context.queries);
         });
     }
 }
 
-void AlertScheduler::judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, EvaluationRun::Answers answers)
+void AlertScheduler::scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results responses)
 {
-    m_post([this, rule, tick, answers = std::move(answers)](EvaluationGraph &graph) {
-        const QueryResults results = answers.copied();
-        AlertOutcome outcome = judge(*rule.rule, tick, results);
-        const auto blamed = outcome.trouble ? results.find(outcome.trouble->refId) : results.end();
-        const std::optional<Error> error = blamed == results.end() ? std::nullopt : blamed->second.error;
-        if (error && error->messageId == QLatin1StringView("database.unavailable")) // ours, which says nothing of the rule
+    m_post([this, rule, tick, responses = std::move(responses)](EvaluationContext &context) {
+        const QueryResults results = responses.copied();
+        AlertOutcome outcome = evaluateResults(*rule.rule, tick, results);
+        const auto cause = outcome.error ? results.find(outcome.error->refId) : results.end();
+        const std::optional<Error> error = cause == results.end() ? std::nullopt : cause->second.error;
+        // this server's own database, so not a failure of the rule
+        if (error && error->messageId == QLatin1StringView("database.unavailable"))
             rule.tracked->drop();
-        else if (error && isNoAnswer(*error))
-            inquire(rule, std::move(outcome));
-        else if (rule.rule->settings.recording && !(outcome.trouble && outcome.trouble->isError))
-            writeSamples(rule, std::move(outcome), graph);
+        else if (error && isConnectivityError(*error))
+            diagnose(rule, std::move(outcome));
+        else if (rule.rule->settings.recording && !(outcome.error && outcome.error->isError))
+            writeSamples(rule, std::move(outcome), context);
         else
-            finish(rule, std::move(outcome), graph);
+            finish(rule, std::move(outcome), context);
     });
 }
 
-void AlertScheduler::inquire(const EvaluationRun::Rule &rule, AlertOutcome outcome)
+void AlertScheduler::diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome)
 {
-    m_knowledge.share.watch.doubt({rule.rule->rule.orgId, outcome.trouble->datasourceUid}, outcome.tick,
-                                  [this, rule, outcome](SourceWatch::Blame blame) mutable {
-                                      outcome.trouble->isBlind = blame == SourceWatch::Blame::Source;
-                                      if (blame == SourceWatch::Blame::Node)
-                                          rule.tracked->drop();
-                                      else
-                                          finishSoon(rule, std::move(outcome));
-                                  });
+    m_caches.shared.watch.reportFailure({rule.rule->rule.orgId, outcome.error->datasourceUid}, outcome.tick,
+                                        [this, rule, outcome](DataSourceMonitor::FailureCause cause) mutable {
+                                            outcome.error->isUnreachable = cause == DataSourceMonitor::FailureCause::Source;
+                                            if (cause == DataSourceMonitor::FailureCause::Node)
+                                                rule.tracked->drop();
+                                            else
+                                                scheduleFinish(rule, std::move(outcome));
+                                        });
 }
 
-void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph)
+void AlertScheduler::writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context)
 {
-    const EvaluationShare &share = m_knowledge.share;
+    const EvaluationSharedState &shared = m_caches.shared;
     std::string target = rule.rule->settings.recording->targetUid;
     if (target.empty())
-        target = share.recordingTarget.empty() && !rule.rule->queries.empty() ? rule.rule->queries.front().query.datasourceUid
-                                                                              : share.recordingTarget;
+        target = shared.recordingTarget.empty() && !rule.rule->queries.empty() ? rule.rule->queries.front().query.datasourceUid
+                                                                               : shared.recordingTarget;
     const auto current = std::make_shared<const WrittenSeries>(writtenSeriesOf(target, outcome));
     std::vector<std::string> ended;
-    if (const auto former = rule.tracked->written(); former && former->targetUid == target)
-        std::ranges::set_difference(former->labels, current->labels, std::back_inserter(ended));
-    if (outcome.trouble && ended.empty())
-        return finish(rule, std::move(outcome), graph);
-    const auto end = [this, rule, current, tick = outcome.tick, noData = outcome.trouble](const Result<EgressResponse> &answer) {
+    if (const auto previous = rule.tracked->written(); previous && previous->targetUid == target)
+        std::ranges::set_difference(previous->labels, current->labels, std::back_inserter(ended));
+    if (outcome.error && ended.empty())
+        return finish(rule, std::move(outcome), context);
+    const auto end = [this, rule, current, tick = outcome.tick, noData = outcome.error](const Result<EgressResponse> &response) {
         AlertOutcome written{tick, {}, noData};
-        if (const auto result = remoteWriteResult(answer); result) {
+        if (const auto result = remoteWriteResult(response); result) {
             rule.tracked->setWritten(current);
         } else {
-            const std::string text = "writing to " + current->targetUid + ": " + result.error().detail.toStdString();
-            written.trouble = {true, rule.rule->condition(), current->targetUid, text, false, result.error().reason};
+            const UserText text =
+                userText("evaluation.writeFailed", u"failed to write to %1: %2"_s, current->targetUid, result.error().detail);
+            written.error = {true, rule.rule->condition(), current->targetUid, text, false, result.error().reason};
         }
-        finishSoon(rule, std::move(written));
+        scheduleFinish(rule, std::move(written));
         return true;
     };
-    auto request = graph.queries.source(rule.rule->rule.orgId, {{}, target}).and_then([&](const auto &source) {
+    auto request = context.queries.source(rule.rule->rule.orgId, {{}, target}).and_then([&](const auto &source) {
         return remoteWriteRequest(*source, outcome, ended);
     });
     if (!request)
         end(tl::unexpected(request.error()));
-    else if (share.egress)
-        thenOn(share.executor, share.egress->send(*std::move(request)), end);
+    else if (shared.egress)
+        thenOn(shared.executor, shared.egress->send(*std::move(request)), end);
 }
 
-void AlertScheduler::finishSoon(const EvaluationRun::Rule &rule, AlertOutcome outcome)
+void AlertScheduler::scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome)
 {
-    m_post([this, rule, outcome = std::move(outcome)](EvaluationGraph &graph) { finish(rule, outcome, graph); });
+    m_post([this, rule, outcome = std::move(outcome)](EvaluationContext &context) { finish(rule, outcome, context); });
 }
 
-void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph)
+void AlertScheduler::finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context)
 {
-    m_knowledge.metrics.countEvaluation(outcome.trouble && outcome.trouble->isError);
+    m_caches.metrics.countEvaluation(outcome.error && outcome.error->isError);
     rule.tracked->add(rule.rule, std::move(outcome));
-    settle(*rule.tracked, graph);
+    persistResults(*rule.tracked, context);
 }
 
-void AlertScheduler::settleSoon(std::shared_ptr<TrackedRule> rule)
+void AlertScheduler::schedulePersist(std::shared_ptr<TrackedRule> rule)
 {
-    m_post([this, rule = std::move(rule)](EvaluationGraph &graph) { settle(*rule, graph); });
+    m_post([this, rule = std::move(rule)](EvaluationContext &context) { persistResults(*rule, context); });
 }
 
-void AlertScheduler::settle(TrackedRule &rule, EvaluationGraph &graph)
+void AlertScheduler::persistResults(TrackedRule &rule, EvaluationContext &context)
 {
     if (!rule.isHeld())
         return;
     const PreparedRulePtr known = rule.rule();
-    const auto config = m_knowledge.share.configs.find(known->rule.orgId, graph.configs);
-    const auto now = m_knowledge.time.now();
+    const auto config = m_caches.shared.configs.find(known->rule.orgId, context.configs);
+    const auto now = m_caches.time.now();
     if (!now || (!config && config.error().code == ErrorCode::Unavailable))
-        return; // the results wait
-    const ShardHold hold{known->grid.shard, m_knowledge.shards.epochOf(known->grid.shard)};
-    const auto settled = config ? rule.settle(hold, graph.recorder, **config, *now) : rule.reject(hold, graph.recorder, config.error());
-    if (settled == TrackedRule::Settled::Failed)
-        m_knowledge.metrics.countRecordFailure();
-    if (settled == TrackedRule::Settled::Fenced) {
-        m_knowledge.metrics.countFenced();
-        m_knowledge.share.configs.forget(); // it may have been the policies that are old
+        return; // the results stay buffered
+    const ShardLease lease{known->schedule.shard, m_caches.shards.epochOf(known->schedule.shard)};
+    const auto persistResult =
+        config ? rule.persistResults(lease, context.recorder, **config, *now) : rule.reject(lease, context.recorder, config.error());
+    if (persistResult == TrackedRule::PersistResult::Failed)
+        m_caches.metrics.countRecordFailure();
+    if (persistResult == TrackedRule::PersistResult::Fenced) {
+        m_caches.metrics.countFenced();
+        m_caches.shared.configs.forget(); // the cached policies may be what is stale
     }
 }
 

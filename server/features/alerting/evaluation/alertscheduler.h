@@ -1,43 +1,43 @@
 #pragma once
 
-#include "features/alerting/evaluation/alertkeeper.h"
 #include "features/alerting/evaluation/evaluationrun.h"
+#include "features/alerting/evaluation/shardcoordinator.h"
 
 namespace mdash {
 
-/// Begins the evaluations that are due and ends those that are late. One thread, but for what says otherwise.
+/// Starts due evaluations and times out late ones. Use from one thread unless noted otherwise.
 class AlertScheduler
 {
 public:
-    /// Runs a job soon on a thread of evaluation. Any thread.
-    using Post = std::function<void(std::function<void(EvaluationGraph &)>)>;
+    /// Queues a job for an evaluation thread. Callable from any thread.
+    using Post = std::function<void(std::function<void(EvaluationContext &)>)>;
 
-    AlertScheduler(AlertKeeper::Knowledge knowledge, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock, Post post);
+    AlertScheduler(ShardCoordinator::Caches caches, EvaluationMode mode, EvaluationRun::Limits limits, const BootClock &clock, Post post);
     ~AlertScheduler() { close(); }
 
-    /// A few times a second.
+    /// Call a few times a second.
     void run();
-    /// Begins nothing any more, and hears no late answers. What was posted still runs.
+    /// Starts no more evaluations and ignores late responses. Jobs already posted still run.
     void close();
-    /// Has recorded what there is to record of a rule, soon. Any thread.
-    void settleSoon(std::shared_ptr<TrackedRule> rule);
+    /// Schedules the recording of a rule's pending results. Callable from any thread.
+    void schedulePersist(std::shared_ptr<TrackedRule> rule);
 
 private:
-    void begin(qint64 tick, qint64 dueAt, std::vector<EvaluationRun::Rule> rules);
-    void judgeSoon(const EvaluationRun::Rule &rule, qint64 tick, EvaluationRun::Answers answers);
-    /// Has @p outcome, whose query got no answer, count once it is known who is to blame.
-    void inquire(const EvaluationRun::Rule &rule, AlertOutcome outcome);
-    void writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph);
-    void finishSoon(const EvaluationRun::Rule &rule, AlertOutcome outcome);
-    void finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationGraph &graph);
-    void settle(TrackedRule &rule, EvaluationGraph &graph);
+    void begin(TimePoint tick, TimePoint dueAt, std::vector<EvaluationRun::Rule> rules);
+    void scheduleEvaluation(const EvaluationRun::Rule &rule, TimePoint tick, EvaluationRun::Results results);
+    /// Defers @p outcome, whose query got no response, until the cause of the failure is known.
+    void diagnose(const EvaluationRun::Rule &rule, AlertOutcome outcome);
+    void writeSamples(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context);
+    void scheduleFinish(const EvaluationRun::Rule &rule, AlertOutcome outcome);
+    void finish(const EvaluationRun::Rule &rule, AlertOutcome outcome, EvaluationContext &context);
+    void persistResults(TrackedRule &rule, EvaluationContext &context);
 
-    AlertKeeper::Knowledge m_knowledge;
+    ShardCoordinator::Caches m_caches;
     const EvaluationMode m_mode;
     const EvaluationRun::Limits m_limits;
     const BootClock &m_clock;
     const Post m_post;
-    qint64 m_lookedAt = 0; // by the database's clock
+    TimePoint m_polledAt{}; // by the database's clock
     std::vector<std::shared_ptr<EvaluationRun>> m_runs;
 };
 

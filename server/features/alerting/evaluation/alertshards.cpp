@@ -1,23 +1,25 @@
 #include "features/alerting/evaluation/alertshards.h"
 
+#include "base/try.h"
 #include "platform/cluster/nodemembership.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-constexpr qint64 othersAfter = 2'000; // ms that a free shard waits for the node that should have it
-constexpr int firstRelease = 2; // of programs that evaluate
+constexpr Millis othersAfter{2'000}; // how long a free shard is reserved for its preferred owner
+constexpr int firstRelease = 2; // the first release that evaluates rules
 
 QStringView nodeOf(const QString &owner)
 {
     return QStringView(owner).left(owner.indexOf(u'/'));
 }
 
-/// Rendezvous hashing: each node gets its share, and one that comes or goes moves only its own.
-QString wantedHolder(int shard, const std::vector<QString> &evaluators, EvaluationMode mode, const QString &except)
+/// Rendezvous hashing: each node gets an even share, and a node that joins or leaves moves only its own shards.
+QString preferredOwner(int shard, const std::vector<QString> &evaluators, EvaluationMode mode, const QString &except)
 {
     QString best;
     QByteArray highest;
@@ -31,30 +33,69 @@ QString wantedHolder(int shard, const std::vector<QString> &evaluators, Evaluati
     return best;
 }
 
-/// The evaluators without those that cannot reach a source of @p shard which another of them reaches.
-std::vector<QString> fitHolders(int shard, const AlertClusterLook &look, EvaluationMode mode,
-                                const AlertShards::ShardsOfSources &shardsOfSources)
+/// The evaluators, except those that cannot reach a data source of @p shard that another evaluator can reach.
+std::vector<QString> eligibleOwners(int shard, const AlertClusterSnapshot &snapshot, EvaluationMode mode,
+                                    const AlertShards::ShardsOfSources &shardsOfSources)
 {
-    std::vector<QString> fit = look.evaluators;
+    std::vector<QString> fit = snapshot.evaluators;
     for (const auto &[source, shards] : shardsOfSources) {
-        const auto reach = look.sources.find(source);
-        if (reach == look.sources.end() || (mode != EvaluationMode::Single && !shards.contains(shard)))
+        const auto connectivity = snapshot.sources.find(source);
+        if (connectivity == snapshot.sources.end() || (mode != EvaluationMode::Single && !shards.contains(shard)))
             continue;
-        if (std::ranges::any_of(fit, [&](const QString &node) { return reach->second.answered.contains(node); }))
-            std::erase_if(fit, [&](const QString &node) { return reach->second.failing.contains(node); });
+        if (std::ranges::any_of(fit, [&](const QString &node) { return connectivity->second.responded.contains(node); }))
+            std::erase_if(fit, [&](const QString &node) { return connectivity->second.failing.contains(node); });
     }
     return fit;
 }
 
-/// @p row has "owner source" as its text.
-void readReach(AlertClusterLook &look, const Row &row)
+/// The table that a row of the cluster snapshot comes from. One UNION reads all four, which gives one round trip and a consistent view.
+enum class SnapshotTable { Shard, Node, ChangeCounter, SourceConnectivity };
+
+/// The columns of that UNION, as alert_shard fills them. The other tables put their own values into the first three after "table".
+constexpr Columns snapshotRowColumns(
+    {{"table", "%1"}, {"number", "shard"}, {"text", "owner"}, {"value", "epoch"}, "lease_until", "evaluated_to", {"now", "DBNOW"}});
+
+QString clusterSnapshotSql()
 {
-    const QString owner = row.text(2).section(u' ', 0, 0);
-    SourceReach &reach = look.sources[{row.id<OrgId>(1), row.text(2).section(u' ', 1).toStdString()}];
-    if (row.integer(3) > 0)
-        reach.failing[owner] = row.integer(3);
+    const auto tag = [](SnapshotTable table) { return QString::number(static_cast<int>(table)); };
+    return snapshotRowColumns
+        .select(u"FROM alert_shard"
+                " UNION ALL SELECT %2, incarnation, node_id, 0, 0, 0, 0 FROM cluster_node"
+                " WHERE state = 'ready' AND heartbeat_at >= SCANNOW - ? AND release_no >= ? AND detail NOT LIKE '%\"evaluates\":false%'"
+                " UNION ALL SELECT %3, last_no, kind, 0, 0, 0, 0 FROM alert_change"
+                " UNION ALL SELECT %4, org_id, owner || ' ' || source_uid, failing_since, 0, 0, 0 FROM alert_source_reach"_s)
+        .arg(tag(SnapshotTable::Shard), tag(SnapshotTable::Node), tag(SnapshotTable::ChangeCounter),
+             tag(SnapshotTable::SourceConnectivity));
+}
+
+/// @p ownerAndSource is "owner source". @p failingSince is TimePoint() if the node reaches the data source.
+void readConnectivity(AlertClusterSnapshot &snapshot, OrgId orgId, const QString &ownerAndSource, TimePoint failingSince)
+{
+    const QString owner = ownerAndSource.section(u' ', 0, 0);
+    SourceConnectivity &connectivity = snapshot.sources[{orgId, ownerAndSource.section(u' ', 1).toStdString()}];
+    if (failingSince > TimePoint())
+        connectivity.failing[owner] = failingSince;
     else
-        reach.answered.insert(owner);
+        connectivity.responded.insert(owner);
+}
+
+void readClusterSnapshotRow(AlertClusterSnapshot &snapshot, const Row &row)
+{
+    const qint64 number = row.integer(snapshotRowColumns["number"]), value = row.integer(snapshotRowColumns["value"]);
+    const QString text = row.text(snapshotRowColumns["text"]);
+    switch (static_cast<SnapshotTable>(row.integer(snapshotRowColumns["table"]))) {
+    case SnapshotTable::Shard:
+        snapshot.shards.at(static_cast<std::size_t>(number)) = {
+            .owner = text,
+            .epoch = value,
+            .leaseUntil = fromEpochMillis(row.integer(snapshotRowColumns["lease_until"])),
+            .evaluatedTo = fromEpochMillis(row.integer(snapshotRowColumns["evaluated_to"]))};
+        snapshot.now = fromEpochMillis(row.integer(snapshotRowColumns["now"]));
+        break;
+    case SnapshotTable::Node: snapshot.evaluators.push_back(u"%1/%2"_s.arg(text).arg(number)); break;
+    case SnapshotTable::ChangeCounter: (text == "rules"_L1 ? snapshot.rulesChange : snapshot.configChange) = number; break;
+    case SnapshotTable::SourceConnectivity: readConnectivity(snapshot, OrgId{number}, text, fromEpochMillis(value)); break;
+    }
 }
 
 SqlValues withShards(SqlValues values, const std::vector<int> &shards)
@@ -63,141 +104,110 @@ SqlValues withShards(SqlValues values, const std::vector<int> &shards)
     return values;
 }
 
-QString shardMarks(const std::vector<int> &shards)
+QString shardPlaceholders(const std::vector<int> &shards)
 {
     return QStringList(static_cast<qsizetype>(shards.size()), u"?"_s).join(u", "_s);
 }
 
 } // namespace
 
-Result<AlertClusterLook> lookAtAlertCluster(Database &database)
+Result<AlertClusterSnapshot> readAlertClusterSnapshot(Database &database)
 {
-    AlertClusterLook look;
-    return database
-        .forEach(u"SELECT 0, shard, owner, epoch, lease_until, evaluated_to, DBNOW FROM alert_shard"
-                 " UNION ALL SELECT 1, incarnation, node_id, 0, 0, 0, 0 FROM cluster_node"
-                 " WHERE state = 'ready' AND heartbeat_at >= SCANNOW - ? AND release_no >= ? AND detail NOT LIKE '%\"evaluates\":false%'"
-                 " UNION ALL SELECT 2, last_no, kind, 0, 0, 0, 0 FROM alert_change"
-                 " UNION ALL SELECT 3, org_id, owner || ' ' || source_uid, failing_since, 0, 0, 0 FROM alert_source_reach"_s,
-                 {static_cast<qint64>(NodeMembership::goneAfter.count()), firstRelease},
-                 [&](const Row &row) {
-                     if (row.integer(0) == 0) {
-                         look.shards.at(static_cast<std::size_t>(row.integer(1))) = {row.text(2), row.integer(3), row.integer(4),
-                                                                                     row.integer(5)};
-                         look.now = row.integer(6);
-                     } else if (row.integer(0) == 1) {
-                         look.evaluators.push_back(u"%1/%2"_s.arg(row.text(2)).arg(row.integer(1)));
-                     } else if (row.integer(0) == 3) {
-                         readReach(look, row);
-                     } else {
-                         (row.text(2) == "rules"_L1 ? look.rulesChange : look.configChange) = row.integer(1);
-                     }
-                 })
-        .map([&] {
-            std::ranges::sort(look.evaluators);
-            const auto isGone = [&](const QString &node) { return !std::ranges::binary_search(look.evaluators, node); };
-            for (auto &[source, reach] : look.sources) {
-                std::erase_if(reach.answered, isGone);
-                std::erase_if(reach.failing, [&](const auto &each) { return isGone(each.first); });
-            }
-            return std::move(look);
-        });
+    static const QString sql = clusterSnapshotSql();
+    AlertClusterSnapshot snapshot;
+    TRY(database.forEach(sql, {static_cast<qint64>(NodeMembership::goneAfter.count()), firstRelease},
+                         [&](const Row &row) { readClusterSnapshotRow(snapshot, row); }));
+    std::ranges::sort(snapshot.evaluators);
+    const auto isGone = [&](const QString &node) { return !std::ranges::binary_search(snapshot.evaluators, node); };
+    for (auto &[source, connectivity] : snapshot.sources) {
+        std::erase_if(connectivity.responded, isGone);
+        std::erase_if(connectivity.failing, [&](const auto &each) { return isGone(each.first); });
+    }
+    return snapshot;
 }
 
 AlertShards::AlertShards(QString owner, EvaluationMode mode, const BootClock &clock)
     : m_owner(std::move(owner)), m_mode(mode), m_clock(clock), m_changedAt(clock.now()), m_movedAt(clock.now()), m_renewedAt(clock.now())
 {}
 
-/// Who let a lease run out, or gave a shard away, is not the one who should have it now.
-ShardPlan AlertShards::plan(const AlertClusterLook &look, const QString &owner, EvaluationMode mode, bool isSettled, bool takesOver,
-                            const ShardsOfSources &shardsOfSources)
+/// A node that let a lease expire or released a shard is not that shard's preferred owner.
+ShardPlan AlertShards::plan(const AlertClusterSnapshot &snapshot, const QString &owner, EvaluationMode mode, bool isStable,
+                            bool mayTakeOver, const ShardsOfSources &shardsOfSources)
 {
     ShardPlan plan;
-    for (int number = 0; number < AlertGrid::shards; ++number) {
-        const AlertClusterLook::Shard &shard = look.shards[static_cast<std::size_t>(number)];
-        const bool isFree = shard.leaseUntil < look.now;
-        const bool isOwnOlder = shard.owner != owner && nodeOf(shard.owner) == nodeOf(owner); // that process is dead, since this one lives
-        const std::vector<QString> fit = fitHolders(number, look, mode, shardsOfSources);
-        const bool isBlind = fit.size() < look.evaluators.size() && !std::ranges::binary_search(fit, owner);
-        if (isOwnOlder && !isFree) { // where others evaluate too, they know the results that it has missed
-            const bool othersKnow = mode == EvaluationMode::All && !wantedHolder(number, look.evaluators, mode, owner).isEmpty();
-            (othersKnow ? plan.give : plan.take).push_back(number);
-        } else if (isBlind) {
+    for (int number = 0; number < EvaluationSchedule::shards; ++number) {
+        const AlertClusterSnapshot::Shard &shard = snapshot.shards[static_cast<std::size_t>(number)];
+        const bool isFree = shard.leaseUntil < snapshot.now;
+        // a previous incarnation of this node, which must be dead
+        const bool isOwnOlder = shard.owner != owner && nodeOf(shard.owner) == nodeOf(owner);
+        const std::vector<QString> fit = eligibleOwners(number, snapshot, mode, shardsOfSources);
+        const bool isUnreachable = fit.size() < snapshot.evaluators.size() && !std::ranges::binary_search(fit, owner);
+        if (isOwnOlder && !isFree) { // if other nodes evaluate too, they have the results that this node missed
+            const bool othersKnow = mode == EvaluationMode::All && !preferredOwner(number, snapshot.evaluators, mode, owner).isEmpty();
+            (othersKnow ? plan.release : plan.acquire).push_back(number);
+        } else if (isUnreachable) {
             if (shard.owner == owner && !isFree)
-                plan.give.push_back(number);
+                plan.release.push_back(number);
         } else if (isFree) {
-            const bool isLate = look.now - shard.leaseUntil >= othersAfter;
-            if (takesOver && (isLate || wantedHolder(number, fit, mode, shard.owner) == owner))
-                plan.take.push_back(number);
-        } else if (shard.owner == owner && isSettled && mode != EvaluationMode::Single && plan.give.size() < mostMoves) {
-            const QString wanted = wantedHolder(number, fit, mode, {});
+            const bool isLate = snapshot.now - shard.leaseUntil >= othersAfter;
+            if (mayTakeOver && (isLate || preferredOwner(number, fit, mode, shard.owner) == owner))
+                plan.acquire.push_back(number);
+        } else if (shard.owner == owner && isStable && mode != EvaluationMode::Single && plan.release.size() < maxMoves) {
+            const QString wanted = preferredOwner(number, fit, mode, {});
             if (!wanted.isEmpty() && wanted != owner)
-                plan.give.push_back(number);
+                plan.release.push_back(number);
         }
     }
     return plan;
 }
 
-void AlertShards::note(const AlertClusterLook &look)
+void AlertShards::record(const AlertClusterSnapshot &snapshot)
 {
-    for (std::size_t i = 0; i < look.shards.size(); ++i)
-        m_epochs[i] = look.shards[i].owner == m_owner && look.shards[i].leaseUntil >= look.now ? look.shards[i].epoch : 0;
+    for (std::size_t i = 0; i < snapshot.shards.size(); ++i)
+        m_epochs[i] = snapshot.shards[i].owner == m_owner && snapshot.shards[i].leaseUntil >= snapshot.now ? snapshot.shards[i].epoch : 0;
 }
 
-/// Not for a while after the database's clock has jumped: leases that seem to be over are not.
-bool AlertShards::takesOver(const AlertClusterLook &look)
+Result<AlertClusterSnapshot> AlertShards::run(Database &database, bool mayHold)
 {
-    const Millis lead = Millis(look.now) - m_clock.now();
-    if (m_databaseLead && std::chrono::abs(lead - *m_databaseLead) > clockJump)
-        m_suspendedTo = m_clock.now() + suspension;
-    m_databaseLead = lead;
-    return m_clock.now() >= m_suspendedTo;
-}
-
-Result<AlertClusterLook> AlertShards::run(Database &database, bool mayHold)
-{
-    auto look = lookAtAlertCluster(database);
-    if (!look)
-        return look;
-    if (std::exchange(m_evaluators, look->evaluators) != look->evaluators)
+    AlertClusterSnapshot snapshot = TRY(readAlertClusterSnapshot(database));
+    if (std::exchange(m_evaluators, snapshot.evaluators) != snapshot.evaluators)
         m_changedAt = m_clock.now();
-    note(*look);
-    if (!mayHold)
-        return heldCount() == 0 ? look : giveBack(database).and_then([&] { return Result<AlertClusterLook>(std::move(look)); });
-    const bool mayMove = m_clock.now() - m_changedAt >= settled && m_clock.now() - m_movedAt >= renewEvery;
-    const ShardPlan planned = plan(*look, m_owner, m_mode, mayMove, takesOver(*look), m_shardsOfSources);
-    if (!planned.give.empty()) {
-        m_movedAt = m_clock.now();
-        if (const auto done = give(database, planned.give); !done)
-            return tl::unexpected(done.error());
+    record(snapshot);
+    if (!mayHold) {
+        TRY(releaseAll(database));
+        return snapshot;
     }
-    if (planned.take.empty())
-        return look;
-    const auto taken = database.execute(
+    const bool mayMove = m_clock.now() - m_changedAt >= membershipStableTime && m_clock.now() - m_movedAt >= renewInterval;
+    const bool mayTakeOver = m_clockJumps.allowsTakeover(snapshot.now, m_clock.now());
+    const ShardPlan planned = plan(snapshot, m_owner, m_mode, mayMove, mayTakeOver, m_shardsOfSources);
+    if (!planned.release.empty()) {
+        m_movedAt = m_clock.now();
+        TRY(release(database, planned.release));
+    }
+    if (planned.acquire.empty())
+        return snapshot;
+    TRY(database.execute(
         u"UPDATE alert_shard SET epoch = epoch + 1, owner = ?, lease_until = DBNOW + ?"
-        " WHERE (lease_until < DBNOW OR (owner <> ? AND owner LIKE ?)) AND shard IN (%1)"_s.arg(shardMarks(planned.take)),
-        withShards({m_owner, static_cast<qint64>(leaseTime.count()), m_owner, nodeOf(m_owner).toString() + u"/%"_s}, planned.take));
-    if (!taken)
-        return tl::unexpected(taken.error());
-    look = lookAtAlertCluster(database); // tells the epochs
-    if (look)
-        note(*look);
-    return look;
+        " WHERE (lease_until < DBNOW OR (owner <> ? AND owner LIKE ?)) AND shard IN (%1)"_s.arg(shardPlaceholders(planned.acquire)),
+        withShards({m_owner, static_cast<qint64>(leaseDuration.count()), m_owner, nodeOf(m_owner).toString() + u"/%"_s}, planned.acquire)));
+    snapshot = TRY(readAlertClusterSnapshot(database)); // reads the new epochs
+    record(snapshot);
+    return snapshot;
 }
 
-Result<void> AlertShards::renewDue(Database &database, qint64 recordedTo)
+Result<void> AlertShards::renewDue(Database &database, TimePoint recordedTo)
 {
-    if (heldCount() == 0 || m_clock.now() - m_renewedAt < renewEvery)
+    if (heldCount() == 0 || m_clock.now() - m_renewedAt < renewInterval)
         return {};
     m_renewedAt = m_clock.now();
-    return database
-        .execute(u"UPDATE alert_shard SET lease_until = DBNOW + ?, evaluated_to = CASE WHEN evaluated_to < ? THEN ? ELSE evaluated_to END"
-                 " WHERE owner = ? AND lease_until >= DBNOW"_s,
-                 {static_cast<qint64>(leaseTime.count()), recordedTo, recordedTo, m_owner})
-        .map([](qint64) {});
+    TRY(database.execute(
+        u"UPDATE alert_shard SET lease_until = DBNOW + ?, evaluated_to = CASE WHEN evaluated_to < ? THEN ? ELSE evaluated_to END"
+        " WHERE owner = ? AND lease_until >= DBNOW"_s,
+        {static_cast<qint64>(leaseDuration.count()), epochMillisOf(recordedTo), epochMillisOf(recordedTo), m_owner}));
+    return {};
 }
 
-Result<void> AlertShards::give(Database &database, const std::vector<int> &shards)
+Result<void> AlertShards::release(Database &database, const std::vector<int> &shards)
 {
     for (const int shard : shards)
         m_epochs[static_cast<std::size_t>(shard)] = 0;
@@ -205,30 +215,30 @@ Result<void> AlertShards::give(Database &database, const std::vector<int> &shard
         transaction.publish(u"node"_s, nodeOf(m_owner).toString());
         return database
             .execute(u"UPDATE alert_shard SET lease_until = DBNOW - 1 WHERE owner LIKE ? AND lease_until >= DBNOW AND shard IN (%1)"_s.arg(
-                         shardMarks(shards)),
+                         shardPlaceholders(shards)),
                      withShards({nodeOf(m_owner).toString() + u"/%"_s}, shards))
             .map([](qint64) {});
     });
 }
 
-Result<void> AlertShards::giveBack(Database &database)
+Result<void> AlertShards::releaseAll(Database &database)
 {
     std::vector<int> held;
-    for (int shard = 0; shard < AlertGrid::shards; ++shard) {
+    for (int shard = 0; shard < EvaluationSchedule::shards; ++shard) {
         if (epochOf(shard) > 0)
             held.push_back(shard);
     }
-    return held.empty() ? Result<void>() : give(database, held);
+    return held.empty() ? Result<void>() : release(database, held);
 }
 
-Result<void> AlertShards::raise(Database &database, int shard, qint64 epoch)
+Result<void> AlertShards::raiseEpoch(Database &database, int shard, qint64 epoch)
 {
     const qint64 present = epochOf(shard);
-    const auto raised = database.execute(u"UPDATE alert_shard SET epoch = ? WHERE shard = ? AND owner = ? AND epoch = ?"_s,
-                                         {epoch, shard, m_owner, present});
-    if (raised && *raised > 0)
+    const qint64 raised = TRY(database.execute(u"UPDATE alert_shard SET epoch = ? WHERE shard = ? AND owner = ? AND epoch = ?"_s,
+                                               {epoch, shard, m_owner, present}));
+    if (raised > 0)
         m_epochs[static_cast<std::size_t>(shard)] = epoch;
-    return raised.map([](qint64) {});
+    return {};
 }
 
 qint64 AlertShards::highestEpoch() const

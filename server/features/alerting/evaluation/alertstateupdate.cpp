@@ -1,18 +1,20 @@
-#include "features/alerting/evaluation/alertprogress.h"
+#include "features/alerting/evaluation/alertstateupdate.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "features/alerting/routing/policyroutes.h"
 #include "features/alerting/states/storabletext.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/resultmemory.h"
 
 namespace mdash {
 namespace {
 
-using Verdict = AlertOutcome::Verdict;
-using Trouble = AlertOutcome::Trouble;
+using Condition = AlertOutcome::Condition;
+using EvaluationError = AlertOutcome::EvaluationError;
 
-AlertState next(const AlertInstance &instance, bool fires, const AlertRule &rule, qint64 tick)
+AlertState next(const AlertInstance &instance, bool fires, const AlertRule &rule, TimePoint tick)
 {
-    const Millis lasted(tick - instance.since);
+    const Millis lasted = tick - instance.since;
     switch (instance.state) {
     case AlertState::Alerting:
         return fires ? AlertState::Alerting : rule.keepFiringFor > Millis(0) ? AlertState::Recovering : AlertState::Normal;
@@ -26,35 +28,35 @@ AlertState next(const AlertInstance &instance, bool fires, const AlertRule &rule
     return !fires ? AlertState::Normal : rule.pendingFor > Millis(0) ? AlertState::Pending : AlertState::Alerting;
 }
 
-/// KeepLast: only a timer that runs goes on.
-AlertState kept(const AlertInstance &instance, const AlertRule &rule, qint64 tick)
+/// KeepLast: the state stays, but a running timer continues.
+AlertState kept(const AlertInstance &instance, const AlertRule &rule, TimePoint tick)
 {
     return instance.state == AlertState::Pending ? next(instance, true, rule, tick) : instance.state;
 }
 
-/// What the rule wants to happen without data or with an error.
-enum class Wish { OwnState, Alerting, Ok, KeepLast };
+/// The rule's configured handling of no data or of an error.
+enum class FailurePolicy { OwnState, Alerting, Ok, KeepLast };
 
-Wish wishOf(const AlertRule &rule, bool isError)
+FailurePolicy failurePolicyOf(const AlertRule &rule, bool isError)
 {
     if (isError) {
         switch (rule.execErrState) {
-        case ExecErrState::Error: return Wish::OwnState;
-        case ExecErrState::Alerting: return Wish::Alerting;
-        case ExecErrState::Ok: return Wish::Ok;
-        case ExecErrState::KeepLast: return Wish::KeepLast;
+        case ExecErrState::Error: return FailurePolicy::OwnState;
+        case ExecErrState::Alerting: return FailurePolicy::Alerting;
+        case ExecErrState::Ok: return FailurePolicy::Ok;
+        case ExecErrState::KeepLast: return FailurePolicy::KeepLast;
         }
     }
     switch (rule.noDataState) {
-    case NoDataState::NoData: return Wish::OwnState;
-    case NoDataState::Alerting: return Wish::Alerting;
-    case NoDataState::Ok: return Wish::Ok;
-    case NoDataState::KeepLast: return Wish::KeepLast;
+    case NoDataState::NoData: return FailurePolicy::OwnState;
+    case NoDataState::Alerting: return FailurePolicy::Alerting;
+    case NoDataState::Ok: return FailurePolicy::Ok;
+    case NoDataState::KeepLast: return FailurePolicy::KeepLast;
     }
-    return Wish::OwnState;
+    return FailurePolicy::OwnState;
 }
 
-/// True if that changes the annotations.
+/// Returns true if the annotations changed.
 bool setStateReason(AlertInstance &one, const std::string &reason)
 {
     if (reason.empty())
@@ -66,34 +68,34 @@ bool setStateReason(AlertInstance &one, const std::string &reason)
 class Step
 {
 public:
-    Step(const PreparedRule &rule, AlertInstances before, qint64 tick)
+    Step(const PreparedRule &rule, AlertInstances before, TimePoint tick)
         : m_rule(rule), m_tick(tick), m_memory(MemoryBudget(rule.memoryOwner))
     {
-        m_progress.instances = std::move(before);
+        m_update.instances = std::move(before);
     }
 
-    AlertProgress run(const AlertOutcome &outcome)
+    AlertStateUpdate run(const AlertOutcome &outcome)
     {
         auto annotations = annotationsOf(outcome.series);
         if (!annotations) {
             m_memory = MemoryCharge(MemoryBudget(m_rule.memoryOwner));
             return run(
-                {m_tick, {}, Trouble{true, m_rule.condition(), "__expr__", "annotations: " + annotations.error().detail.toStdString()}});
+                {m_tick, {}, EvaluationError{true, m_rule.condition(), "__expr__", withLabel("annotations", annotations.error().detail)}});
         }
         for (std::size_t i = 0; i < outcome.series.size(); ++i)
             follow(outcome.series[i], {outcome.series[i].values, std::move((*annotations)[i])});
-        if (outcome.trouble)
-            follow(*outcome.trouble);
-        else if (m_progress.error.empty())
-            m_progress.error = m_rule.note;
-        // An error says nothing of the series.
-        if (!outcome.trouble || !outcome.trouble->isError)
-            endMissing();
-        return std::move(m_progress);
+        if (outcome.error)
+            follow(*outcome.error);
+        else if (m_update.error.empty())
+            m_update.error = m_rule.note;
+        // After an error, it is unknown which series still exist.
+        if (!outcome.error || !outcome.error->isError)
+            resolveMissing();
+        return std::move(m_update);
     }
 
 private:
-    /// What an instance shows after this evaluation.
+    /// The texts of an instance after this evaluation.
     struct Texts
     {
         const AlertValues &values;
@@ -103,62 +105,59 @@ private:
     /// Charged six times, for the copies that states, rows and notifications hold.
     Result<Labels> expanded(const Labels &labels, const AlertValues &values, const Labels &replaced)
     {
-        if (const auto room = m_memory.add(0); !room && room.error().code == ErrorCode::TooLarge)
-            return tl::unexpected(room.error());
+        if (const auto remaining = m_memory.add(0); !remaining && remaining.error().code == ErrorCode::TooLarge)
+            return tl::unexpected(remaining.error());
         Labels annotations = m_rule.annotationsFor(labels, values, replaced);
         return m_memory.add(sizeOf(annotations) + 5 * textBytesOf(annotations)).map([&] { return std::move(annotations); });
     }
 
-    /// For each of @p all, before any state changes. Series that are and stay Normal need none.
+    /// Expands the annotations for each of @p all before any state changes. Series that stay Normal need none.
     Result<std::vector<Labels>> annotationsOf(const std::vector<AlertOutcome::Series> &all)
     {
         std::vector<Labels> annotations(all.size());
         for (std::size_t i = 0; i < all.size(); ++i) {
-            const auto known = m_progress.instances.find(all[i].labelsHash);
-            if (all[i].verdict == Verdict::Normal && (known == m_progress.instances.end() || known->second.state == AlertState::Normal))
+            const auto known = m_update.instances.find(all[i].labelsHash);
+            if (all[i].condition == Condition::Normal && (known == m_update.instances.end() || known->second.state == AlertState::Normal))
                 continue;
-            auto texts = expanded(all[i].labels, all[i].values, all[i].replaced);
-            if (!texts)
-                return tl::unexpected(texts.error());
-            annotations[i] = *std::move(texts);
+            annotations[i] = TRY(expanded(all[i].labels, all[i].values, all[i].replaced));
         }
         return annotations;
     }
 
     AlertInstance &instance(const std::string &hash, const Labels &labels)
     {
-        const auto [place, isNew] = m_progress.instances.try_emplace(hash);
+        const auto [it, isNew] = m_update.instances.try_emplace(hash);
         if (isNew) {
-            m_progress.hasOtherNormal = true;
-            place->second.orgId = m_rule.rule.orgId;
-            place->second.ruleUid = m_rule.rule.uid;
-            place->second.labelsHash = hash;
-            place->second.labels = labels;
-            place->second.since = m_tick;
+            m_update.hasOtherNormal = true;
+            it->second.orgId = m_rule.rule.orgId;
+            it->second.ruleUid = m_rule.rule.uid;
+            it->second.labelsHash = hash;
+            it->second.labels = labels;
+            it->second.since = m_tick;
         }
-        place->second.lastTick = m_tick;
-        return place->second;
+        it->second.lastTick = m_tick;
+        return it->second;
     }
 
     void follow(const AlertOutcome::Series &series, Texts texts)
     {
-        const Wish wish = wishOf(m_rule.rule, false);
-        if (series.verdict == Verdict::NoData && wish == Wish::OwnState && m_rule.rule.behaviour != Behaviour::Legacy)
+        const FailurePolicy policy = failurePolicyOf(m_rule.rule, false);
+        if (series.condition == Condition::NoData && policy == FailurePolicy::OwnState && m_rule.rule.behaviour != Behaviour::Legacy)
             return reportWithoutData(series, std::move(texts));
         AlertInstance &one = instance(series.labelsHash, series.labels);
-        if (series.verdict == Verdict::NoData) {
-            enter(one, wish == Wish::OwnState ? AlertState::NoData : wished(one, wish), "NoData", &texts);
+        if (series.condition == Condition::NoData) {
+            enter(one, policy == FailurePolicy::OwnState ? AlertState::NoData : applyFailurePolicy(one, policy), "NoData", &texts);
         } else {
             const bool isAbove = one.state == AlertState::Pending || one.state == AlertState::Alerting;
-            const bool fires = series.verdict == Verdict::Alerting || (isAbove && !series.isRecovered.value_or(true));
+            const bool fires = series.condition == Condition::Alerting || (isAbove && !series.isRecovered.value_or(true));
             enter(one, next(one, fires, m_rule.rule, m_tick), {}, &texts);
         }
     }
 
-    /// The rule's own alert for the series ends, and an alert DatasourceNoData takes its place.
+    /// Resolves the rule's own alert for the series and replaces it with a DatasourceNoData alert.
     void reportWithoutData(const AlertOutcome::Series &series, Texts texts)
     {
-        if (const auto own = m_progress.instances.find(series.labelsHash); own != m_progress.instances.end()) {
+        if (const auto own = m_update.instances.find(series.labelsHash); own != m_update.instances.end()) {
             if (own->second.state != AlertState::Normal)
                 own->second.lastTick = m_tick;
             enter(own->second, AlertState::Normal, "NoData");
@@ -168,47 +167,54 @@ private:
         enter(instance(labelsHashOf(labels), labels), AlertState::NoData, "NoData", &texts);
     }
 
-    [[nodiscard]] AlertState wished(const AlertInstance &one, Wish wish) const
+    [[nodiscard]] AlertState applyFailurePolicy(const AlertInstance &one, FailurePolicy policy) const
     {
-        return wish == Wish::KeepLast ? kept(one, m_rule.rule, m_tick) : next(one, wish == Wish::Alerting, m_rule.rule, m_tick);
+        return policy == FailurePolicy::KeepLast ? kept(one, m_rule.rule, m_tick)
+                                                 : next(one, policy == FailurePolicy::Alerting, m_rule.rule, m_tick);
     }
 
-    /// An alert of its own tells it, or all that is known of the rule does.
-    void follow(const Trouble &trouble)
+    /// Reports the failure either as a separate alert or through all existing instances of the rule.
+    void follow(const EvaluationError &error)
     {
-        m_progress.health = trouble.isError ? "error" : "nodata";
-        m_progress.error = trouble.text;
-        m_progress.errorReason = trouble.reason;
+        m_update.health = error.isError ? "error" : "nodata";
+        m_update.error = error.text.toStdString();
+        m_update.errorReason = error.reason;
         if (m_rule.settings.recording)
             return;
-        if (trouble.isBlind) { // a source that returns has its usual patience to bring each series again
-            for (auto &[hash, one] : m_progress.instances)
+        if (error.isUnreachable) { // a recovered data source gets the usual grace period to return each series again
+            for (auto &[hash, one] : m_update.instances)
                 one.lastTick = m_tick;
         }
-        const std::string reason = trouble.isError ? "Error" : "NoData";
-        const Wish wish = wishOf(m_rule.rule, trouble.isError);
-        if (wish != Wish::OwnState) {
-            for (auto &[hash, one] : m_progress.instances) {
+        const std::string reason = error.isError ? "Error" : "NoData";
+        const FailurePolicy policy = failurePolicyOf(m_rule.rule, error.isError);
+        if (policy != FailurePolicy::OwnState) {
+            for (auto &[hash, one] : m_update.instances) {
                 if (isOfSource(one))
                     continue;
                 one.lastTick = m_tick;
-                enter(one, wished(one, wish), reason);
-                m_isTold = true;
+                enter(one, applyFailurePolicy(one, policy), reason);
+                m_isNotified = true;
             }
-            if (m_isTold)
+            if (m_isNotified)
                 return;
         }
-        const std::string_view name = wish != Wish::OwnState ? std::string_view() : trouble.isError ? errorAlertName : noDataAlertName;
-        Labels labels = m_rule.troubleLabels(trouble.datasourceUid, trouble.refId, name);
-        if (trouble.isBlind && wish == Wish::OwnState)
-            labels[blindLabel] = "true";
+        const std::string_view name = policy != FailurePolicy::OwnState ? std::string_view()
+                                      : error.isError                   ? errorAlertName
+                                                                        : noDataAlertName;
+        Labels labels = m_rule.errorLabels(error.datasourceUid, error.refId, name);
+        if (error.isUnreachable && policy == FailurePolicy::OwnState)
+            labels[unreachableSourceLabel] = "true";
         AlertInstance &one = instance(labelsHashOf(labels), labels);
-        enter(one, wish != Wish::OwnState ? wished(one, wish) : trouble.isError ? AlertState::Error : AlertState::NoData, reason);
-        if (trouble.isError)
-            one.annotations["Error"] = trouble.text;
+        enter(one,
+              policy != FailurePolicy::OwnState ? applyFailurePolicy(one, policy)
+              : error.isError                   ? AlertState::Error
+                                                : AlertState::NoData,
+              reason);
+        if (error.isError)
+            one.annotations["Error"] = error.text.toStdString();
     }
 
-    /// Alerts that tell of a data source.
+    /// Whether the alert reports a data source problem.
     [[nodiscard]] static bool isOfSource(const AlertInstance &one)
     {
         const auto name = one.labels.find("alertname");
@@ -216,25 +222,26 @@ private:
                (name->second == noDataAlertName || name->second == errorAlertName);
     }
 
-    /// Series that do not come any more are over; alerts that tell of a data source are when it answers.
-    void endMissing()
+    /// Resolves the alerts of missing series, and data source alerts once the data source responds.
+    void resolveMissing()
     {
-        const qint64 patience = m_rule.settings.missingEvaluations;
-        for (auto place = m_progress.instances.begin(); place != m_progress.instances.end();) {
-            AlertInstance &one = place->second;
-            const bool isMissing = one.lastTick < m_tick && (isOfSource(one) || m_tick - one.lastTick >= patience * m_rule.grid.interval);
+        const qint64 timeout = m_rule.settings.missingEvaluations;
+        for (auto it = m_update.instances.begin(); it != m_update.instances.end();) {
+            AlertInstance &one = it->second;
+            const bool isMissing =
+                one.lastTick < m_tick && (isOfSource(one) || m_tick - one.lastTick >= timeout * m_rule.schedule.interval);
             if (isMissing && one.state == AlertState::Normal) {
-                place = m_progress.instances.erase(place);
-                m_progress.hasOtherNormal = true;
+                it = m_update.instances.erase(it);
+                m_update.hasOtherNormal = true;
                 continue;
             }
-            if (isMissing) // a query that filters says by leaving a series out that it is well: "keep firing for" holds for that too
+            if (isMissing) // a filtering query omits a healthy series, so "keep firing for" applies here too
                 enter(one, next(one, false, m_rule.rule, m_tick), isOfSource(one) ? "" : "MissingSeries");
-            ++place;
+            ++it;
         }
     }
 
-    /// Without new values an instance keeps the texts that it has. True if they change.
+    /// An instance keeps its texts if there are no new values. Returns true if they changed.
     bool updateTexts(AlertInstance &one, Texts *texts)
     {
         const bool hasValues = texts && !texts->values.empty();
@@ -255,8 +262,9 @@ private:
         if (state == AlertState::NoData || state == AlertState::Error)
             return {};
         if (m_rule.isOfPrometheus && !isError)
-            return {}; // a series that the query leaves out has simply recovered
-        return (isError || reason == "NoData") && wishOf(m_rule.rule, isError) == Wish::KeepLast ? reason + ", KeepLast" : reason;
+            return {}; // a series that the query omits has simply recovered
+        return (isError || reason == "NoData") && failurePolicyOf(m_rule.rule, isError) == FailurePolicy::KeepLast ? reason + ", KeepLast"
+                                                                                                                   : reason;
     }
 
     void enter(AlertInstance &one, AlertState state, const std::string &reason, Texts *texts = nullptr)
@@ -268,11 +276,11 @@ private:
             return;
         const bool hasOtherTexts = updateTexts(one, texts);
         if (setStateReason(one, shownReason(state, reason)) || hasOtherTexts)
-            m_progress.changed.insert(one.labelsHash);
+            m_update.changed.insert(one.labelsHash);
         if (from == state)
             return;
-        m_progress.changed.insert(one.labelsHash);
-        m_progress.hasOtherNormal = m_progress.hasOtherNormal || wasNormal || state == AlertState::Normal;
+        m_update.changed.insert(one.labelsHash);
+        m_update.hasOtherNormal = m_update.hasOtherNormal || wasNormal || state == AlertState::Normal;
         one.since = m_tick;
         if (one.isFiring() && !wasFiring) {
             one.startsAt = m_tick;
@@ -280,51 +288,51 @@ private:
         } else if (wasFiring && !one.isFiring()) {
             one.resolvedAt = m_tick;
         }
-        m_progress.transitions.push_back({one.labelsHash, from, state, reason, one.value});
+        m_update.transitions.push_back({one.labelsHash, from, state, reason, one.value});
     }
 
     const PreparedRule &m_rule;
-    const qint64 m_tick;
+    const TimePoint m_tick;
     MemoryCharge m_memory; // of annotations
-    AlertProgress m_progress;
-    bool m_isTold = false;
+    AlertStateUpdate m_update;
+    bool m_isNotified = false;
 };
 
 } // namespace
 
-AlertProgress advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
+AlertStateUpdate advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
 {
     return Step(rule, std::move(before), outcome.tick).run(outcome);
 }
 
-AlertProgress endAll(AlertInstances before, qint64 tick, const std::string &reason)
+AlertStateUpdate resolveAll(AlertInstances before, TimePoint tick, const std::string &reason)
 {
-    AlertProgress progress;
+    AlertStateUpdate update;
     for (auto &[hash, one] : before) {
         if (one.state == AlertState::Normal)
             continue;
-        progress.transitions.push_back({hash, one.state, AlertState::Normal, reason, one.value});
-        progress.changed.insert(hash);
+        update.transitions.push_back({hash, one.state, AlertState::Normal, reason, one.value});
+        update.changed.insert(hash);
         if (one.isFiring())
             one.resolvedAt = tick;
         one.state = AlertState::Normal;
         one.reason = reason;
         setStateReason(one, reason);
         one.since = one.lastTick = tick;
-        progress.instances.insert({hash, std::move(one)});
+        update.instances.insert({hash, std::move(one)});
     }
-    return progress;
+    return update;
 }
 
-AlertProgress advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
+AlertStateUpdate advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome)
 {
-    AlertProgress progress = advance(rule, {}, outcome);
+    AlertStateUpdate update = advance(rule, {}, outcome);
     AlertInstances ended;
-    std::erase_if(progress.transitions, [&](AlertTransition &transition) {
+    std::erase_if(update.transitions, [&](AlertTransition &transition) {
         const auto old = before.find(transition.labelsHash);
         if (old == before.end() || old->second.state == AlertState::Normal)
             return false;
-        AlertInstance &now = progress.instances.at(transition.labelsHash);
+        AlertInstance &now = update.instances.at(transition.labelsHash);
         if (now.isFiring() && old->second.isFiring())
             now.startsAt = old->second.startsAt;
         else if (old->second.isFiring())
@@ -339,13 +347,13 @@ AlertProgress advanceChanged(const PreparedRule &rule, AlertInstances before, co
         before.erase(old);
         return transition.from == transition.to;
     });
-    AlertProgress over = endAll(std::move(before), outcome.tick, "Updated");
+    AlertStateUpdate over = resolveAll(std::move(before), outcome.tick, "Updated");
     for (AlertTransition &transition : over.transitions) {
-        progress.changed.insert(transition.labelsHash);
-        progress.instances.insert_or_assign(transition.labelsHash, over.instances.at(transition.labelsHash));
-        progress.transitions.push_back(std::move(transition));
+        update.changed.insert(transition.labelsHash);
+        update.instances.insert_or_assign(transition.labelsHash, over.instances.at(transition.labelsHash));
+        update.transitions.push_back(std::move(transition));
     }
-    return progress;
+    return update;
 }
 
 } // namespace mdash

@@ -7,15 +7,15 @@
 
 namespace mdash {
 
-// The state machine of alert rules: functions of what was the case and what an evaluation found.
+// The state machine of alert rules: functions of the previous state and an evaluation result.
 
-/// The label alertname of alerts that tell of a query, not of what it watches.
+/// The alertname label of alerts that report a problem with a query rather than with the monitored system.
 inline constexpr std::string_view noDataAlertName = "DatasourceNoData", errorAlertName = "DatasourceError";
 
-/// The annotation that says why an alert has a state that its condition did not give it: "MissingSeries", "NoData, KeepLast", …
+/// The annotation that explains a state that did not result from the condition: "MissingSeries", "NoData, KeepLast", …
 inline constexpr const char *stateReasonAnnotation = "grafana_state_reason";
 
-/// Instances of a rule by the hash of their labels, Normal ones too.
+/// The instances of a rule by label hash, including Normal ones.
 using AlertInstances = std::map<std::string, AlertInstance>;
 
 struct AlertTransition
@@ -25,25 +25,25 @@ struct AlertTransition
     std::string reason, value;
 };
 
-/// How things stand after an evaluation.
-struct AlertProgress
+/// The state after an evaluation.
+struct AlertStateUpdate
 {
     AlertInstances instances;
-    std::vector<AlertTransition> transitions; // of this instant
-    std::set<std::string> changed; // hashes of instances whose row differs from before
-    bool hasOtherNormal = false; // the set of Normal instances differs from before
+    std::vector<AlertTransition> transitions; // at this evaluation time
+    std::set<std::string> changed; // hashes of instances whose row changed
+    bool hasOtherNormal = false; // the set of Normal instances changed
     std::string health = "ok"; // ok, nodata or error
-    std::string error; // why not ok, or what of the rule cannot be read
+    std::string error; // why the health is not ok, or which part of the rule is invalid
     QString errorReason; // Error::reason: for server administrators only
 };
 
-/// What follows for @p rule when @p outcome is found after @p before. Missed evaluations neither start nor end a timer.
-/// Annotations over the memory budget make the evaluation an error.
-[[nodiscard]] AlertProgress advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
-/// The same for the first evaluation after the rule was changed: timers begin anew, and what does not fire any more or not yet ends with
-/// the reason "Updated". What goes on firing is not told again.
-[[nodiscard]] AlertProgress advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
-/// Nothing of the rule is the case any more at @p tick, for @p reason: "Paused" or "RuleDeleted".
-[[nodiscard]] AlertProgress endAll(AlertInstances before, qint64 tick, const std::string &reason);
+/// Computes the next state of @p rule from @p before and @p outcome. Missed evaluations neither start nor end a timer. Annotations over the
+/// memory budget make the evaluation an error.
+[[nodiscard]] AlertStateUpdate advance(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
+/// Like advance(), for the first evaluation after the rule was changed. Timers restart, and instances that no longer fire or do not fire
+/// yet end with the reason "Updated". Instances that keep firing are not notified again.
+[[nodiscard]] AlertStateUpdate advanceChanged(const PreparedRule &rule, AlertInstances before, const AlertOutcome &outcome);
+/// Resolves all instances at @p tick with @p reason: "Paused" or "RuleDeleted".
+[[nodiscard]] AlertStateUpdate resolveAll(AlertInstances before, TimePoint tick, const std::string &reason);
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/clock.h"
 #include "platform/cluster/bootclock.h"
 
 #include <atomic>
@@ -7,27 +8,31 @@
 
 namespace mdash {
 
-/// The database's clock between two looks at it. Thread-safe.
+/// Estimates the database's clock between two readings. Thread-safe.
 class DatabaseTime
 {
 public:
     explicit DatabaseTime(const BootClock &clock) : m_clock(clock) {}
 
-    /// The database said @p now, ms, to a question that was sent at @p asked by the boot clock. A long way there and back tells nothing.
-    void set(qint64 now, std::chrono::milliseconds asked)
+    /// The database returned @p now for a query sent at @p requested by the boot clock. After the first reading, readings with a long round
+    /// trip are ignored.
+    void set(TimePoint now, std::chrono::milliseconds requested)
     {
-        constexpr std::chrono::milliseconds longestTrip{1'000};
-        const std::chrono::milliseconds took = m_clock.now() - asked;
-        if (took <= longestTrip || !m_isKnown)
-            m_lead = now - (asked + took / 2).count();
+        constexpr std::chrono::milliseconds maxRoundTrip{1'000};
+        const std::chrono::milliseconds duration = m_clock.now() - requested;
+        if (duration <= maxRoundTrip || !m_isKnown)
+            m_bootedAt = now - (requested + duration / 2);
         m_isKnown = true;
     }
-    /// Nullopt before the first look.
-    [[nodiscard]] std::optional<qint64> now() const { return m_isKnown ? std::optional(m_clock.now().count() + m_lead) : std::nullopt; }
+    /// Nullopt before the first reading.
+    [[nodiscard]] std::optional<TimePoint> now() const
+    {
+        return m_isKnown ? std::optional(m_bootedAt.load() + m_clock.now()) : std::nullopt;
+    }
 
 private:
     const BootClock &m_clock;
-    std::atomic<qint64> m_lead{0}; // of the database's clock before m_clock, ms
+    std::atomic<TimePoint> m_bootedAt{TimePoint()}; // the zero of m_clock, by the database's clock
     std::atomic<bool> m_isKnown{false};
 };
 

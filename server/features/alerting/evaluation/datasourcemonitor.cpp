@@ -1,6 +1,6 @@
-#include "features/alerting/evaluation/sourcewatch.h"
+#include "features/alerting/evaluation/datasourcemonitor.h"
 
-#include "features/alerting/evaluation/severalrows.h"
+#include "features/alerting/evaluation/batchwrite.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::StringLiterals;
@@ -9,86 +9,89 @@ namespace mdash {
 
 namespace {
 
-constexpr qint64 sourceProbedEvery = 3'000, otherNodesHeardWithin = 14'000, sourceWatchedFor = 600'000;
+constexpr Millis sourceProbeInterval{3'000}, peerReportTimeout{14'000}, sourceWatchDuration{600'000};
 
 } // namespace
 
-bool isNoAnswer(const Error &error)
+bool isConnectivityError(const Error &error)
 {
     return error.code == ErrorCode::BadGateway || error.code == ErrorCode::Unavailable || error.code == ErrorCode::Timeout;
 }
 
-void SourceWatch::doubt(const AlertSource &source, qint64 tick, OnBlame onBlame)
+void DataSourceMonitor::reportFailure(const AlertSource &source, TimePoint tick, OnFailureCause onCause)
 {
     std::unique_lock lock(m_mutex);
     Watched &watched = m_watched[source];
-    if (!watched.blame || (watched.failingSince == 0 && tick > watched.failedTo)) {
-        watched.waiting.emplace_back(tick, std::move(onBlame));
+    if (!watched.cause || (watched.failingSince == TimePoint() && tick > watched.failedTo)) {
+        watched.waiting.emplace_back(tick, std::move(onCause));
         return;
     }
-    const Blame blame = *watched.blame;
+    const FailureCause cause = *watched.cause;
     lock.unlock();
-    onBlame(blame);
+    onCause(cause);
 }
 
-void SourceWatch::hear(Watched &watched, bool answers, qint64 now, Calls &calls)
+void DataSourceMonitor::recordProbe(Watched &watched, bool isAvailable, TimePoint now, Calls &calls)
 {
-    const bool wasFailing = watched.failingSince > 0;
-    if (!answers && !wasFailing) {
+    const bool wasFailing = watched.failingSince > TimePoint();
+    if (!isAvailable && !wasFailing) {
         watched.failingSince = now;
-        watched.blame.reset();
+        watched.cause.reset();
     }
-    if (!answers)
+    if (!isAvailable)
         return;
-    watched.failingSince = 0;
+    watched.failingSince = TimePoint();
     watched.failedTo = wasFailing ? now : watched.failedTo;
-    for (auto &[tick, onBlame] : std::exchange(watched.waiting, {}))
-        calls.emplace_back(std::bind_front(std::move(onBlame), tick <= watched.failedTo ? Blame::Source : Blame::Query));
+    for (auto &[tick, onCause] : std::exchange(watched.waiting, {}))
+        calls.emplace_back(std::bind_front(std::move(onCause), tick <= watched.failedTo ? FailureCause::Source : FailureCause::Query));
 }
 
-/// Of a source that fails this node.
-void SourceWatch::judge(Watched &watched, const SourceReach &reach, const AlertClusterLook &look, const QString &owner, Calls &calls)
+/// Determines the cause for a data source that this node cannot reach.
+void DataSourceMonitor::assignCause(Watched &watched, const SourceConnectivity &connectivity, const AlertClusterSnapshot &snapshot,
+                                    const QString &owner, Calls &calls)
 {
-    const auto isHeard = [&](const QString &node) { return node == owner || reach.failing.contains(node); };
-    if (reach.answered.size() > reach.answered.count(owner))
-        watched.blame = Blame::Node;
-    else if (std::ranges::all_of(look.evaluators, isHeard) || look.now - otherNodesHeardWithin >= watched.failingSince)
-        watched.blame = Blame::Source;
+    const auto isReceived = [&](const QString &node) { return node == owner || connectivity.failing.contains(node); };
+    if (connectivity.responded.size() > connectivity.responded.count(owner))
+        watched.cause = FailureCause::Node;
+    else if (std::ranges::all_of(snapshot.evaluators, isReceived) || snapshot.now - peerReportTimeout >= watched.failingSince)
+        watched.cause = FailureCause::Source;
     else
         return;
-    for (auto &[tick, onBlame] : std::exchange(watched.waiting, {}))
-        calls.emplace_back(std::bind_front(std::move(onBlame), *watched.blame));
+    for (auto &[tick, onCause] : std::exchange(watched.waiting, {}))
+        calls.emplace_back(std::bind_front(std::move(onCause), *watched.cause));
 }
 
-Result<void> SourceWatch::run(Database &database, QueryService &queries, const AlertClusterLook &look, const QString &owner,
-                              const std::function<bool(const AlertSource &)> &isAsked)
+Result<void> DataSourceMonitor::run(Database &database, QueryService &queries, const AlertClusterSnapshot &snapshot, const QString &owner,
+                                    const std::function<bool(const AlertSource &)> &isQueried)
 {
-    Calls calls; // made without the lock
+    Calls calls; // called after the lock is released
     std::vector<SqlValues> rows;
     std::unique_lock lock(m_mutex);
-    std::erase_if(m_watched,
-                  [&](const auto &each) { return each.second.waiting.empty() && each.second.probedAt < look.now - sourceWatchedFor; });
-    for (const auto &[source, reach] : look.sources)
+    std::erase_if(m_watched, [&](const auto &each) {
+        return each.second.waiting.empty() && each.second.probedAt < snapshot.now - sourceWatchDuration;
+    });
+    for (const auto &[source, connectivity] : snapshot.sources)
         m_watched.try_emplace(source);
     for (auto &[source, watched] : m_watched) {
-        const bool isDoubted = look.sources.contains(source);
-        const SourceReach reach = isDoubted ? look.sources.at(source) : SourceReach();
+        const bool isDoubted = snapshot.sources.contains(source);
+        const SourceConnectivity connectivity = isDoubted ? snapshot.sources.at(source) : SourceConnectivity();
         if (watched.probe && watched.probe->isFinished()) {
-            const Result<std::string> health = watched.probe->resultCount() > 0 ? watched.probe->result() : std::string();
-            const bool answers = health || !isNoAnswer(health.error()) || !isAsked(source);
+            const Result<UserText> health = watched.probe->resultCount() > 0 ? watched.probe->result() : UserText();
+            const bool isAvailable = health || !isConnectivityError(health.error()) || !isQueried(source);
             watched.probe.reset();
-            hear(watched, answers, look.now, calls);
-            if (answers ? isDoubted && !reach.answered.contains(owner) : !reach.failing.contains(owner))
-                rows.push_back({source.first, SqlValue::text(source.second), owner, watched.failingSince.value_or(0)});
+            recordProbe(watched, isAvailable, snapshot.now, calls);
+            if (isAvailable ? isDoubted && !connectivity.responded.contains(owner) : !connectivity.failing.contains(owner))
+                rows.push_back(
+                    {source.first, SqlValue::text(source.second), owner, epochMillisOf(watched.failingSince.value_or(TimePoint()))});
         }
-        if (watched.failingSince > 0)
-            judge(watched, reach, look, owner, calls);
-        const bool matters = isDoubted || watched.failingSince > 0 || !watched.waiting.empty();
-        if (matters && !watched.probe && std::abs(look.now - watched.probedAt) >= sourceProbedEvery) {
-            watched.probedAt = look.now;
+        if (watched.failingSince > TimePoint())
+            assignCause(watched, connectivity, snapshot, owner, calls);
+        const bool matters = isDoubted || watched.failingSince > TimePoint() || !watched.waiting.empty();
+        if (matters && !watched.probe && std::chrono::abs(snapshot.now - watched.probedAt) >= sourceProbeInterval) {
+            watched.probedAt = snapshot.now;
             // Only this thread erases entries and touches probes.
-            calls.emplace_back([&queries, probe = &watched.probe, asked = source] {
-                *probe = queries.checkHealth(asked.first, {{}, asked.second});
+            calls.emplace_back([&queries, probe = &watched.probe, requested = source] {
+                *probe = queries.checkHealth(requested.first, {{}, requested.second});
             });
         }
     }

@@ -1,8 +1,8 @@
-#include "features/alerting/evaluation/evaluationgraph.h"
+#include "features/alerting/evaluation/evaluationcontext.h"
 
 namespace mdash {
 
-Result<NotificationConfigPtr> KnownConfigs::find(OrgId orgId, NotificationConfigStore &store)
+Result<NotificationConfigPtr> NotificationConfigCache::find(OrgId orgId, NotificationConfigStore &store)
 {
     qint64 forgotten = 0;
     {
@@ -18,7 +18,7 @@ Result<NotificationConfigPtr> KnownConfigs::find(OrgId orgId, NotificationConfig
     return found;
 }
 
-void KnownConfigs::forget()
+void NotificationConfigCache::forget()
 {
     const std::lock_guard lock(m_mutex);
     m_configs.clear();

@@ -1,33 +1,33 @@
 #pragma once
 
 #include "features/alerting/evaluation/alertrecorder.h"
-#include "features/alerting/evaluation/knownsources.h"
-#include "features/alerting/evaluation/sourcewatch.h"
+#include "features/alerting/evaluation/datasourcemonitor.h"
+#include "features/alerting/evaluation/sourcesettingscache.h"
 #include "features/alerting/routing/notificationconfigstore.h"
-#include "features/datasources/datasourcesservice.h"
-#include "features/queries/queryservice.h"
-#include "features/secrets/datakeysstore.h"
+#include "features/datasources/datasources/datasourcesservice.h"
+#include "features/datasources/queries/queryservice.h"
+#include "platform/secrets/datakeysstore.h"
 
 namespace mdash {
 
 class Egress;
 
-/// Policies and contact points by organisation, as the node last read them. Thread-safe.
-class KnownConfigs
+/// Caches policies and contact points by organisation. Thread-safe.
+class NotificationConfigCache
 {
 public:
     [[nodiscard]] Result<NotificationConfigPtr> find(OrgId orgId, NotificationConfigStore &store);
-    /// Somebody has changed one.
+    /// Call when a configuration has changed.
     void forget();
 
 private:
-    std::mutex m_mutex; // guards what follows
+    std::mutex m_mutex; // guards the members below
     std::map<OrgId, NotificationConfigPtr> m_configs;
-    qint64 m_forgotten = 0; // times, so that nothing is kept that was read before
+    qint64 m_forgotten = 0; // invalidation count; keeps an earlier read from being cached
 };
 
-/// What the threads of evaluation share.
-struct EvaluationShare
+/// State shared by the evaluation threads.
+struct EvaluationSharedState
 {
     QString owner; // "node id/incarnation"
     KeyRing &keys;
@@ -35,20 +35,21 @@ struct EvaluationShare
     QueryBackends backends;
     Executor executor;
     Egress *egress = nullptr; // for recording rules
-    std::string recordingTarget{}; // uid of the data source for those that name none
+    std::string recordingTarget{}; // UID of the data source for recording rules that name none
     AlertRecorder::Listener recorded{};
-    SourceWatch watch{};
-    KnownSources sources{};
-    KnownConfigs configs{};
+    DataSourceMonitor watch{};
+    SourceSettingsCache sources{};
+    NotificationConfigCache configs{};
 };
 
-/// What one thread of evaluation owns: its connection, and what reads and writes by it.
-struct EvaluationGraph
+/// Objects owned by one evaluation thread: its connection and the stores and services that use it.
+struct EvaluationContext
 {
-    EvaluationGraph(EvaluationShare &share, std::unique_ptr<Database> connection)
-        : database(std::move(connection)), dataKeys(*database), secrets(share.keys, dataKeys), sourcesStore(*database),
-          sources(*database, sourcesStore, secrets, share.sourceSettings), registry(sources, share.sources),
-          queries(registry, share.backends, share.executor), configs(*database, secrets), recorder(*database, share.owner, share.recorded)
+    EvaluationContext(EvaluationSharedState &shared, std::unique_ptr<Database> connection)
+        : database(std::move(connection)), dataKeys(*database), secrets(shared.keys, dataKeys), sourcesStore(*database),
+          sources(*database, sourcesStore, secrets, shared.sourceSettings), registry(sources, shared.sources),
+          queries(registry, shared.backends, shared.executor), configs(*database, secrets),
+          recorder(*database, shared.owner, shared.recorded)
     {}
 
     const std::unique_ptr<Database> database;
@@ -56,7 +57,7 @@ struct EvaluationGraph
     SecretBox secrets;
     DataSourcesStore sourcesStore;
     DataSourcesService sources;
-    RememberingRegistry registry;
+    CachingRegistry registry;
     QueryService queries;
     NotificationConfigStore configs;
     AlertRecorder recorder;

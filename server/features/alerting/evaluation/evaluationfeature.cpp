@@ -16,7 +16,7 @@ EvaluationOptions evaluationOptions(const Settings &settings)
     options.executes = settings.boolean(alertingSection, u"execute_alerts"_s);
     options.mode = evaluationModeOf(settings);
     options.limits.timeout = settings.duration(alertingSection, u"evaluation_timeout"_s);
-    options.leastInterval = std::chrono::duration_cast<std::chrono::seconds>(settings.duration(alertingSection, u"min_interval"_s));
+    options.minInterval = std::chrono::duration_cast<std::chrono::seconds>(settings.duration(alertingSection, u"min_interval"_s));
     options.limits.attempts = static_cast<int>(settings.integer(alertingSection, u"max_attempts"_s));
     options.recordingTarget = settings.text(u"recording_rules"_s, u"default_datasource_uid"_s).toStdString();
     return options;
@@ -37,9 +37,9 @@ QString evaluationModeName(EvaluationMode mode)
     return mode == EvaluationMode::All ? u"all"_s : mode == EvaluationMode::Shard ? u"shard"_s : u"single"_s;
 }
 
-EvaluationNode::EvaluationNode(NodeBase &node, Needs needs)
-    : m_node(node), m_keys(needs.get<SecretsNode>().keys), m_sourceSettings(needs.get<DataSourcesNode>().settings),
-      m_queries(needs.get<QueriesNode>()), m_shards(needs.get<NodesNode>().shards),
+EvaluationNode::EvaluationNode(NodeBase &node, Dependencies deps)
+    : m_node(node), m_keys(deps.get<SecretsNode>().keys), m_sourceSettings(deps.get<DataSourcesNode>().settings),
+      m_queries(deps.get<QueriesNode>()), m_shards(deps.get<NodesNode>().shards),
       m_isEnabled(node.settings->boolean(alertingSection, u"enabled"_s)), m_options(evaluationOptions(*node.settings))
 {}
 
@@ -62,13 +62,13 @@ void EvaluationNode::withEvaluation(const std::function<void(AlertEvaluation &)>
 
 QHash<QString, qint64> EvaluationNode::durations(OrgId orgId)
 {
-    auto rules = std::make_shared<const AlertBook::Rules>();
+    auto rules = std::make_shared<const RuleRegistry::Rules>();
     withEvaluation([&rules](AlertEvaluation &running) { rules = running.rules(); });
     QHash<QString, qint64> all;
     for (const std::shared_ptr<TrackedRule> &tracked : *rules) {
         const PreparedRulePtr prepared = tracked->rule();
-        if (prepared->rule.orgId == orgId && !prepared->rule.isPaused && tracked->tookMs() >= 0)
-            all.insert(prepared->rule.uid, tracked->tookMs());
+        if (prepared->rule.orgId == orgId && !prepared->rule.isPaused && tracked->durationMs() >= 0)
+            all.insert(prepared->rule.uid, tracked->durationMs());
     }
     return all;
 }
@@ -76,8 +76,7 @@ QHash<QString, qint64> EvaluationNode::durations(OrgId orgId)
 void EvaluationNode::follow(EventBus &bus)
 {
     bus.subscribe(u"node"_s, [this](const ReceivedEvent &) { withEvaluation([](AlertEvaluation &running) { running.wake(); }); });
-    bus.subscribe(u"folder"_s,
-                  [this](const ReceivedEvent &) { withEvaluation([](AlertEvaluation &running) { running.readRulesAnew(); }); });
+    bus.subscribe(u"folder"_s, [this](const ReceivedEvent &) { withEvaluation([](AlertEvaluation &running) { running.reloadRules(); }); });
     bus.subscribe(u"datasource"_s, [this](const ReceivedEvent &) { forget(); });
 }
 
@@ -86,17 +85,18 @@ void EvaluationNode::report(JsonWriter &heartbeat) const
     heartbeat.member("evaluates", m_isEnabled && m_options.executes);
 }
 
-void EvaluationNode::start()
+Result<void> EvaluationNode::start()
 {
     if (!m_isEnabled)
-        return;
+        return {};
     auto running = std::make_unique<AlertEvaluation>(
-        m_options, EvaluationSurroundings{m_node.database, m_node.leases->owner(), m_node.boot,
-                                          [this] { return m_node.health.state() == NodeState::Ready; },
-                                          [this](const Executor &executor) { return m_queries.backendsOn(executor); }, m_keys,
-                                          m_sourceSettings, *m_node.registry, m_queries.egress(), m_recorded});
+        m_options, EvaluationEnvironment{m_node.database, m_node.leases->owner(), m_node.boot,
+                                         [this] { return m_node.health.state() == NodeState::Ready; },
+                                         [this](const Executor &executor) { return m_queries.backendsOn(executor); }, m_keys,
+                                         m_sourceSettings, *m_node.registry, m_queries.egress(), m_recorded});
     const std::lock_guard lock(m_mutex);
     m_evaluation = std::move(running);
+    return {};
 }
 
 void EvaluationNode::stop()

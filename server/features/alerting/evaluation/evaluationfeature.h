@@ -2,8 +2,8 @@
 
 #include "features/alerting/evaluation/alertevaluation.h"
 #include "features/alerting/evaluation/shardsroutes.h"
-#include "features/nodes/nodesfeature.h"
-#include "features/queries/queriesfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
+#include "features/operations/nodes/nodesfeature.h"
 #include "platform/cluster/jobs.h"
 #include "platform/cluster/mustmatch.h"
 
@@ -14,28 +14,28 @@ class EventBus;
 [[nodiscard]] EvaluationMode evaluationModeOf(const Settings &settings);
 [[nodiscard]] QString evaluationModeName(EvaluationMode mode);
 
-/// What a node does to evaluate alert rules, unless `[unified_alerting] enabled` is off.
-class EvaluationNode
+/// Evaluates alert rules on this node, unless `[unified_alerting] enabled` is off.
+class EvaluationNode final : public NodePart, public HasJobs
 {
 public:
-    using Needs = Uses<SecretsNode, DataSourcesNode, QueriesNode, NodesNode>;
-    EvaluationNode(NodeBase &node, Needs needs);
+    using Dependencies = Uses<SecretsNode, DataSourcesNode, QueriesNode, NodesNode>;
+    EvaluationNode(NodeBase &node, Dependencies deps);
 
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
-    [[nodiscard]] std::vector<MustMatch> mustMatch() const;
-    void follow(EventBus &bus);
-    void report(JsonWriter &heartbeat) const;
-    void start();
-    void stop();
-    void forget();
-    void tick();
-    /// Before start().
+    [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
+    void follow(EventBus &bus) override;
+    void report(JsonWriter &heartbeat) const override;
+    Result<void> start() override;
+    void stop() override;
+    void forget() override;
+    void tick() override;
+    /// Call before start().
     void onRecorded(AlertRecorder::Listener listener) { m_recorded = std::move(listener); }
-    /// TrackedRule::tookMs() by uid, of the rules that this node has evaluated. Any thread.
+    /// TrackedRule::durationMs() by UID, for the rules that this node has evaluated. Callable from any thread.
     [[nodiscard]] QHash<QString, qint64> durations(OrgId orgId);
 
 private:
-    /// Calls @p job with the evaluation while it runs.
+    /// Calls @p job with the evaluation if it is running.
     void withEvaluation(const std::function<void(AlertEvaluation &)> &job);
 
     NodeBase &m_node;
@@ -50,12 +50,12 @@ private:
     std::unique_ptr<AlertEvaluation> m_evaluation;
 };
 
-struct EvaluationWorker
+struct EvaluationWorker final : WorkerPart
 {
     explicit EvaluationWorker(WorkerBase &worker);
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
-    ShardHolders store;
+    ShardOwners store;
     ShardsRoutes routes;
 };
 

@@ -16,53 +16,54 @@ prometheus::Gauge &evaluationGauge(prometheus::Registry &registry, const char *n
 } // namespace
 
 EvaluationMetrics::EvaluationMetrics(prometheus::Registry &registry)
-    : m_evaluations(evaluationCounter(registry, "md_alert_evaluations_total", "Evaluations of alert rules by this node.")),
-      m_fieldEvaluations(
-          evaluationCounter(registry, "grafana_alerting_rule_evaluations_total", "Evaluations of alert rules by this node.")),
-      m_failures(evaluationCounter(registry, "md_alert_evaluation_failures_total", "Evaluations that ended with an error.")),
-      m_fieldFailures(
-          evaluationCounter(registry, "grafana_alerting_rule_evaluation_failures_total", "Evaluations that ended with an error.")),
+    : m_evaluations(evaluationCounter(registry, "md_alert_evaluations_total", "Alert rule evaluations on this node.")),
+      m_grafanaEvaluations(evaluationCounter(registry, "grafana_alerting_rule_evaluations_total", "Alert rule evaluations on this node.")),
+      m_failures(evaluationCounter(registry, "md_alert_evaluation_failures_total", "Alert rule evaluations that failed.")),
+      m_grafanaFailures(
+          evaluationCounter(registry, "grafana_alerting_rule_evaluation_failures_total", "Alert rule evaluations that failed.")),
       m_missed(evaluationCounter(registry, "md_alert_evaluations_missed_total",
-                                 "Evaluations that did not begin, since the one before was not over.")),
-      m_fieldMissed(evaluationCounter(registry, "grafana_alerting_schedule_rule_evaluations_missed_total",
-                                      "Evaluations that did not begin, since the one before was not over.")),
+                                 "Evaluations skipped because the previous one was still running.")),
+      m_grafanaMissed(evaluationCounter(registry, "grafana_alerting_schedule_rule_evaluations_missed_total",
+                                        "Evaluations skipped because the previous one was still running.")),
       m_fenced(evaluationCounter(registry, "md_alert_record_fenced_total",
-                                 "States of rules that were not written, since another node had gone on.")),
+                                 "Rule state writes rejected because another node took over the shard.")),
       m_recordFailures(evaluationCounter(registry, "md_alert_record_failures_total",
-                                         "States of rules that could not be stored although the database was available.")),
+                                         "Rule state writes that failed although the database was available.")),
       m_divergence(prometheus::BuildCounter()
                        .Name("md_alert_divergence_total")
-                       .Help("Changes of alerts that this node's own evaluation at the same instant does not confirm.")
+                       .Help("Alert state changes that differ from this node's own result for the same evaluation time.")
                        .Register(registry)),
-      m_behind(evaluationGauge(registry, "md_alert_behind_seconds", "How late the last evaluations began.")),
-      m_fieldBehind(evaluationGauge(registry, "grafana_alerting_scheduler_behind_seconds", "How late the last evaluations began.")),
-      m_held(evaluationGauge(registry, "md_alert_shards_held", "Shards of rules, of 64, whose state this node writes.")),
-      m_epoch(evaluationGauge(registry, "md_alert_shard_epoch", "The highest epoch of them; it grows when a shard changes hands.")),
-      m_fieldRules(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules", "Alert rules that this node knows.")),
-      m_fieldHash(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules_hash",
-                                  "Hash of them, equal on all nodes that know the same rules."))
+      m_behind(evaluationGauge(registry, "md_alert_behind_seconds", "How far the latest evaluations started behind schedule, in seconds.")),
+      m_grafanaBehind(evaluationGauge(registry, "grafana_alerting_scheduler_behind_seconds",
+                                      "How far the latest evaluations started behind schedule, in seconds.")),
+      m_held(evaluationGauge(registry, "md_alert_shards_held", "Rule shards (of 64) owned by this node.")),
+      m_epoch(
+          evaluationGauge(registry, "md_alert_shard_epoch", "Highest epoch of this node's shards; increases when a shard changes owner.")),
+      m_grafanaRules(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules", "Alert rules loaded on this node.")),
+      m_grafanaHash(evaluationGauge(registry, "grafana_alerting_schedule_alert_rules_hash",
+                                    "Hash of the loaded alert rules; equal on all nodes that have the same rules."))
 {}
 
 void EvaluationMetrics::countEvaluation(bool hasFailed)
 {
     m_evaluations.Increment();
-    m_fieldEvaluations.Increment();
+    m_grafanaEvaluations.Increment();
     if (hasFailed) {
         m_failures.Increment();
-        m_fieldFailures.Increment();
+        m_grafanaFailures.Increment();
     }
 }
 
 void EvaluationMetrics::countMissed()
 {
     m_missed.Increment();
-    m_fieldMissed.Increment();
+    m_grafanaMissed.Increment();
 }
 
 void EvaluationMetrics::setBehind(double seconds)
 {
     m_behind.Set(seconds);
-    m_fieldBehind.Set(seconds);
+    m_grafanaBehind.Set(seconds);
 }
 
 void EvaluationMetrics::setShards(int held, qint64 highestEpoch)
@@ -73,8 +74,8 @@ void EvaluationMetrics::setShards(int held, qint64 highestEpoch)
 
 void EvaluationMetrics::setRules(std::size_t count, quint32 hash)
 {
-    m_fieldRules.Set(static_cast<double>(count));
-    m_fieldHash.Set(hash);
+    m_grafanaRules.Set(static_cast<double>(count));
+    m_grafanaHash.Set(hash);
 }
 
 } // namespace mdash

@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// What evaluation says of itself, also under the names that the field's dashboards ask for. Thread-safe.
+/// Evaluation metrics, also exported under the names that Grafana's dashboards query. Thread-safe.
 class EvaluationMetrics
 {
 public:
@@ -18,19 +18,19 @@ public:
     void countMissed();
     void countFenced() { m_fenced.Increment(); }
     void countRecordFailure() { m_recordFailures.Increment(); }
-    /// This node found something else than the one that wrote the state.
+    /// Counts a result that differs from the state that the shard's owner wrote.
     void countDivergence(const std::string &rule) { m_divergence.Add({{"rule", rule}}).Increment(); }
-    /// How late an evaluation began.
+    /// How late an evaluation started.
     void setBehind(double seconds);
     void setShards(int held, qint64 highestEpoch);
-    /// @p hash of the rules that the node knows: equal on all nodes.
+    /// @p hash covers the rules loaded on this node and should be equal on all nodes.
     void setRules(std::size_t count, quint32 hash);
 
 private:
-    prometheus::Counter &m_evaluations, &m_fieldEvaluations, &m_failures, &m_fieldFailures, &m_missed, &m_fieldMissed, &m_fenced;
+    prometheus::Counter &m_evaluations, &m_grafanaEvaluations, &m_failures, &m_grafanaFailures, &m_missed, &m_grafanaMissed, &m_fenced;
     prometheus::Counter &m_recordFailures;
     prometheus::Family<prometheus::Counter> &m_divergence;
-    prometheus::Gauge &m_behind, &m_fieldBehind, &m_held, &m_epoch, &m_fieldRules, &m_fieldHash;
+    prometheus::Gauge &m_behind, &m_grafanaBehind, &m_held, &m_epoch, &m_grafanaRules, &m_grafanaHash;
 };
 
 } // namespace mdash

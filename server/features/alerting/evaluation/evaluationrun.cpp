@@ -1,7 +1,7 @@
 #include "features/alerting/evaluation/evaluationrun.h"
 
 #include "base/utf8.h"
-#include "features/alerting/evaluation/sourcewatch.h"
+#include "features/alerting/evaluation/datasourcemonitor.h"
 #include "platform/work/continuation.h"
 
 #include <unordered_map>
@@ -10,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-QueryResults EvaluationRun::Answers::copied() const
+QueryResults EvaluationRun::Results::copied() const
 {
     QueryResults results;
     for (const auto &[refId, result] : *this)
@@ -18,32 +18,33 @@ QueryResults EvaluationRun::Answers::copied() const
     return results;
 }
 
-EvaluationRun::EvaluationRun(qint64 tick, std::vector<Rule> rules, Limits limits, const BootClock &clock, OnAnswered onAnswered)
+EvaluationRun::EvaluationRun(TimePoint tick, std::vector<Rule> rules, Limits limits, const BootClock &clock, OnResults onResults)
     : m_tick(tick), m_rules(std::move(rules)), m_limits(limits), m_clock(clock), m_deadline(clock.now() + limits.timeout),
-      m_onAnswered(std::move(onAnswered)), m_waiting(m_rules.size())
+      m_onResults(std::move(onResults)), m_waiting(m_rules.size())
 {
     std::unordered_map<std::string_view, std::size_t> known; // by key
     for (std::size_t number = 0; number < m_rules.size(); ++number) {
         for (const PreparedRule::Query &one : m_rules[number].rule->queries) {
-            const auto [place, isNew] = known.try_emplace(one.key, m_asked.size());
+            const auto [it, isNew] = known.try_emplace(one.key, m_requested.size());
             if (isNew) {
-                Asked &asked = m_asked.emplace_back(Asked{m_rules[number].rule->rule.orgId, askedAt(one.query, tick), {}});
-                asked.query.isUnwanted = m_isUnwanted;
+                PendingQuery &requested =
+                    m_requested.emplace_back(PendingQuery{m_rules[number].rule->rule.orgId, queryAt(one.query, tick), {}});
+                requested.query.isUnwanted = m_isUnwanted;
             }
-            m_asked[place->second].rules.push_back(number);
+            m_requested[it->second].rules.push_back(number);
             ++m_waiting[number].missing;
         }
         if (m_waiting[number].missing == 0)
             m_withoutQueries.push_back(number);
     }
-    // A query that several rules share must not fail because one of them has other, greedy queries.
-    std::map<std::vector<std::size_t>, MemoryBudget> budgets; // by the rules that wait
-    for (Asked &asked : m_asked)
-        asked.budget = budgets.try_emplace(asked.rules, MemoryBudget::Owner::Node).first->second;
-    m_open = m_asked.size() + 1;
+    // A query that several rules share must not fail because one of them has other queries that use much memory.
+    std::map<std::vector<std::size_t>, MemoryBudget> budgets; // by the set of waiting rules
+    for (PendingQuery &requested : m_requested)
+        requested.budget = budgets.try_emplace(requested.rules, MemoryBudget::Owner::Node).first->second;
+    m_open = m_requested.size() + 1;
 }
 
-void EvaluationRun::ask(QueryService &queries)
+void EvaluationRun::runQueries(QueryService &queries)
 {
     struct Due
     {
@@ -57,16 +58,16 @@ void EvaluationRun::ask(QueryService &queries)
     bool isFirst = false;
     {
         const std::lock_guard lock(m_mutex);
-        for (std::size_t number = 0; number < m_asked.size(); ++number) {
-            Asked &asked = m_asked[number];
-            if (asked.askAt && *asked.askAt <= m_clock.now()) {
-                asked.askAt.reset();
-                due.push_back({number, ++asked.attempts, asked.orgId, asked.query});
-                due.back().query.memory = MemoryCharge(asked.budget);
+        for (std::size_t number = 0; number < m_requested.size(); ++number) {
+            PendingQuery &requested = m_requested[number];
+            if (requested.fetchAt && *requested.fetchAt <= m_clock.now()) {
+                requested.fetchAt.reset();
+                due.push_back({number, ++requested.attempts, requested.orgId, requested.query});
+                due.back().query.memory = MemoryCharge(requested.budget);
             }
         }
         withoutQueries.swap(m_withoutQueries);
-        isFirst = !std::exchange(m_isBegun, true);
+        isFirst = !std::exchange(m_isStarted, true);
     }
     finish(std::move(withoutQueries));
     for (Due &one : due) {
@@ -74,37 +75,37 @@ void EvaluationRun::ask(QueryService &queries)
         whenFinished(queries.run(one.orgId, {std::move(one.query)}),
                      [self = shared_from_this(), number = one.number, attempt = one.attempt, refId](const QueryResults &results) {
                          const auto found = results.find(refId);
-                         self->answer(number, attempt, found == results.end() ? QueryResult() : found->second);
+                         self->onResult(number, attempt, found == results.end() ? QueryResult() : found->second);
                      });
     }
     m_open -= isFirst ? 1 : 0;
 }
 
-/// What another server, the network or other work of the node is to blame for may go better the next time.
-bool EvaluationRun::isWorthRepeating(const Asked &asked, const Error &error) const
+/// Errors caused by another server, the network or other load on this node may not recur on a retry.
+bool EvaluationRun::isRetryable(const PendingQuery &requested, const Error &error) const
 {
-    return (isNoAnswer(error) || error.messageId == MemoryCharge::nodeIsFull) && asked.attempts < m_limits.attempts;
+    return (isConnectivityError(error) || error.messageId == MemoryCharge::nodeIsFull) && requested.attempts < m_limits.attempts;
 }
 
-void EvaluationRun::answer(std::size_t number, int attempt, QueryResult result)
+void EvaluationRun::onResult(std::size_t number, int attempt, QueryResult result)
 {
-    constexpr Millis firstPause{1'000}, longestPause{4'000};
+    constexpr Millis firstPause{1'000}, maxPause{4'000};
     std::vector<std::size_t> done;
     {
         const std::lock_guard lock(m_mutex);
-        Asked &asked = m_asked[number];
-        if (asked.isAnswered || asked.attempts != attempt)
-            return; // it was late
-        const Millis again = m_clock.now() + std::min(longestPause, firstPause * (1 << (attempt - 1)));
-        if (result.error && isWorthRepeating(asked, *result.error) && again < m_deadline) {
-            asked.askAt = again;
+        PendingQuery &requested = m_requested[number];
+        if (requested.isComplete || requested.attempts != attempt)
+            return; // the response came too late
+        const Millis again = m_clock.now() + std::min(maxPause, firstPause * (1 << (attempt - 1)));
+        if (result.error && isRetryable(requested, *result.error) && again < m_deadline) {
+            requested.fetchAt = again;
             return;
         }
-        asked.isAnswered = true;
-        asked.budget = {};
+        requested.isComplete = true;
+        requested.budget = {};
         const auto shared = std::make_shared<const QueryResult>(std::move(result));
-        for (const std::size_t rule : asked.rules) {
-            m_waiting[rule].answers.emplace(asked.query.refId, shared);
+        for (const std::size_t rule : requested.rules) {
+            m_waiting[rule].results.emplace(requested.query.refId, shared);
             if (--m_waiting[rule].missing == 0)
                 done.push_back(rule);
         }
@@ -115,23 +116,23 @@ void EvaluationRun::answer(std::size_t number, int attempt, QueryResult result)
 
 void EvaluationRun::finish(std::vector<std::size_t> rules)
 {
-    std::vector<std::pair<std::size_t, Answers>> answers;
+    std::vector<std::pair<std::size_t, Results>> responses;
     {
         const std::lock_guard lock(m_mutex);
         for (const std::size_t rule : rules)
-            answers.emplace_back(rule, std::exchange(m_waiting[rule].answers, {}));
+            responses.emplace_back(rule, std::exchange(m_waiting[rule].results, {}));
     }
-    const std::lock_guard lock(m_telling);
-    for (auto &[rule, results] : answers) {
+    const std::lock_guard lock(m_callbackMutex);
+    for (auto &[rule, results] : responses) {
         if (!m_isClosed)
-            m_onAnswered(m_rules[rule], m_tick, std::move(results));
+            m_onResults(m_rules[rule], m_tick, std::move(results));
     }
 }
 
 void EvaluationRun::close()
 {
     *m_isUnwanted = true;
-    const std::lock_guard lock(m_telling);
+    const std::lock_guard lock(m_callbackMutex);
     m_isClosed = true;
 }
 
@@ -139,17 +140,17 @@ bool EvaluationRun::follow()
 {
     const bool isLate = m_clock.now() >= m_deadline;
     std::vector<std::pair<std::size_t, int>> late;
-    bool asksAgain = false;
+    bool retries = false;
     {
         const std::lock_guard lock(m_mutex);
-        for (std::size_t number = 0; number < m_asked.size(); ++number) {
-            Asked &asked = m_asked[number];
-            if (asked.isAnswered)
+        for (std::size_t number = 0; number < m_requested.size(); ++number) {
+            PendingQuery &requested = m_requested[number];
+            if (requested.isComplete)
                 continue;
             if (isLate)
-                late.emplace_back(number, asked.attempts = m_limits.attempts + 1); // nothing that comes counts any more
+                late.emplace_back(number, requested.attempts = m_limits.attempts + 1); // any later response is ignored
             else
-                asksAgain = asksAgain || (asked.askAt && asked.attempts > 0 && *asked.askAt <= m_clock.now());
+                retries = retries || (requested.fetchAt && requested.attempts > 0 && *requested.fetchAt <= m_clock.now());
         }
     }
     if (isLate)
@@ -157,10 +158,13 @@ bool EvaluationRun::follow()
     for (const auto &[number, attempt] : late) {
         QueryResult result;
         result.error =
-            Error{ErrorCode::Timeout, u"the data source did not answer within %1 s"_s.arg(m_limits.timeout.count() / 1'000.0), {}, {}};
-        answer(number, attempt, std::move(result));
+            Error{ErrorCode::Timeout,
+                  userText("evaluation.timeout", u"the data source did not respond within %1 s"_s, m_limits.timeout.count() / 1'000.0),
+                  {},
+                  {}};
+        onResult(number, attempt, std::move(result));
     }
-    return asksAgain;
+    return retries;
 }
 
 } // namespace mdash

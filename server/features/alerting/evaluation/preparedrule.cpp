@@ -3,40 +3,42 @@
 #include "features/alerting/evaluation/alertoutcome.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/states/storabletext.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 DataQuery dataQueryOf(const AlertQuery &from)
 {
-    constexpr qint64 mostPoints = 43'200;
+    constexpr qint64 maxPoints = 43'200;
     const auto document = JsonDocument::parse(from.model);
     const JsonValue model = document ? document->root() : JsonValue();
     DataQuery query;
     query.refId = from.refId;
     query.datasourceUid = from.datasourceUid;
     query.datasourceType = model["datasource"]["type"].string();
-    // Panels draw exemplars. In a rule each would be a series of its own.
+    // Exemplars are for panels. In a rule, each would become a separate series.
     query.model = model["exemplar"].exists() ? withMembersOfObject(from.model, {{"exemplar", "false"}}) : from.model;
     query.queryType = from.queryType.empty() ? std::string(model["queryType"].string()) : from.queryType;
     query.range = {TimePoint(-from.from), TimePoint(-from.to)};
-    query.interval = Millis(std::max<qint64>(1, wholeSetting(model["intervalMs"], 1'000)));
-    const qint64 points = wholeSetting(model["maxDataPoints"], mostPoints);
-    query.maxDataPoints = points > 0 ? points : mostPoints;
+    query.interval = Millis(std::max<qint64>(1, integerSetting(model["intervalMs"], 1'000)));
+    const qint64 points = integerSetting(model["maxDataPoints"], maxPoints);
+    query.maxDataPoints = points > 0 ? points : maxPoints;
     query.appliesFormat = false;
-    query.mostSeries = AlertOutcome::mostInstances;
+    query.mostSeries = AlertOutcome::maxInstances;
     return query;
 }
 
-DataQuery askedAt(DataQuery query, qint64 tick)
+DataQuery queryAt(DataQuery query, TimePoint tick)
 {
-    query.range.from += Millis(tick);
-    query.range.to += Millis(tick);
+    query.range.from += tick.time_since_epoch();
+    query.range.to += tick.time_since_epoch();
     return query;
 }
 
 namespace {
 
-/// The threshold @p condition with its recovery value in the place of its own; nullopt if it has none.
+/// The threshold @p condition with its value replaced by its recovery threshold, or nullopt if it has none.
 std::optional<DataQuery> recoveryOf(DataQuery condition)
 {
     const auto model = JsonDocument::parse(condition.model);
@@ -80,7 +82,7 @@ bool isLabelOfEveryAlert(const std::string &name)
 } // namespace
 
 PreparedRule::PreparedRule(AlertRule given, Purpose purpose)
-    : rule(std::move(given)), grid(AlertGrid::of(rule)), settings(settingsOf(rule).value_or(RuleSettings())),
+    : rule(std::move(given)), schedule(EvaluationSchedule::of(rule)), settings(settingsOf(rule).value_or(RuleSettings())),
       expressions(expressionsOf(rule), {.isStored = purpose != Purpose::Preview, .keepsNull = rule.behaviour == Behaviour::Legacy}),
       memoryOwner(purpose == Purpose::Evaluation ? MemoryBudget::Owner::Node : MemoryBudget::Owner::Request),
       isOfPrometheus(std::ranges::count(rule.data, "prometheus_math", &AlertQuery::refId) > 0), note(expressions.warning().toStdString()),
@@ -100,7 +102,8 @@ std::vector<PreparedRule::Text> PreparedRule::read(const Labels &texts, std::str
     for (const auto &[name, text] : texts) {
         all.push_back({name, AlertTemplate(text, queriesOfValue(rule))});
         if (const std::string &part = all.back().text.unreadable(); !part.empty() && note.empty())
-            note = std::string(kind) + " " + name + ": " + part + " cannot be read, so it stays as it is";
+            note = userText("evaluation.templateUnparsable", u"%1 %2: %3 cannot be parsed and is left unexpanded"_s, kind, name, part)
+                       .toStdString();
     }
     return all;
 }
@@ -138,7 +141,7 @@ Labels PreparedRule::replacedIn(const Labels &series) const
     return storableLabels(std::move(replaced));
 }
 
-Labels PreparedRule::troubleLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const
+Labels PreparedRule::errorLabels(const std::string &sourceUid, const std::string &refId, std::string_view alertName) const
 {
     Labels labels = labelsFor({}, {});
     labels["datasource_uid"] = sourceUid;

@@ -2,6 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "base/json.h"
+#include "base/try.h"
 #include "base/utf8.h"
 
 #include <bit>
@@ -32,13 +33,13 @@ std::string remoteWriteLabels(const Labels &labels)
 /// `WriteRequest{1: TimeSeries{labels, 2: Sample{1: value, 2: time}}}`.
 std::string remoteWriteBody(const AlertOutcome &outcome, const std::vector<std::string> &ended)
 {
-    constexpr std::uint64_t staleMarker = 0x7ff0000000000002; // the NaN that ends a series in Prometheus
+    constexpr std::uint64_t staleMarker = 0x7ff0000000000002; // the NaN that marks a series as stale in Prometheus
     std::string bytes, compressed;
     const auto add = [&](std::string series, std::uint64_t valueBits) {
         std::string sample;
         protozero::pbf_writer fields(sample);
         fields.add_fixed64(1, valueBits);
-        fields.add_int64(2, outcome.tick);
+        fields.add_int64(2, epochMillisOf(outcome.tick));
         protozero::pbf_writer(series).add_message(2, sample);
         protozero::pbf_writer(bytes).add_message(1, series);
     };
@@ -71,32 +72,32 @@ Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const
     const JsonValue options = document ? document->root() : JsonValue();
     if (target.type != "prometheus" && target.type != "victoriametrics-metrics-datasource")
         return fail(ErrorCode::InvalidInput,
-                    u"target_datasource_uid names one of type %1, expected a Prometheus"_s.arg(fromUtf8(target.type)));
+                    userText("evaluation.targetNotPrometheus",
+                             u"target_datasource_uid refers to a data source of type %1, expected prometheus"_s, target.type));
     if (!asBoolean(options["allowAsRecordingRulesTarget"]).value_or(true))
-        return fail(ErrorCode::InvalidInput, u"the data source has allowAsRecordingRulesTarget switched off"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("evaluation.targetNotAllowed", u"allowAsRecordingRulesTarget is disabled for the data source"_s));
     const std::string_view kind = options["prometheusType"].string();
-    auto request = requestTo(target, kind == "Mimir" || kind == "Cortex" ? "api/v1/push" : "api/v1/write");
-    if (!request)
-        return request;
-    if (constexpr std::string_view below = "/prometheus/api/v1/push"; request->url.ends_with(below)) // these write beside where they read
-        request->url.replace(request->url.size() - below.size(), below.size(), "/api/v1/push");
-    request->method = "POST";
-    request->headers.insert(
-        request->headers.end(),
+    auto request = TRY(requestTo(target, kind == "Mimir" || kind == "Cortex" ? "api/v1/push" : "api/v1/write"));
+    // for these backends, the write path is a sibling of the read path
+    if (constexpr std::string_view below = "/prometheus/api/v1/push"; request.url.ends_with(below))
+        request.url.replace(request.url.size() - below.size(), below.size(), "/api/v1/push");
+    request.method = "POST";
+    request.headers.insert(
+        request.headers.end(),
         {{"Content-Type", "application/x-protobuf"}, {"Content-Encoding", "snappy"}, {"X-Prometheus-Remote-Write-Version", "0.1.0"}});
-    request->body = remoteWriteBody(outcome, ended);
+    request.body = remoteWriteBody(outcome, ended);
     return request;
 }
 
-Result<void> remoteWriteResult(const Result<EgressResponse> &answer)
+Result<void> remoteWriteResult(const Result<EgressResponse> &response)
 {
-    if (!answer)
-        return tl::unexpected(answer.error());
-    if (answer->status / 100 == 2)
+    if (!response)
+        return tl::unexpected(response.error());
+    if (response->status / 100 == 2)
         return {};
-    return fail(
-        ErrorCode::BadGateway,
-        u"the data source answered %1: %2"_s.arg(answer->status).arg(fromUtf8(answer->body.substr(0, 200)).remove(QChar(0)).simplified()));
+    return fail(ErrorCode::BadGateway, userText("evaluation.targetError", u"the data source returned %1: %2"_s, response->status,
+                                                fromUtf8(response->body.substr(0, 200)).remove(QChar(0)).simplified()));
 }
 
 } // namespace mdash

@@ -1,11 +1,11 @@
 #pragma once
 
 #include "features/alerting/evaluation/alertoutcome.h"
-#include "features/queries/datasourcehttp.h"
+#include "features/datasources/queries/datasourcehttp.h"
 
 #include <set>
 
-// What recording rules found goes to a data source by Prometheus' remote write protocol, version 1.
+// Writes the results of recording rules to a data source with the Prometheus remote write protocol, version 1.
 
 namespace mdash {
 
@@ -18,10 +18,10 @@ struct WrittenSeries
 [[nodiscard]] WrittenSeries writtenSeriesOf(const std::string &targetUid, const AlertOutcome &outcome);
 
 /// One sample for each series of @p outcome, and a stale marker for each of @p ended, which are WrittenSeries::labels. Fails with
-/// InvalidInput for a source that takes none.
+/// InvalidInput for a data source that does not support remote write.
 [[nodiscard]] Result<EgressRequest> remoteWriteRequest(const DataSourceSettings &target, const AlertOutcome &outcome,
                                                        const std::vector<std::string> &ended);
-/// Fails with what the source said.
-[[nodiscard]] Result<void> remoteWriteResult(const Result<EgressResponse> &answer);
+/// Fails with the error that the data source returned.
+[[nodiscard]] Result<void> remoteWriteResult(const Result<EgressResponse> &response);
 
 } // namespace mdash

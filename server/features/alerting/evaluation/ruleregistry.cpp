@@ -1,4 +1,4 @@
-#include "features/alerting/evaluation/alertbook.h"
+#include "features/alerting/evaluation/ruleregistry.h"
 
 #include "platform/crypto/digest.h"
 
@@ -15,20 +15,20 @@ bool isSameRule(const AlertRule &a, const AlertRule &b)
 
 } // namespace
 
-void AlertBook::update(std::vector<AlertRule> rules)
+void RuleRegistry::update(std::vector<AlertRule> rules)
 {
     decltype(m_byUid) byUid;
     Rules all;
     QByteArray versions;
     for (AlertRule &rule : rules) {
-        rule.interval = std::max(rule.interval, m_least);
+        rule.interval = std::max(rule.interval, m_minimum);
         const std::pair key(rule.orgId, rule.uid);
         versions += u"%1 %2 %3\n"_s.arg(rule.orgId.value).arg(rule.uid).arg(rule.version).toUtf8();
         const auto known = m_byUid.find(key);
         std::shared_ptr<TrackedRule> tracked = known == m_byUid.end() ? nullptr : known->second;
         if (!tracked || !isSameRule(tracked->rule()->rule, rule)) {
             const auto prepared = std::make_shared<const PreparedRule>(std::move(rule));
-            if (tracked && tracked->rule()->grid.shard == prepared->grid.shard)
+            if (tracked && tracked->rule()->schedule.shard == prepared->schedule.shard)
                 tracked->change(prepared);
             else
                 tracked = std::make_shared<TrackedRule>(prepared);
@@ -42,13 +42,13 @@ void AlertBook::update(std::vector<AlertRule> rules)
     m_rules = std::make_shared<const Rules>(std::move(all));
 }
 
-std::shared_ptr<TrackedRule> AlertBook::find(OrgId orgId, const QString &uid) const
+std::shared_ptr<TrackedRule> RuleRegistry::find(OrgId orgId, const QString &uid) const
 {
     const auto found = m_byUid.find({orgId, uid});
     return found == m_byUid.end() ? nullptr : found->second;
 }
 
-std::shared_ptr<const AlertBook::Rules> AlertBook::rules() const
+std::shared_ptr<const RuleRegistry::Rules> RuleRegistry::rules() const
 {
     const std::lock_guard lock(m_mutex);
     return m_rules;

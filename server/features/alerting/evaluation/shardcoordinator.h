@@ -1,58 +1,59 @@
 #pragma once
 
-#include "features/alerting/evaluation/alertbook.h"
 #include "features/alerting/evaluation/alertshards.h"
-#include "features/alerting/evaluation/blindsources.h"
 #include "features/alerting/evaluation/databasetime.h"
-#include "features/alerting/evaluation/evaluationgraph.h"
+#include "features/alerting/evaluation/evaluationcontext.h"
 #include "features/alerting/evaluation/evaluationmetrics.h"
+#include "features/alerting/evaluation/ruleregistry.h"
+#include "features/alerting/evaluation/unreachabledatasources.h"
 
 namespace mdash {
 
-/// What a node does every two seconds so that it knows the rules, and so that one node writes the state of each. One thread.
-class AlertKeeper
+/// Runs every two seconds to keep the node's rules current and to ensure that exactly one node writes the state of each. Use from one
+/// thread.
+class ShardCoordinator
 {
 public:
-    /// What the keeper brings up to date, for who evaluates.
-    struct Knowledge
+    /// The data that the coordinator keeps current for evaluation.
+    struct Caches
     {
-        EvaluationShare &share;
-        AlertBook &book;
+        EvaluationSharedState &shared;
+        RuleRegistry &ruleRegistry;
         AlertShards &shards;
         DatabaseTime &time;
         EvaluationMetrics &metrics;
     };
-    using SettleSoon = std::function<void(std::shared_ptr<TrackedRule>)>;
+    using SchedulePersist = std::function<void(std::shared_ptr<TrackedRule>)>;
 
-    /// @p settleSoon is told of rules that may have something to record.
-    AlertKeeper(Knowledge knowledge, const BootClock &clock, SettleSoon settleSoon);
+    /// @p schedulePersist is called for rules that may have results to record.
+    ShardCoordinator(Caches caches, const BootClock &clock, SchedulePersist schedulePersist);
 
-    /// @p mayHold: the node is ready and evaluates.
-    Result<void> run(EvaluationGraph &graph, bool mayHold);
-    /// Rules may look different although none was changed, as after a folder got another name. Any thread.
-    void readRulesAnew() { m_areRulesOld = true; }
+    /// @p mayHold is true if the node is ready and evaluates rules.
+    Result<void> run(EvaluationContext &context, bool mayHold);
+    /// Reloads the rules although none was changed, for example after a folder was renamed. Callable from any thread.
+    void reloadRules() { m_areRulesStale = true; }
 
 private:
-    Result<void> followRules(EvaluationGraph &graph, const AlertClusterLook &look);
-    /// Reads how things stand with the rules of new shards; forgets it of those that went.
-    Result<void> followShards(EvaluationGraph &graph, const AlertClusterLook &look);
-    Result<void> hold(EvaluationGraph &graph, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state,
-                      qint64 evaluatedTo);
-    /// Ends what was the case with rules that were deleted.
-    Result<void> endDeleted(EvaluationGraph &graph, qint64 now);
-    Result<void> endDeleted(EvaluationGraph &graph, AlertRuleState state, qint64 now);
-    /// Compares what other nodes wrote with what this one found at the same instants.
-    Result<void> compare(EvaluationGraph &graph, qint64 now);
-    [[nodiscard]] qint64 recordedTo(const AlertClusterLook &look) const;
+    Result<void> syncRules(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
+    /// Loads the rule states of newly acquired shards and drops those of lost shards.
+    Result<void> syncShards(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
+    Result<void> acquire(EvaluationContext &context, const std::shared_ptr<TrackedRule> &rule, std::optional<AlertRuleState> state,
+                         TimePoint evaluatedTo);
+    /// Resolves the alerts of deleted rules.
+    Result<void> resolveDeleted(EvaluationContext &context, TimePoint now);
+    Result<void> resolveDeleted(EvaluationContext &context, AlertRuleState state, TimePoint now);
+    /// Compares the states that other nodes wrote with this node's results for the same evaluation times.
+    Result<void> compare(EvaluationContext &context, TimePoint now);
+    [[nodiscard]] TimePoint recordedTo(const AlertClusterSnapshot &snapshot) const;
 
-    Knowledge m_knowledge;
+    Caches m_caches;
     const BootClock &m_clock;
-    const SettleSoon m_settleSoon;
-    BlindSources m_blind{m_knowledge.share, m_knowledge.book, m_knowledge.shards};
-    std::atomic<bool> m_areRulesOld{true};
+    const SchedulePersist m_schedulePersist;
+    UnreachableDataSources m_unreachable{m_caches.shared, m_caches.ruleRegistry, m_caches.shards};
+    std::atomic<bool> m_areRulesStale{true};
     qint64 m_rulesChange = 0, m_configChange = 0;
-    Millis m_lookedForDeletedAt{0};
-    qint64 m_comparedTo = 0;
+    Millis m_deletedCheckedAt{0};
+    TimePoint m_comparedTo{};
 };
 
 } // namespace mdash

@@ -6,13 +6,13 @@
 namespace mdash {
 
 /// Reads which node writes the states of which rules.
-class ShardHolders
+class ShardOwners
 {
 public:
-    explicit ShardHolders(Database &database) : m_database(database) {}
+    explicit ShardOwners(Database &database) : m_database(database) {}
 
-    /// Everything but the mode.
-    [[nodiscard]] Result<AlertShardsAnswer> all();
+    /// Fills every field except the mode.
+    [[nodiscard]] Result<AlertShardsResponse> all();
 
 private:
     Database &m_database;

@@ -11,9 +11,9 @@ void ShardsRoutes::declare(Router &router)
 
 Result<Response> ShardsRoutes::shards(const Request &, const Principal &)
 {
-    return m_holders.all().map([this](AlertShardsAnswer answer) {
-        answer.mode = m_mode;
-        return Response::json(jsonBody([&](JsonWriter &json) { writeJson(json, answer); }));
+    return m_owners.all().map([this](AlertShardsResponse result) {
+        result.mode = m_mode;
+        return Response::json(jsonBody([&](JsonWriter &json) { writeJson(json, result); }));
     });
 }
 

@@ -1,21 +1,21 @@
 #pragma once
 
-#include "features/alerting/evaluation/shardholders.h"
+#include "features/alerting/evaluation/shardowners.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// /api/alerting/shards: which node evaluates what.
+/// /api/alerting/shards: which node owns which shard.
 class ShardsRoutes
 {
 public:
-    ShardsRoutes(ShardHolders &holders, QString mode) : m_holders(holders), m_mode(std::move(mode)) {}
+    ShardsRoutes(ShardOwners &owners, QString mode) : m_owners(owners), m_mode(std::move(mode)) {}
     void declare(Router &router);
 
 private:
     [[nodiscard]] Result<Response> shards(const Request &request, const Principal &caller);
 
-    ShardHolders &m_holders;
+    ShardOwners &m_owners;
     const QString m_mode;
 };
 

@@ -1,15 +1,15 @@
 #pragma once
 
-#include "features/datasources/datasourceregistry.h"
+#include "features/datasources/datasources/datasourceregistry.h"
 
 #include <map>
 #include <mutex>
 
 namespace mdash {
 
-/// Settings of the data sources that rules ask, so that an evaluation needs no database. One per node; thread-safe. The event "datasource"
-/// makes it forget.
-class KnownSources
+/// Caches the settings of the data sources that rules query, so that an evaluation needs no database access. One per node; thread-safe. The
+/// event "datasource" invalidates the cache.
+class SourceSettingsCache
 {
 public:
     using Settings = DataSourceRegistry::Settings;
@@ -36,11 +36,11 @@ private:
     std::map<std::pair<OrgId, std::string>, Settings> m_sources;
 };
 
-/// A registry that asks another one only for what is not known yet.
-class RememberingRegistry final : public DataSourceRegistry
+/// A registry that queries another one only on a cache miss.
+class CachingRegistry final : public DataSourceRegistry
 {
 public:
-    RememberingRegistry(DataSourceRegistry &inner, KnownSources &known) : m_inner(inner), m_known(known) {}
+    CachingRegistry(DataSourceRegistry &inner, SourceSettingsCache &known) : m_inner(inner), m_known(known) {}
 
     Result<Settings> find(OrgId orgId, const DataSourceRef &ref) override
     {
@@ -54,7 +54,7 @@ public:
 
 private:
     DataSourceRegistry &m_inner;
-    KnownSources &m_known;
+    SourceSettingsCache &m_known;
 };
 
 } // namespace mdash

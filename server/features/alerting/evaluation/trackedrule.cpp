@@ -4,6 +4,8 @@
 
 #include <QLoggingCategory>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 Q_LOGGING_CATEGORY(lcEvaluation, "mdash.evaluation")
@@ -21,8 +23,8 @@ NormalInstances normalOf(const AlertInstances &instances)
     return normal;
 }
 
-/// All that decides which instances a rule has, and when they fire.
-std::string meaningOf(const PreparedRule &prepared)
+/// Everything that determines which instances a rule has and when they fire.
+std::string semanticsOf(const PreparedRule &prepared)
 {
     AlertRule rule = prepared.rule;
     rule.annotations = prepared.labelsFor({}, {});
@@ -41,19 +43,19 @@ PreparedRulePtr TrackedRule::rule() const
 void TrackedRule::change(PreparedRulePtr rule)
 {
     const std::lock_guard lock(m_mutex);
-    if (meaningOf(*rule) != meaningOf(*m_rule))
-        m_meansSameSince = rule->rule.version;
+    if (semanticsOf(*rule) != semanticsOf(*m_rule))
+        m_sameSemanticsSince = rule->rule.version;
     m_rule = std::move(rule);
     m_results.clear();
-    m_begunTick = 0;
+    m_startedTick = TimePoint();
 }
 
-TrackedRule::Begin TrackedRule::begin(qint64 tick)
+TrackedRule::Begin TrackedRule::begin(TimePoint tick)
 {
     const std::lock_guard lock(m_mutex);
-    if (tick <= m_begunTick || m_rule->rule.isPaused)
+    if (tick <= m_startedTick || m_rule->rule.isPaused)
         return Begin::Done;
-    m_begunTick = tick;
+    m_startedTick = tick;
     return std::exchange(m_isRunning, true) ? Begin::Busy : Begin::Now;
 }
 
@@ -71,70 +73,69 @@ void TrackedRule::drop()
     m_isRunning = false;
 }
 
-void TrackedRule::hold(std::optional<AlertRuleState> state, qint64 evaluatedTo)
+void TrackedRule::acquire(std::optional<AlertRuleState> state, TimePoint evaluatedTo)
 {
-    Held held;
+    OwnedState ownedState;
     if (state)
-        held.state = std::move(*state);
-    const qint64 appliedTo = std::max(held.state.lastTick, evaluatedTo);
-    for (AlertInstance &one : held.state.instances) {
-        one.lastTick = std::max(one.lastTick, appliedTo); // quiet evaluations wrote nothing
+        ownedState.state = std::move(*state);
+    const TimePoint appliedTo = std::max(ownedState.state.lastTick, evaluatedTo);
+    for (AlertInstance &one : ownedState.state.instances) {
+        one.lastTick = std::max(one.lastTick, appliedTo); // evaluations without a change wrote nothing
         if (one.state != AlertState::Normal)
-            held.instances.emplace(one.labelsHash, std::move(one));
+            ownedState.instances.emplace(one.labelsHash, std::move(one));
     }
-    for (const Labels &labels : held.state.normal.labels) {
+    for (const Labels &labels : ownedState.state.normal.labels) {
         AlertInstance one;
-        one.orgId = held.state.orgId;
-        one.ruleUid = held.state.ruleUid;
+        one.orgId = ownedState.state.orgId;
+        one.ruleUid = ownedState.state.ruleUid;
         one.labelsHash = labelsHashOf(labels);
         one.labels = labels;
         one.since = one.lastTick = appliedTo;
-        held.instances.emplace(one.labelsHash, std::move(one));
+        ownedState.instances.emplace(one.labelsHash, std::move(one));
     }
-    held.state.instances.clear();
-    const std::lock_guard lock(m_settling);
-    m_held = std::move(held);
+    ownedState.state.instances.clear();
+    const std::lock_guard lock(m_persistMutex);
+    m_ownedState = std::move(ownedState);
     m_appliedTo = appliedTo;
     m_isHeld = true;
 }
 
 bool TrackedRule::release()
 {
-    const std::unique_lock lock(m_settling, std::try_to_lock);
+    const std::unique_lock lock(m_persistMutex, std::try_to_lock);
     if (!lock)
         return false;
-    m_held.reset();
+    m_ownedState.reset();
     m_isHeld = false;
     return true;
 }
 
-qint64 TrackedRule::recordedTo() const
+TimePoint TrackedRule::recordedTo() const
 {
     const PreparedRulePtr known = rule();
     if (known->rule.isPaused)
-        return std::numeric_limits<qint64>::max();
-    return m_isHeld ? known->grid.newest(m_appliedTo) + known->grid.interval - 1 : 0;
+        return TimePoint::max();
+    return m_isHeld ? known->schedule.newest(m_appliedTo) + known->schedule.interval - Millis(1) : TimePoint();
 }
 
-void TrackedRule::forget(qint64 now, qint64 evaluatedTo)
+void TrackedRule::forget(TimePoint now, TimePoint evaluatedTo)
 {
-    constexpr qint64 comparedFor = 30'000; // with what the holder wrote
+    constexpr Millis comparedFor{30'000}; // how long results are compared with what the owner wrote
     const std::lock_guard lock(m_mutex);
-    while (!m_results.empty() &&
-           (m_results.front().tick < now - resultsKeptFor.count() || m_results.front().tick < evaluatedTo - comparedFor))
+    while (!m_results.empty() && (m_results.front().tick < now - resultsRetention || m_results.front().tick < evaluatedTo - comparedFor))
         m_results.pop_front();
 }
 
-std::optional<bool> TrackedRule::agrees(qint64 tick, const std::string &labelsHash, AlertState written) const
+std::optional<bool> TrackedRule::isConsistent(TimePoint tick, const std::string &labelsHash, AlertState written) const
 {
     const std::lock_guard lock(m_mutex);
     const auto result = std::ranges::find(m_results, tick, &AlertOutcome::tick);
-    if (result == m_results.end() || result->trouble)
+    if (result == m_results.end() || result->error)
         return std::nullopt;
     const auto series = std::ranges::find(result->series, labelsHash, &AlertOutcome::Series::labelsHash);
     if (series != result->series.end() && series->isRecovered)
-        return std::nullopt; // depends on what was the case before
-    const bool fires = series != result->series.end() && series->verdict == AlertOutcome::Verdict::Alerting;
+        return std::nullopt; // depends on the previous state
+    const bool fires = series != result->series.end() && series->condition == AlertOutcome::Condition::Alerting;
     if (written == AlertState::Pending || written == AlertState::Alerting)
         return fires;
     return written == AlertState::Normal || written == AlertState::Recovering ? std::optional(!fires) : std::nullopt;
@@ -153,9 +154,9 @@ std::optional<AlertOutcome> TrackedRule::takeResult()
 std::optional<AlertOutcome> TrackedRule::takeDueResult(const AlertRule &rule)
 {
     while (auto outcome = takeResult()) {
-        if (outcome->tick <= m_appliedTo)
+        if (outcome->tick <= m_appliedTo.load())
             continue;
-        if (outcome->tick >= m_held->retryAt || rule.version != m_held->failedVersion)
+        if (outcome->tick >= m_ownedState->retryAt || rule.version != m_ownedState->failedVersion)
             return outcome;
         m_appliedTo = outcome->tick; // the other rules of the shard must not wait for this one
     }
@@ -174,107 +175,108 @@ void TrackedRule::setWritten(std::shared_ptr<const WrittenSeries> written)
     m_written = std::move(written);
 }
 
-bool TrackedRule::isWorthRecording(const Writing &writing, const AlertProgress &progress, qint64 tick) const
+bool TrackedRule::shouldRecord(const WriteContext &writeContext, const AlertStateUpdate &update, TimePoint tick) const
 {
-    const AlertRuleState &state = m_held->state;
-    if (state.version == 0 || !progress.transitions.empty() || progress.health != state.health ||
-        state.ruleVersion != writing.rule->rule.version || m_held->failures > 0)
+    const AlertRuleState &state = m_ownedState->state;
+    if (state.version == 0 || !update.transitions.empty() || update.health != state.health ||
+        state.ruleVersion != writeContext.rule->rule.version || m_ownedState->failures > 0)
         return true;
     const auto isActive = [](const auto &entry) { return entry.second.state != AlertState::Normal; };
-    if (writing.config.version > state.configVersion && std::ranges::any_of(progress.instances, isActive))
+    if (writeContext.config.version > state.configVersion && std::ranges::any_of(update.instances, isActive))
         return true;
-    const bool hasNews = m_held->hasNews || progress.hasOtherNormal || !progress.changed.empty() || progress.error != state.lastError ||
-                         progress.errorReason != state.errorReason;
-    return hasNews && tick - state.lastTick >= valuesWrittenEvery.count();
+    const bool hasChanges = m_ownedState->hasChanges || update.hasOtherNormal || !update.changed.empty() ||
+                            update.error != state.lastError || update.errorReason != state.errorReason;
+    return hasChanges && tick - state.lastTick >= valueWriteInterval;
 }
 
-/// False if the node is fenced.
-Result<bool> TrackedRule::apply(const Writing &writing, AlertProgress progress, qint64 tick)
+/// Returns false if the node is fenced.
+Result<bool> TrackedRule::apply(const WriteContext &writeContext, AlertStateUpdate update, TimePoint tick)
 {
-    Held &held = *m_held;
-    const AlertRule &rule = writing.rule->rule;
-    const bool isRecorded = isWorthRecording(writing, progress, tick);
-    held.unwritten.insert(progress.changed.begin(), progress.changed.end());
-    held.hasNews = held.hasNews || progress.hasOtherNormal || !progress.changed.empty();
+    OwnedState &ownedState = *m_ownedState;
+    const AlertRule &rule = writeContext.rule->rule;
+    const bool isRecorded = shouldRecord(writeContext, update, tick);
+    ownedState.unwritten.insert(update.changed.begin(), update.changed.end());
+    ownedState.hasChanges = ownedState.hasChanges || update.hasOtherNormal || !update.changed.empty();
     if (isRecorded) {
         AlertRecord record{rule.orgId,
                            rule.uid,
                            rule.version,
                            tick,
-                           held.state.version,
-                           progress.health,
-                           progress.error,
-                           normalOf(progress.instances),
+                           ownedState.state.version,
+                           update.health,
+                           update.error,
+                           normalOf(update.instances),
                            {},
-                           std::move(progress.transitions),
-                           held.state.version > 0 &&
-                               (writing.config.version > held.state.configVersion || rule.version != held.state.ruleVersion),
-                           writing.rule->settings.routes,
-                           writing.rule->settings.missingEvaluations == 1,
-                           progress.errorReason};
-        for (const std::string &hash : held.unwritten) {
-            if (const auto one = progress.instances.find(hash); one != progress.instances.end())
+                           std::move(update.transitions),
+                           ownedState.state.version > 0 && (writeContext.config.version > ownedState.state.configVersion ||
+                                                            rule.version != ownedState.state.ruleVersion),
+                           writeContext.rule->settings.routes,
+                           writeContext.rule->settings.missingEvaluations == 1,
+                           update.errorReason};
+        for (const std::string &hash : ownedState.unwritten) {
+            if (const auto one = update.instances.find(hash); one != update.instances.end())
                 record.instances.push_back(&one->second);
         }
-        const auto written = writing.recorder.record(writing.hold, record, writing.config);
+        const auto written = writeContext.recorder.record(writeContext.lease, record, writeContext.config);
         if (!written || !*written)
             return written;
-        held.unwritten.clear();
-        held.hasNews = false;
-        held.refusals = held.failures = 0;
-        held.state = {record.orgId,
-                      record.ruleUid,
-                      record.version + 1,
-                      writing.hold.epoch,
-                      tick,
-                      record.ruleVersion,
-                      writing.config.version,
-                      std::move(record.health),
-                      std::move(record.error),
-                      {},
-                      {},
-                      std::move(record.errorReason)};
+        ownedState.unwritten.clear();
+        ownedState.hasChanges = false;
+        ownedState.rejections = ownedState.failures = 0;
+        ownedState.state = {record.orgId,
+                            record.ruleUid,
+                            record.version + 1,
+                            writeContext.lease.epoch,
+                            tick,
+                            record.ruleVersion,
+                            writeContext.config.version,
+                            std::move(record.health),
+                            std::move(record.error),
+                            {},
+                            {},
+                            std::move(record.errorReason)};
     }
-    held.instances = std::move(progress.instances);
+    ownedState.instances = std::move(update.instances);
     m_appliedTo = tick;
     return true;
 }
 
-TrackedRule::Settled TrackedRule::ended(const Result<bool> &applied)
+TrackedRule::PersistResult TrackedRule::ended(const Result<bool> &applied)
 {
     if (!applied)
-        return Settled::Later;
+        return PersistResult::RetryLater;
     if (*applied)
-        return Settled::Done;
-    m_held.reset();
+        return PersistResult::Done;
+    m_ownedState.reset();
     m_isHeld = false;
-    return Settled::Fenced;
+    return PersistResult::Fenced;
 }
 
 /// A statement that always times out also looks like an unavailable database, so that counts as the rule's failure if other writes succeed.
-TrackedRule::Settled TrackedRule::ended(const Writing &writing, const Result<bool> &applied, qint64 tick)
+TrackedRule::PersistResult TrackedRule::ended(const WriteContext &writeContext, const Result<bool> &applied, TimePoint tick)
 {
-    constexpr int mostRefusals = 3;
+    constexpr int maxRejections = 3;
     if (applied)
         return ended(applied);
     if (applied.error().code == ErrorCode::Unavailable) {
-        const AlertRule &rule = writing.rule->rule;
-        m_held->refusals = writing.recorder.isWritable(rule.orgId, rule.uid) ? m_held->refusals + 1 : 0;
-        if (m_held->refusals < mostRefusals)
-            return Settled::Later;
+        const AlertRule &rule = writeContext.rule->rule;
+        m_ownedState->rejections = writeContext.recorder.isWritable(rule.orgId, rule.uid) ? m_ownedState->rejections + 1 : 0;
+        if (m_ownedState->rejections < maxRejections)
+            return PersistResult::RetryLater;
     }
-    return backOff(*writing.rule, writing.hold, writing.recorder, applied.error(), tick);
+    return backOff(*writeContext.rule, writeContext.lease, writeContext.recorder, applied.error(), tick);
 }
 
-TrackedRule::Settled TrackedRule::backOff(const PreparedRule &prepared, const ShardHold &hold, AlertRecorder &recorder, const Error &error,
-                                          qint64 tick)
+TrackedRule::PersistResult TrackedRule::backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder,
+                                                const Error &error, TimePoint tick)
 {
-    constexpr int mostDoublings = 5;
+    constexpr int maxDoublings = 5;
     const AlertRule &rule = prepared.rule;
-    AlertRuleState &state = m_held->state;
-    const std::string text = "The state of the rule cannot be stored: " + error.detail.toStdString();
-    const AlertRecord record{rule.orgId, rule.uid, state.ruleVersion, tick, state.version, "error", text, normalOf(m_held->instances)};
-    const auto written = recorder.recordHealth(hold, record, state.configVersion);
+    AlertRuleState &state = m_ownedState->state;
+    const std::string text = userText("evaluation.stateNotStored", u"Failed to store the rule's state: %1"_s, error.detail).toStdString();
+    const AlertRecord record{
+        rule.orgId, rule.uid, state.ruleVersion, tick, state.version, "error", text, normalOf(m_ownedState->instances)};
+    const auto written = recorder.recordHealth(lease, record, state.configVersion);
     if (written ? !*written : written.error().code == ErrorCode::Unavailable)
         return ended(written);
     if (written) {
@@ -284,46 +286,47 @@ TrackedRule::Settled TrackedRule::backOff(const PreparedRule &prepared, const Sh
         state.lastError = text;
         state.errorReason.clear();
     }
-    const qint64 pause = std::min<qint64>(longestBackoff.count(), prepared.grid.interval << std::min(m_held->failures++, mostDoublings));
-    m_held->retryAt = tick + pause;
-    m_held->failedVersion = rule.version;
+    const Millis pause = std::min(maxBackoff, prepared.schedule.interval * (1 << std::min(m_ownedState->failures++, maxDoublings)));
+    m_ownedState->retryAt = tick + pause;
+    m_ownedState->failedVersion = rule.version;
     m_appliedTo = tick;
-    qCCritical(lcEvaluation).noquote() << "the state of an alert rule cannot be stored"
-                                       << "org" << rule.orgId.value << "rule" << rule.uid << "retry_seconds" << pause / 1'000 << "reason"
-                                       << error.detail;
-    return Settled::Failed;
+    qCCritical(lcEvaluation).noquote() << "failed to store alert rule state"
+                                       << "org" << rule.orgId.value << "rule" << rule.uid << "retry_seconds" << pause.count() / 1'000
+                                       << "reason" << error.detail;
+    return PersistResult::Failed;
 }
 
-TrackedRule::Settled TrackedRule::reject(const ShardHold &hold, AlertRecorder &recorder, const Error &error)
+TrackedRule::PersistResult TrackedRule::reject(const ShardLease &lease, AlertRecorder &recorder, const Error &error)
 {
-    const std::lock_guard lock(m_settling);
+    const std::lock_guard lock(m_persistMutex);
     const PreparedRulePtr known = rule();
-    const auto outcome = m_held && hold.epoch != 0 ? takeDueResult(known->rule) : std::nullopt;
-    return outcome ? backOff(*known, hold, recorder, error, outcome->tick) : Settled::Done;
+    const auto outcome = m_ownedState && lease.epoch != 0 ? takeDueResult(known->rule) : std::nullopt;
+    return outcome ? backOff(*known, lease, recorder, error, outcome->tick) : PersistResult::Done;
 }
 
-TrackedRule::Settled TrackedRule::settle(const ShardHold &hold, AlertRecorder &recorder, const NotificationConfig &config, qint64 now)
+TrackedRule::PersistResult TrackedRule::persistResults(const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config,
+                                                       TimePoint now)
 {
-    const std::lock_guard lock(m_settling);
-    const Writing writing{rule(), hold, recorder, config};
-    if (!m_held || hold.epoch == 0)
-        return Settled::Done;
-    if (writing.rule->rule.isPaused) {
-        AlertProgress progress = endAll(m_held->instances, now, "Paused");
-        return progress.transitions.empty() ? Settled::Done : ended(writing, apply(writing, std::move(progress), now), now);
+    const std::lock_guard lock(m_persistMutex);
+    const WriteContext writeContext{rule(), lease, recorder, config};
+    if (!m_ownedState || lease.epoch == 0)
+        return PersistResult::Done;
+    if (writeContext.rule->rule.isPaused) {
+        AlertStateUpdate update = resolveAll(m_ownedState->instances, now, "Paused");
+        return update.transitions.empty() ? PersistResult::Done : ended(writeContext, apply(writeContext, std::move(update), now), now);
     }
-    const auto isChanged = [&] { return m_held->state.version > 0 && m_held->state.ruleVersion < m_meansSameSince; };
-    while (auto outcome = takeDueResult(writing.rule->rule)) {
+    const auto isChanged = [&] { return m_ownedState->state.version > 0 && m_ownedState->state.ruleVersion < m_sameSemanticsSince; };
+    while (auto outcome = takeDueResult(writeContext.rule->rule)) {
         const auto go = isChanged() ? advanceChanged : advance;
-        const auto applied = apply(writing, go(*writing.rule, m_held->instances, *outcome), outcome->tick);
-        if (const Settled settled = ended(writing, applied, outcome->tick); settled != Settled::Done) {
+        const auto applied = apply(writeContext, go(*writeContext.rule, m_ownedState->instances, *outcome), outcome->tick);
+        if (const PersistResult persistResult = ended(writeContext, applied, outcome->tick); persistResult != PersistResult::Done) {
             const std::lock_guard results(m_mutex);
-            if (writing.rule == m_rule && settled != Settled::Failed)
+            if (writeContext.rule == m_rule && persistResult != PersistResult::Failed)
                 m_results.push_front(std::move(*outcome));
-            return settled;
+            return persistResult;
         }
     }
-    return Settled::Done;
+    return PersistResult::Done;
 }
 
 } // namespace mdash

@@ -10,100 +10,103 @@ namespace mdash {
 
 struct WrittenSeries;
 
-/// One rule on this node: its newest results and, while the node holds its shard, how things stand. Thread-safe.
+/// One rule on this node: its latest results and, while the node owns its shard, its state. Thread-safe.
 class TrackedRule
 {
 public:
-    static constexpr Millis resultsKeptFor{300'000}; // by a node that does not record, or cannot
-    static constexpr Millis longestBackoff{300'000};
-    static constexpr Millis valuesWrittenEvery{60'000};
+    static constexpr Millis resultsRetention{300'000}; // on a node that does not or cannot record
+    static constexpr Millis maxBackoff{300'000};
+    static constexpr Millis valueWriteInterval{60'000};
 
-    explicit TrackedRule(PreparedRulePtr rule) : m_rule(std::move(rule)), m_meansSameSince(m_rule->rule.version) {}
+    explicit TrackedRule(PreparedRulePtr rule) : m_rule(std::move(rule)), m_sameSemanticsSince(m_rule->rule.version) {}
 
     [[nodiscard]] PreparedRulePtr rule() const;
-    /// The rule was changed, but for its shard: what the older one gave does not count any more.
+    /// Call when the rule was changed but stays in its shard. Results of the older version are discarded.
     void change(PreparedRulePtr rule);
 
-    /// True if the rule is to be evaluated for @p tick now; then call add() or drop(). False if it was, or while an evaluation runs;
-    /// the latter counts as missed.
+    /// Now means that the rule must be evaluated for the tick; then call add() or drop(). Done means that it already was. Busy means that
+    /// an evaluation is still running, and counts as a missed evaluation.
     enum class Begin { Now, Done, Busy };
-    [[nodiscard]] Begin begin(qint64 tick);
+    [[nodiscard]] Begin begin(TimePoint tick);
     void add(const PreparedRulePtr &rule, AlertOutcome outcome);
     void drop();
-    /// How long the newest evaluation waited for its data, ms; negative before the first one.
-    [[nodiscard]] qint64 tookMs() const { return m_tookMs; }
-    void setTook(Millis took) { m_tookMs = took.count(); }
+    /// How long the latest evaluation waited for its data, in ms. Negative before the first evaluation.
+    [[nodiscard]] qint64 durationMs() const { return m_durationMs; }
+    void setDuration(Millis duration) { m_durationMs = duration.count(); }
 
-    // While this node holds the shard:
+    // While this node owns the shard:
     [[nodiscard]] bool isHeld() const { return m_isHeld; }
-    /// @p state is what the database has, null if nothing; the rule is recorded up to @p evaluatedTo.
-    void hold(std::optional<AlertRuleState> state, qint64 evaluatedTo);
-    /// False while something is recorded: try again.
+    /// @p state is the stored state, or nullopt if there is none. The rule is recorded up to @p evaluatedTo.
+    void acquire(std::optional<AlertRuleState> state, TimePoint evaluatedTo);
+    /// Returns false while a write is in progress; try again later.
     bool release();
 
-    enum class Settled {
+    enum class PersistResult {
         Done, // nothing is left to record
-        Fenced, // what this node knew is old; hold() it anew
-        Later, // the database does not answer
+        Fenced, // this node's state was stale; acquire() it again
+        RetryLater, // the database is unavailable
         Failed, // the state cannot be stored: the rule shows that error, and its results are dropped until the next attempt
     };
-    /// Applies the results that came, in their order, and records what they change.
-    [[nodiscard]] Settled settle(const ShardHold &hold, AlertRecorder &recorder, const NotificationConfig &config, qint64 now);
-    /// In place of settle(), when what it needs cannot be read for the lasting reason @p error.
-    [[nodiscard]] Settled reject(const ShardHold &hold, AlertRecorder &recorder, const Error &error);
-    /// No result up to here is missing in what was recorded.
-    [[nodiscard]] qint64 recordedTo() const;
-    /// Whether the kept result of @p tick fits what the holder has written of an instance; nullopt if this node cannot tell.
-    [[nodiscard]] std::optional<bool> agrees(qint64 tick, const std::string &labelsHash, AlertState written) const;
-    /// Forgets results that nobody will need: the shard's holder has recorded up to @p evaluatedTo.
-    void forget(qint64 now, qint64 evaluatedTo);
+    /// Applies the buffered results in order and records the changes.
+    [[nodiscard]] PersistResult persistResults(const ShardLease &lease, AlertRecorder &recorder, const NotificationConfig &config,
+                                               TimePoint now);
+    /// Call instead of persistResults() if its inputs cannot be read because of the permanent error @p error.
+    [[nodiscard]] PersistResult reject(const ShardLease &lease, AlertRecorder &recorder, const Error &error);
+    /// All results up to this time have been recorded.
+    [[nodiscard]] TimePoint recordedTo() const;
+    /// Whether the buffered result of @p tick matches the state that the owner wrote for an instance. Nullopt if this node cannot determine
+    /// that.
+    [[nodiscard]] std::optional<bool> isConsistent(TimePoint tick, const std::string &labelsHash, AlertState written) const;
+    /// Drops results that are no longer needed. The shard's owner has recorded up to @p evaluatedTo.
+    void forget(TimePoint now, TimePoint evaluatedTo);
 
-    /// What a recording rule last wrote; null before its first write on this node.
+    /// The series that a recording rule last wrote. Null before its first write on this node.
     [[nodiscard]] std::shared_ptr<const WrittenSeries> written() const;
     void setWritten(std::shared_ptr<const WrittenSeries> written);
 
 private:
-    struct Held
+    struct OwnedState
     {
-        AlertRuleState state; // as in the database, without its instances
+        AlertRuleState state; // as stored, without its instances
         AlertInstances instances;
-        std::set<std::string> unwritten; // hashes of instances
-        bool hasNews = false; // that may wait: values, texts, Normal instances
-        int refusals = 0; // in a row, reported as an unavailable database although it accepted another write
-        int failures = 0; // in a row
-        qint64 retryAt = 0; // results of earlier ticks are dropped, unless the rule changes
-        int failedVersion = 0; // of the rule
+        std::set<std::string> unwritten; // instance hashes
+        bool hasChanges = false; // changes whose write can be deferred: values, texts, Normal instances
+        int rejections = 0; // consecutive "unavailable" errors although the database accepted another write
+        int failures = 0; // consecutive failures
+        TimePoint retryAt{}; // results of earlier ticks are dropped, unless the rule changes
+        int failedVersion = 0; // the rule version that failed
     };
-    /// What one settle() needs.
-    struct Writing
+    /// The inputs of one persistResults() call.
+    struct WriteContext
     {
         PreparedRulePtr rule;
-        const ShardHold &hold;
+        const ShardLease &lease;
         AlertRecorder &recorder;
         const NotificationConfig &config;
     };
     [[nodiscard]] std::optional<AlertOutcome> takeResult();
-    [[nodiscard]] bool isWorthRecording(const Writing &writing, const AlertProgress &progress, qint64 tick) const;
-    Result<bool> apply(const Writing &writing, AlertProgress progress, qint64 tick);
-    /// The next result that is neither recorded nor falls into a backoff.
+    [[nodiscard]] bool shouldRecord(const WriteContext &writeContext, const AlertStateUpdate &update, TimePoint tick) const;
+    Result<bool> apply(const WriteContext &writeContext, AlertStateUpdate update, TimePoint tick);
+    /// The next result that is not recorded yet and does not fall within a backoff.
     [[nodiscard]] std::optional<AlertOutcome> takeDueResult(const AlertRule &rule);
-    Settled ended(const Result<bool> &applied);
-    Settled ended(const Writing &writing, const Result<bool> &applied, qint64 tick);
-    Settled backOff(const PreparedRule &prepared, const ShardHold &hold, AlertRecorder &recorder, const Error &error, qint64 tick);
+    PersistResult ended(const Result<bool> &applied);
+    PersistResult ended(const WriteContext &writeContext, const Result<bool> &applied, TimePoint tick);
+    PersistResult backOff(const PreparedRule &prepared, const ShardLease &lease, AlertRecorder &recorder, const Error &error,
+                          TimePoint tick);
 
-    mutable std::mutex m_mutex; // guards the next five; held for moments only
+    mutable std::mutex m_mutex; // guards the next five members; held only briefly
     PreparedRulePtr m_rule;
-    qint64 m_begunTick = 0;
+    TimePoint m_startedTick{};
     bool m_isRunning = false;
-    std::deque<AlertOutcome> m_results; // not recorded by this node, oldest first
+    std::deque<AlertOutcome> m_results; // not yet recorded by this node, oldest first
     std::shared_ptr<const WrittenSeries> m_written;
 
-    std::mutex m_settling; // guards m_held; held while the database is asked
-    std::optional<Held> m_held;
+    std::mutex m_persistMutex; // guards m_ownedState; held during database calls
+    std::optional<OwnedState> m_ownedState;
     std::atomic<bool> m_isHeld{false};
-    std::atomic<qint64> m_appliedTo{0};
-    std::atomic<qint64> m_tookMs{-1};
-    std::atomic<int> m_meansSameSince; // version since which only texts and receivers were edited: timers go on
+    std::atomic<TimePoint> m_appliedTo{TimePoint()};
+    std::atomic<qint64> m_durationMs{-1};
+    std::atomic<int> m_sameSemanticsSince; // since this version only texts and receivers were edited, so timers continue
 };
 
 } // namespace mdash

@@ -1,5 +1,6 @@
-#include "features/alerting/evaluation/blindsources.h"
+#include "features/alerting/evaluation/unreachabledatasources.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
 
 #include <QDateTime>
@@ -10,7 +11,7 @@ namespace mdash {
 
 namespace {
 
-constexpr int sourcesShard = 0; // whose holder writes the alerts of sources
+constexpr int sourcesShard = 0; // its owner writes the data source alerts
 
 const DataQuery *queryAtSource(const PreparedRule &rule, const std::string &sourceUid)
 {
@@ -18,24 +19,25 @@ const DataQuery *queryAtSource(const PreparedRule &rule, const std::string &sour
     return found == rule.queries.end() ? nullptr : &found->query;
 }
 
-QString blindSentence(const QString &name, const SourceReach &reach, qint64 since, std::size_t nodes, std::size_t rules)
+QString unreachableMessage(const QString &name, const SourceConnectivity &connectivity, TimePoint since, std::size_t nodes,
+                           std::size_t rules)
 {
-    const QString whom = nodes > 1 ? u" %1 of %2 nodes"_s.arg(reach.failing.size()).arg(nodes) : QString();
-    return u"%1 has not answered%2 since %3 UTC, %4 blind%5"_s.arg(
-        name, whom, QDateTime::fromMSecsSinceEpoch(since, Qt::UTC).toString(u"HH:mm"),
-        rules == 1 ? u"1 rule is"_s : u"%1 rules are"_s.arg(rules),
-        reach.answered.empty() ? QString() : u" there and left to the nodes that reach it"_s);
+    const QString whom = nodes > 1 ? u" from %1 of %2 nodes"_s.arg(connectivity.failing.size()).arg(nodes) : QString();
+    return u"Data source %1 is unreachable%2 since %3 UTC; %4 %5"_s.arg(
+        name, whom, QDateTime::fromMSecsSinceEpoch(epochMillisOf(since), Qt::UTC).toString(u"HH:mm"),
+        rules == 1 ? u"1 rule"_s : u"%1 rules"_s.arg(rules),
+        connectivity.responded.empty() ? u"cannot be evaluated"_s : u"can be evaluated only by the other nodes"_s);
 }
 
-/// The labels that the errors of all @p rules would share, and one route to each contact point that would hear of any.
-std::pair<Labels, OwnRoutes> inPlaceOfErrors(const std::vector<PreparedRulePtr> &rules, const std::string &sourceUid,
-                                             const NotificationConfig &config)
+/// The labels that the error alerts of all @p rules would share, and one route to each contact point that any of them would notify.
+std::pair<Labels, OwnRoutes> replaceErrors(const std::vector<PreparedRulePtr> &rules, const std::string &sourceUid,
+                                           const NotificationConfig &config)
 {
     Labels shared;
     std::map<QString, NotificationPolicy> byReceiver;
     for (const PreparedRulePtr &rule : rules) {
         const DataQuery *query = queryAtSource(*rule, sourceUid);
-        const Labels labels = rule->troubleLabels(sourceUid, query ? query->refId : std::string(), errorAlertName);
+        const Labels labels = rule->errorLabels(sourceUid, query ? query->refId : std::string(), errorAlertName);
         if (rule == rules.front())
             shared = labels;
         std::erase_if(shared, [&](const auto &label) { return !labels.contains(label.first) || labels.at(label.first) != label.second; });
@@ -48,7 +50,7 @@ std::pair<Labels, OwnRoutes> inPlaceOfErrors(const std::vector<PreparedRulePtr> 
                                                                                                   .repeatInterval = route.repeatInterval,
                                                                                                   .muteTimings = route.muteTimings,
                                                                                                   .activeTimings = route.activeTimings});
-            if (known->second.muteTimings != route.muteTimings) // quiet only when all its routes are
+            if (known->second.muteTimings != route.muteTimings) // muted only when all its routes are muted
                 known->second.muteTimings.clear();
             if (known->second.activeTimings != route.activeTimings)
                 known->second.activeTimings.clear();
@@ -62,10 +64,10 @@ std::pair<Labels, OwnRoutes> inPlaceOfErrors(const std::vector<PreparedRulePtr> 
 
 } // namespace
 
-BlindSources::Rules BlindSources::rulesOf(const AlertSource &source) const
+UnreachableDataSources::Rules UnreachableDataSources::rulesOf(const AlertSource &source) const
 {
     Rules rules;
-    const auto all = m_book.rules();
+    const auto all = m_ruleRegistry.rules();
     for (const auto &tracked : *all) {
         PreparedRulePtr rule = tracked->rule();
         if (rule->rule.orgId == source.first && !rule->rule.isPaused && queryAtSource(*rule, source.second))
@@ -74,43 +76,42 @@ BlindSources::Rules BlindSources::rulesOf(const AlertSource &source) const
     return rules;
 }
 
-Result<void> BlindSources::run(EvaluationGraph &graph, const AlertClusterLook &look)
+Result<void> UnreachableDataSources::run(EvaluationContext &context, const AlertClusterSnapshot &snapshot)
 {
-    auto done = m_share.watch.run(*graph.database, graph.queries, look, m_share.owner,
-                                  [this](const AlertSource &source) { return !rulesOf(source).empty(); });
+    auto done = m_shared.watch.run(*context.database, context.queries, snapshot, m_shared.owner,
+                                   [this](const AlertSource &source) { return !rulesOf(source).empty(); });
     std::map<AlertSource, std::set<int>> shards;
-    for (const auto &[source, reach] : look.sources) {
+    for (const auto &[source, connectivity] : snapshot.sources) {
         const Rules rules = rulesOf(source);
         for (const PreparedRulePtr &rule : rules)
-            shards[source].insert(rule->grid.shard);
+            shards[source].insert(rule->schedule.shard);
         if (done && m_shards.epochOf(sourcesShard) > 0)
-            done = tell(graph, look, source, rules);
+            done = report(context, snapshot, source, rules);
     }
     m_shards.setShardsOfSources(std::move(shards));
-    std::erase_if(m_written, [&](const auto &each) { return !look.sources.contains(each.first); });
+    std::erase_if(m_written, [&](const auto &each) { return !snapshot.sources.contains(each.first); });
     return done;
 }
 
-Result<void> BlindSources::tell(EvaluationGraph &graph, const AlertClusterLook &look, const AlertSource &source, const Rules &rules)
+Result<void> UnreachableDataSources::report(EvaluationContext &context, const AlertClusterSnapshot &snapshot, const AlertSource &source,
+                                            const Rules &rules)
 {
-    const SourceReach &reach = look.sources.at(source);
-    qint64 since = look.now;
-    for (const auto &[node, time] : reach.failing)
+    const SourceConnectivity &connectivity = snapshot.sources.at(source);
+    TimePoint since = snapshot.now;
+    for (const auto &[node, time] : connectivity.failing)
         since = std::min(since, time);
-    const bool isOver = reach.failing.empty() && !reach.answered.empty();
-    const std::array<qint64, 5> madeOf{m_shards.epochOf(sourcesShard), look.configChange, look.rulesChange, std::ssize(reach.failing),
-                                       std::ssize(reach.answered)};
-    if (!isOver && (look.now - since < toldAfter || rules.empty() || m_written[source] == madeOf))
+    const bool isOver = connectivity.failing.empty() && !connectivity.responded.empty();
+    const std::array<qint64, 5> createdFrom{m_shards.epochOf(sourcesShard), snapshot.configChange, snapshot.rulesChange,
+                                            std::ssize(connectivity.failing), std::ssize(connectivity.responded)};
+    if (!isOver && (snapshot.now - since < notifyAfter || rules.empty() || m_written[source] == createdFrom))
         return {};
-    const auto config = m_share.configs.find(source.first, graph.configs);
-    if (!config)
-        return tl::unexpected(config.error());
-    const auto settings = graph.queries.source(source.first, {{}, source.second});
+    const auto config = TRY(m_shared.configs.find(source.first, context.configs));
+    const auto settings = context.queries.source(source.first, {{}, source.second});
     const std::string name = settings ? (*settings)->name : source.second;
-    auto [labels, routes] = inPlaceOfErrors(rules, source.second, **config);
+    auto [labels, routes] = replaceErrors(rules, source.second, *config);
     labels["datasource"] = name;
-    const QString summary = isOver ? u"%1 answers again"_s.arg(fromUtf8(name))
-                                   : blindSentence(fromUtf8(name), reach, since, look.evaluators.size(), rules.size());
+    const QString summary = isOver ? u"Data source %1 is reachable again"_s.arg(fromUtf8(name))
+                                   : unreachableMessage(fromUtf8(name), connectivity, since, snapshot.evaluators.size(), rules.size());
     const AlertInstance alert{.orgId = source.first,
                               .ruleUid = sourceRuleUid(source.second),
                               .labelsHash = labelsHashOf({{"datasource_uid", source.second}}),
@@ -118,29 +119,27 @@ Result<void> BlindSources::tell(EvaluationGraph &graph, const AlertClusterLook &
                               .annotations = {{"summary", summary.toStdString()}},
                               .state = isOver ? AlertState::Normal : AlertState::Error,
                               .startsAt = since,
-                              .since = look.now,
-                              .resolvedAt = isOver ? std::optional(look.now) : std::nullopt,
-                              .lastTick = look.now};
-    return graph.database->transact([&, own = routes](Transaction &) { return write(graph, source, alert, own, **config); }).map([&] {
-        m_written[source] = madeOf;
+                              .since = snapshot.now,
+                              .resolvedAt = isOver ? std::optional(snapshot.now) : std::nullopt,
+                              .lastTick = snapshot.now};
+    return context.database->transact([&, own = routes](Transaction &) { return write(context, source, alert, own, *config); }).map([&] {
+        m_written[source] = createdFrom;
     });
 }
 
-Result<void> BlindSources::write(EvaluationGraph &graph, const AlertSource &source, AlertInstance alert, OwnRoutes routes,
-                                 const NotificationConfig &config)
+Result<void> UnreachableDataSources::write(EvaluationContext &context, const AlertSource &source, AlertInstance alert, OwnRoutes routes,
+                                           const NotificationConfig &config)
 {
-    Database &database = *graph.database;
+    Database &database = *context.database;
     const auto held = database.execute(u"UPDATE alert_shard SET epoch = epoch WHERE shard = ? AND owner = ? AND epoch = ?"_s,
-                                       {sourcesShard, m_share.owner, m_shards.epochOf(sourcesShard)});
+                                       {sourcesShard, m_shared.owner, m_shards.epochOf(sourcesShard)});
     if (!held || *held == 0)
         return held.map([](qint64) {});
-    const auto former = AlertStatesStore(database).instance(alert.orgId, alert.ruleUid, alert.labelsHash);
-    if (!former)
-        return tl::unexpected(former.error());
-    const bool wasFiring = *former && (*former)->isFiring();
-    if (wasFiring) { // it stays the alert that people were told of
-        alert.labels = (*former)->labels;
-        alert.startsAt = (*former)->startsAt;
+    const auto previous = TRY(AlertStatesStore(database).instance(alert.orgId, alert.ruleUid, alert.labelsHash));
+    const bool wasFiring = previous && previous->isFiring();
+    if (wasFiring) { // keeps the identity of the alert that was already notified
+        alert.labels = previous->labels;
+        alert.startsAt = previous->startsAt;
     }
     AlertRecord record{.orgId = alert.orgId,
                        .ruleUid = alert.ruleUid,
@@ -150,12 +149,12 @@ Result<void> BlindSources::write(EvaluationGraph &graph, const AlertSource &sour
                        .routes = std::move(routes)};
     if (wasFiring != alert.isFiring())
         record.transitions.push_back({alert.labelsHash, wasFiring ? AlertState::Error : AlertState::Normal, alert.state, {}, {}});
-    auto written = wasFiring || alert.isFiring() ? graph.recorder.write(record, config) : Result<void>();
+    auto written = wasFiring || alert.isFiring() ? context.recorder.write(record, config) : Result<void>();
     if (!written || alert.isFiring())
         return written;
-    return database
-        .execute(u"DELETE FROM alert_source_reach WHERE org_id = ? AND source_uid = ?"_s, {source.first, SqlValue::text(source.second)})
-        .map([](qint64) {});
+    TRY(database.execute(u"DELETE FROM alert_source_reach WHERE org_id = ? AND source_uid = ?"_s,
+                         {source.first, SqlValue::text(source.second)}));
+    return {};
 }
 
 } // namespace mdash

@@ -1,34 +1,36 @@
 #pragma once
 
-#include "features/alerting/evaluation/alertbook.h"
-#include "features/alerting/evaluation/evaluationgraph.h"
+#include "features/alerting/evaluation/evaluationcontext.h"
+#include "features/alerting/evaluation/ruleregistry.h"
 
 namespace mdash {
 
-/// What follows for the cluster from data sources that nodes cannot reach: their rules go to nodes that can, and one alert for each source
-/// tells whoever would have heard of its rules' errors. On the keeper's thread.
-class BlindSources
+/// Handles data sources that nodes cannot reach. Their rules move to nodes that can reach them, and one alert per data source notifies
+/// everyone who would have received the error alerts of its rules. Runs on the coordinator's thread.
+class UnreachableDataSources
 {
 public:
-    static constexpr qint64 toldAfter = 10'000; // ms
+    static constexpr Millis notifyAfter{10'000};
 
-    BlindSources(EvaluationShare &share, AlertBook &book, AlertShards &shards) : m_share(share), m_book(book), m_shards(shards) {}
+    UnreachableDataSources(EvaluationSharedState &shared, RuleRegistry &ruleRegistry, AlertShards &shards)
+        : m_shared(shared), m_ruleRegistry(ruleRegistry), m_shards(shards)
+    {}
 
-    Result<void> run(EvaluationGraph &graph, const AlertClusterLook &look);
+    Result<void> run(EvaluationContext &context, const AlertClusterSnapshot &snapshot);
 
 private:
     using Rules = std::vector<PreparedRulePtr>;
 
     [[nodiscard]] Rules rulesOf(const AlertSource &source) const;
-    /// Has the alert of @p source say how things stand.
-    Result<void> tell(EvaluationGraph &graph, const AlertClusterLook &look, const AlertSource &source, const Rules &rules);
-    Result<void> write(EvaluationGraph &graph, const AlertSource &source, AlertInstance alert, OwnRoutes routes,
+    /// Updates the alert of @p source to the current state.
+    Result<void> report(EvaluationContext &context, const AlertClusterSnapshot &snapshot, const AlertSource &source, const Rules &rules);
+    Result<void> write(EvaluationContext &context, const AlertSource &source, AlertInstance alert, OwnRoutes routes,
                        const NotificationConfig &config);
 
-    EvaluationShare &m_share;
-    AlertBook &m_book;
+    EvaluationSharedState &m_shared;
+    RuleRegistry &m_ruleRegistry;
     AlertShards &m_shards;
-    std::map<AlertSource, std::array<qint64, 5>> m_written; // what the alert of each was last made of
+    std::map<AlertSource, std::array<qint64, 5>> m_written; // the inputs from which each alert was last written
 };
 
 } // namespace mdash

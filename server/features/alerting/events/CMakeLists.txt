@@ -1,2 +1,2 @@
-# Changes of alert states for live clients.
-mdash_add_feature(ROUTES alertnewsfeature.cpp)
+# Alert state events for live clients.
+mdash_add_feature(ROUTES alerteventsfeature.cpp)

@@ -1,60 +1,60 @@
-#include "features/alerting/news/alertnewsfeature.h"
+#include "features/alerting/events/alerteventsfeature.h"
 
 #include "api/describedjson.h"
 #include "api/livereports.h"
-#include "features/live/liveclient.h"
+#include "features/operations/live/liveclient.h"
 
 #include <span>
 
 namespace mdash {
 namespace {
 
-constexpr auto alertNewsTopic = "alert-states"; // organisation, a space, an AlertStateNews
+constexpr auto alertEventsTopic = "alert-states"; // payload: organisation, a space, an AlertStateEvent
 
-AlertStateNews stateNewsOf(const AlertRecord &record, const QString &node)
+AlertStateEvent stateEventOf(const AlertRecord &record, const QString &node)
 {
-    constexpr std::size_t most = 100;
-    std::map<std::string_view, Labels> labels; // of those that are told
-    const std::span told(record.transitions.data(), std::min(record.transitions.size(), most));
-    for (const AlertTransition &one : told)
+    constexpr std::size_t limit = 100;
+    std::map<std::string_view, Labels> labels; // of the instances in the event
+    const std::span notified(record.transitions.data(), std::min(record.transitions.size(), limit));
+    for (const AlertTransition &one : notified)
         labels.try_emplace(one.labelsHash);
     for (const AlertInstance *one : record.instances) {
         if (const auto wanted = labels.find(one->labelsHash); wanted != labels.end())
             wanted->second = withoutInternal(one->labels);
     }
-    AlertStateNews news{record.ruleUid, node, {}, std::ssize(record.transitions) - std::ssize(told)};
-    for (const AlertTransition &one : told) {
-        news.transitions.push_back(
-            {record.ruleUid, one.labelsHash, labels[one.labelsHash], record.tick, nameOf(one.from), nameOf(one.to), one.reason, one.value});
+    AlertStateEvent event{record.ruleUid, node, {}, std::ssize(record.transitions) - std::ssize(notified)};
+    for (const AlertTransition &one : notified) {
+        event.transitions.push_back({record.ruleUid, one.labelsHash, labels[one.labelsHash], epochMillisOf(record.tick), nameOf(one.from),
+                                     nameOf(one.to), one.reason, one.value});
     }
-    return news;
+    return event;
 }
 
-bool mayHearAlertNews(const ReadableAlerts &readable, const AlertNewsToTell &news)
+bool mayReceiveAlertEvents(const ReadableAlerts &readable, const PendingAlertEvent &event)
 {
-    const auto predecessor = readable.predecessors.find(news.ruleUid);
-    const auto isListed = [&](const std::string &labelsHash) { return news.json.find(labelsHash) != std::string::npos; };
-    return readable.has(news.ruleUid) &&
+    const auto predecessor = readable.predecessors.find(event.ruleUid);
+    const auto isListed = [&](const std::string &labelsHash) { return event.json.find(labelsHash) != std::string::npos; };
+    return readable.has(event.ruleUid) &&
            (predecessor == readable.predecessors.end() || std::ranges::none_of(predecessor->second.labelsHashes, isListed));
 }
 
 } // namespace
 
-AlertNewsNode::AlertNewsNode(NodeBase &node, Needs needs) : m_live(needs.get<LiveNode>())
+AlertEventsNode::AlertEventsNode(NodeBase &node, Dependencies deps) : m_live(deps.get<LiveNode>())
 {
-    m_live.listen(alertNewsTopic, [this](const std::string &text) { take(text); });
-    needs.get<EvaluationNode>().onRecorded([this, name = node.name()](const AlertRecord &record) {
+    m_live.listen(alertEventsTopic, [this](const std::string &text) { receive(text); });
+    deps.get<EvaluationNode>().onRecorded([this, name = node.name()](const AlertRecord &record) {
         if (record.transitions.empty())
             return;
-        const std::string text = std::to_string(record.orgId.value) + ' ' + jsonOf(stateNewsOf(record, name));
-        m_live.tellOthers(alertNewsTopic, text);
-        take(text);
+        const std::string text = std::to_string(record.orgId.value) + ' ' + jsonOf(stateEventOf(record, name));
+        m_live.publishToPeers(alertEventsTopic, text);
+        receive(text);
     });
 }
 
-void AlertNewsNode::take(const std::string &text)
+void AlertEventsNode::receive(const std::string &text)
 {
-    constexpr std::size_t mostWaiting = 2'000;
+    constexpr std::size_t maxWaiting = 2'000;
     const OrgId orgId{std::strtoll(text.c_str(), nullptr, 10)};
     if (!m_live.hub.hasSubscribers(LiveChannel::ofAlertStates(orgId).name()))
         return;
@@ -63,47 +63,47 @@ void AlertNewsNode::take(const std::string &text)
     if (!document)
         return;
     const std::lock_guard lock(m_mutex);
-    if (m_waiting[orgId].size() < mostWaiting)
+    if (m_waiting[orgId].size() < maxWaiting)
         m_waiting[orgId].push_back({document->root()["ruleUid"].text(), std::move(json)});
-    m_isTelling = m_isTelling || m_post([this](Worker &worker) { tellWaiting(worker); });
+    m_isPublishing = m_isPublishing || m_post([this](Worker &worker) { publishPending(worker); });
 }
 
-void AlertNewsNode::tellWaiting(Worker &worker)
+void AlertEventsNode::publishPending(Worker &worker)
 {
     std::unique_lock lock(m_mutex);
     while (!m_waiting.empty()) {
         const auto taken = std::exchange(m_waiting, {});
         lock.unlock();
-        for (const auto &[orgId, news] : taken)
-            worker.tell(orgId, news);
+        for (const auto &[orgId, events] : taken)
+            worker.publish(orgId, events);
         lock.lock();
     }
-    m_isTelling = false;
+    m_isPublishing = false;
 }
 
-void AlertNewsWorker::tell(OrgId orgId, const std::vector<AlertNewsToTell> &news)
+void AlertEventsWorker::publish(OrgId orgId, const std::vector<PendingAlertEvent> &events)
 {
     const std::string channel = LiveChannel::ofAlertStates(orgId).name();
     const auto clients = m_hub.subscribersOf(channel);
-    std::map<std::tuple<UserId, TokenId, OrgRole>, ReadableAlerts> byCaller; // asked once for all tabs of a person
-    std::map<const LiveClient *, const ReadableAlerts *> rights;
+    std::map<std::tuple<UserId, TokenId, OrgRole>, ReadableAlerts> byCaller; // computed once for all tabs of a user
+    std::map<const LiveClient *, const ReadableAlerts *> permissions;
     for (const auto &client : clients) {
         const Principal &caller = client->caller();
         const auto [known, isNew] = byCaller.try_emplace({caller.userId, caller.tokenId, caller.role});
         if (isNew)
-            known->second = readableBy(caller, news.size() == 1 ? news.front().ruleUid : QString());
-        rights.emplace(client.get(), &known->second);
+            known->second = readableBy(caller, events.size() == 1 ? events.front().ruleUid : QString());
+        permissions.emplace(client.get(), &known->second);
     }
-    for (const AlertNewsToTell &one : news) {
+    for (const PendingAlertEvent &one : events) {
         m_hub.push(channel, livePublication(channel, one.json), [&](const LiveClient &client) {
-            const auto his = rights.find(&client);
-            return his != rights.end() && mayHearAlertNews(*his->second, one);
+            const auto own = permissions.find(&client);
+            return own != permissions.end() && mayReceiveAlertEvents(*own->second, one);
         });
     }
 }
 
-/// Nothing, where that cannot be found out.
-ReadableAlerts AlertNewsWorker::readableBy(const Principal &caller, const QString &onlyRule)
+/// Returns no rules if the permissions cannot be read.
+ReadableAlerts AlertEventsWorker::readableBy(const Principal &caller, const QString &onlyRule)
 {
     if (caller.role == OrgRole::Admin)
         return {}; // all

@@ -2,28 +2,28 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
-#include "features/live/livefeature.h"
+#include "features/operations/live/livefeature.h"
 
 namespace mdash {
 
-/// An AlertStateNews on its way to the clients of this node.
-struct AlertNewsToTell
+/// An AlertStateEvent waiting to be published to this node's clients.
+struct PendingAlertEvent
 {
     QString ruleUid;
     std::string json;
 };
 
-/// Gives each subscriber the news of the rules that he may read now.
-class AlertNewsWorker
+/// Sends each subscriber the events of the rules that they may currently read.
+class AlertEventsWorker final : public WorkerPart
 {
 public:
-    using Needs = Uses<LiveNode, PermissionsWorker, AlertingWorker>;
-    AlertNewsWorker(WorkerBase &, Needs needs)
-        : m_hub(needs.get<LiveNode>().hub), m_authorizer(needs.get<PermissionsWorker>().authorizer()),
-          m_states(needs.get<AlertingWorker>().states)
+    using Dependencies = Uses<LiveNode, PermissionsWorker, AlertingWorker>;
+    AlertEventsWorker(WorkerBase &, Dependencies deps)
+        : m_hub(deps.get<LiveNode>().hub), m_authorizer(deps.get<PermissionsWorker>().authorizer()),
+          m_states(deps.get<AlertingWorker>().states)
     {}
 
-    void tell(OrgId orgId, const std::vector<AlertNewsToTell> &news);
+    void publish(OrgId orgId, const std::vector<PendingAlertEvent> &events);
 
 private:
     [[nodiscard]] ReadableAlerts readableBy(const Principal &caller, const QString &onlyRule);
@@ -33,25 +33,25 @@ private:
     AlertStatesService &m_states;
 };
 
-/// Feeds the channel grafana/alerting/states of all nodes with what this one records, and that of this node with what the others do.
-class AlertNewsNode
+/// Publishes the changes that this node records to the channel grafana/alerting/states on all nodes, and relays the changes of other nodes
+/// to this node's subscribers.
+class AlertEventsNode final : public NodePartWithWorker<AlertEventsWorker>
 {
 public:
-    using Needs = Uses<EvaluationNode, LiveNode>;
-    using Worker = AlertNewsWorker;
+    using Dependencies = Uses<EvaluationNode, LiveNode>;
 
-    AlertNewsNode(NodeBase &node, Needs needs);
-    void attach(PostTo<Worker> post) { m_post = std::move(post); }
+    AlertEventsNode(NodeBase &node, Dependencies deps);
+    void attach(PostTo<Worker> post) override { m_post = std::move(post); }
 
 private:
-    void take(const std::string &text);
-    void tellWaiting(Worker &worker);
+    void receive(const std::string &text);
+    void publishPending(Worker &worker);
 
     LiveNode &m_live;
     PostTo<Worker> m_post;
-    std::mutex m_mutex; // guards what follows
-    std::map<OrgId, std::vector<AlertNewsToTell>> m_waiting;
-    bool m_isTelling = false; // one worker at a time, which keeps the order
+    std::mutex m_mutex; // guards the members below
+    std::map<OrgId, std::vector<PendingAlertEvent>> m_waiting;
+    bool m_isPublishing = false; // one worker at a time, which preserves the order
 };
 
 } // namespace mdash

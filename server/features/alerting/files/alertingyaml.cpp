@@ -1,10 +1,11 @@
 #include "features/alerting/files/alertingyaml.h"
 
 #include "base/duration.h"
+#include "base/try.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/rules/alertrulecheck.h"
-#include "features/provisioning/yamlfields.h"
+#include "features/operations/provisioning/yamlfields.h"
 #include "platform/crypto/digest.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -20,7 +21,7 @@ Result<JsonDocument> parsedYamlJson(const std::string &text)
 Result<std::string> yamlObjectWith(const YamlValue &yaml, const RawMembers &members)
 {
     if (!yaml.isMapping())
-        return yaml.failExpecting(u"a mapping"_s);
+        return yaml.failExpecting(userText("expected.mapping", u"a mapping"_s));
     return yaml.json().and_then([&](const std::string &json) { return withTopLevelMembers(json, members); });
 }
 
@@ -35,7 +36,7 @@ std::string yamlLabelsJson(YamlFields &fields, const char *name, bool isVerbatim
     return text;
 }
 
-/// The rule as the API has it. Annotations and queries keep their dollar signs, which elsewhere name environment variables.
+/// Converts the rule to the API format. Annotations and queries keep their dollar signs, which elsewhere refer to environment variables.
 Result<std::string> yamlRuleJson(const YamlValue &rule, Behaviour behaviour)
 {
     YamlFields fields(rule);
@@ -67,12 +68,10 @@ Result<std::string> yamlRuleJson(const YamlValue &rule, Behaviour behaviour)
     return fields.finish(fields.take(yamlObjectWith(rule, {members.begin(), members.end()}), std::string()));
 }
 
-/// All in a policy is text but `continue`, however YAML spells it: `match: {code: 500}`.
+/// Every value in a policy except `continue` is a string, whatever its YAML type: `match: {code: 500}`.
 Result<std::string> yamlPolicyJson(const YamlValue &route)
 {
-    const auto whole = yamlObjectWith(route.textual(), {}); // bounds the depth
-    if (!whole)
-        return whole;
+    const auto whole = TRY(yamlObjectWith(route.textual(), {})); // bounds the depth
     YamlFields fields(route);
     std::string routes;
     JsonWriter json(routes);
@@ -80,50 +79,44 @@ Result<std::string> yamlPolicyJson(const YamlValue &route)
     for (const YamlValue &each : fields.list("routes"))
         json.raw(fields.take(yamlPolicyJson(each), std::string("{}")));
     json.endArray();
-    return fields.finish(withMembersOfObject(*whole, {{"routes", routes}, {"continue", fields.boolean("continue") ? "true" : "false"}}));
+    return fields.finish(withMembersOfObject(whole, {{"routes", routes}, {"continue", fields.boolean("continue") ? "true" : "false"}}));
 }
 
 } // namespace
 
 Result<AlertRule> readYamlRule(const YamlValue &yaml, const QString &group, Behaviour behaviour, const RawMembers &replaced)
 {
-    const auto document = yamlRuleJson(yaml, behaviour).and_then([&](const std::string &json) {
-        return JsonDocument::parse(withMembersOfObject(json, replaced));
-    });
-    if (!document)
-        return tl::unexpected(document.error());
-    auto rule = readProvisionedRule(document->root());
-    if (!rule)
-        return rule;
-    rule->group = group;
-    if (const QString dashboard = document->root()["dashboardUid"].text(); !dashboard.isEmpty()) {
-        rule->dashboardUid = dashboard;
-        rule->panelId = document->root()["panelId"].integer();
-        rule->annotations.emplace("__dashboardUid__", dashboard.toStdString());
-        rule->annotations.emplace("__panelId__", std::to_string(rule->panelId));
+    const std::string json = TRY(yamlRuleJson(yaml, behaviour));
+    const auto document = TRY(JsonDocument::parse(withMembersOfObject(json, replaced)));
+    auto rule = TRY(readProvisionedRule(document.root()));
+    rule.group = group;
+    if (const QString dashboard = document.root()["dashboardUid"].text(); !dashboard.isEmpty()) {
+        rule.dashboardUid = dashboard;
+        rule.panelId = document.root()["panelId"].integer();
+        rule.annotations.emplace("__dashboardUid__", dashboard.toStdString());
+        rule.annotations.emplace("__panelId__", std::to_string(rule.panelId));
     }
-    return checkAlertRule(*rule).map([&] { return *std::move(rule); });
+    return checkAlertRule(rule).map([&] { return std::move(rule); });
 }
 
 Result<NotificationPolicy> readYamlPolicy(const YamlValue &yaml)
 {
-    return yamlPolicyJson(yaml).and_then(parsedYamlJson).and_then([&](const JsonDocument &json) { return readPolicy(json.root()); });
+    const JsonDocument json = TRY(yamlPolicyJson(yaml).and_then(parsedYamlJson));
+    return readPolicy(json.root());
 }
 
-Result<MuteTiming> readYamlTiming(const YamlValue &yaml)
+Result<MuteTiming> readYamlMuteTiming(const YamlValue &yaml)
 {
-    return yaml.textual().json().and_then(parsedYamlJson).and_then([](const JsonDocument &json) {
-        return readMuteTiming(json.root()).and_then([](MuteTiming timing) {
-            return checkTimeIntervals(timing.intervals).map([&] { return std::move(timing); });
-        });
-    });
+    const JsonDocument json = TRY(yaml.textual().json().and_then(parsedYamlJson));
+    MuteTiming muteTiming = TRY(readMuteTiming(json.root()));
+    return checkTimeIntervals(muteTiming.intervals).map([&] { return std::move(muteTiming); });
 }
 
-Result<MessageTemplate> readYamlTemplate(const YamlValue &yaml)
+Result<NotificationTemplate> readYamlTemplate(const YamlValue &yaml)
 {
     YamlFields fields(yaml);
     return fields.finish(
-        MessageTemplate{fields.required("name"), fields.take(yaml["template"].verbatim().text(), QString()).toStdString(), {}});
+        NotificationTemplate{fields.required("name"), fields.take(yaml["template"].verbatim().text(), QString()).toStdString(), {}});
 }
 
 Result<IntegrationDraft> readYamlIntegration(const YamlValue &yaml)
@@ -136,14 +129,13 @@ Result<IntegrationDraft> readYamlIntegration(const YamlValue &yaml)
 
 Result<IntegrationDraft> readIntegrationText(const std::string &json)
 {
-    return JsonDocument::parse(json).and_then([](const JsonDocument &document) -> Result<IntegrationDraft> {
-        BodyReader body(document.root());
-        IntegrationDraft draft = readIntegrationDraft(body, false);
-        draft.mayHaveAnyType = true;
-        if (!body.problem().isEmpty())
-            return fail(ErrorCode::InvalidInput, body.problem());
-        return draft;
-    });
+    const JsonDocument document = TRY(JsonDocument::parse(json));
+    BodyReader body(document.root());
+    IntegrationDraft draft = readIntegrationDraft(body, false);
+    draft.mayHaveAnyType = true;
+    if (!body.problem().isEmpty())
+        return fail(ErrorCode::InvalidInput, body.problem());
+    return draft;
 }
 
 Result<Millis> readYamlDuration(const YamlValue &yaml, Millis fallback)
@@ -151,10 +143,10 @@ Result<Millis> readYamlDuration(const YamlValue &yaml, Millis fallback)
     if (!yaml.exists())
         return fallback;
     const auto duration = yaml.text().and_then([](const QString &text) { return parseDuration(text.toStdString()); });
-    return duration ? duration : yaml.failExpecting(u"a duration such as 1m"_s);
+    return duration ? duration : yaml.failExpecting(userText("expected.duration1m", u"a duration such as 1m"_s));
 }
 
-QString uidMadeOf(const QStringList &parts)
+QString derivedUid(const QStringList &parts)
 {
     return QString::fromLatin1(sha256Hex(parts.join(QChar(0)).toUtf8()).first(24));
 }

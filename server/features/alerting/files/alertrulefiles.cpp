@@ -1,8 +1,10 @@
 #include "features/alerting/files/alertrulefiles.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "features/alerting/files/alertingyaml.h"
-#include "features/provisioning/provisionedkind.h"
-#include "features/provisioning/yamlfields.h"
+#include "features/operations/provisioning/provisionedkind.h"
+#include "features/operations/provisioning/yamlfields.h"
 
 #include <set>
 
@@ -15,7 +17,7 @@ using RuleName = std::pair<OrgId, QString>; // by uid
 
 } // namespace
 
-/// A group as all files together have it.
+/// A group merged from all files.
 struct AlertRuleFiles::Group
 {
     OrgId orgId;
@@ -23,7 +25,7 @@ struct AlertRuleFiles::Group
     AlertRuleGroup group;
 };
 
-/// Collects what the files say.
+/// Collects the contents of the files.
 class AlertRuleFiles::Reader
 {
 public:
@@ -49,7 +51,7 @@ public:
 
     std::vector<Group> groups;
     std::set<RuleName> deleted, provided;
-    bool hasUnreadGroup = false; // it may provide any rule
+    bool hasUnreadGroup = false; // an unreadable group may provide any rule
 
 private:
     [[nodiscard]] Result<Group> readHead(const QString &path, const YamlValue &yaml) const
@@ -69,12 +71,10 @@ private:
 
     [[nodiscard]] Result<AlertRule> readRule(const Group &group, const YamlValue &yaml) const
     {
-        auto rule = readYamlRule(yaml, group.group.name, m_behaviour);
-        if (!rule)
-            return rule;
-        if (rule->uid.isEmpty())
-            return yaml["uid"].failExpecting(u"text by which the rule is known"_s);
-        return m_service.checkAlone(provisioner(group.orgId), *rule).map([&] { return *std::move(rule); });
+        auto rule = TRY(readYamlRule(yaml, group.group.name, m_behaviour));
+        if (rule.uid.isEmpty())
+            return yaml["uid"].failExpecting(userText("expected.ruleUid", u"a string that identifies the rule"_s));
+        return m_service.checkAlone(provisioner(group.orgId), rule).map([&] { return std::move(rule); });
     }
 
     void readRules(Group group, const YamlValue &yaml)
@@ -84,7 +84,9 @@ private:
             if (rule && provided.emplace(group.orgId, rule->uid).second)
                 group.group.rules.push_back(*std::move(rule));
             else if (rule)
-                m_rules.report(u"%1: %2 was not applied: an earlier rule has its uid %3"_s.arg(group.path, each.field(), rule->uid));
+                m_rules.report(withLabel(group.path, userText("provisioning.duplicateRuleUid",
+                                                              u"%1 was not applied: an earlier rule already has the uid %2"_s, each.field(),
+                                                              rule->uid)));
         }
         const auto identity = [](const Group &one) { return std::tie(one.orgId, one.folder, one.folderUid, one.group.name); };
         const auto same = std::ranges::find_if(groups, [&](const Group &other) { return identity(other) == identity(group); });
@@ -102,34 +104,32 @@ private:
 
 Result<bool> AlertRuleFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
 {
-    const auto behaviour = CompatibilityStore(m_database).behaviour();
-    if (!behaviour)
-        return tl::unexpected(behaviour.error());
-    Reader wanted(m_groups, *behaviour, unread, rules);
+    const auto behaviour = TRY(CompatibilityStore(m_database).behaviour());
+    Reader wanted(m_groups, behaviour, unread, rules);
     for (const ProvisioningFile &file : files)
         wanted.read(file);
     bool isComplete = true;
-    const auto note = [&](const QString &what, const Result<void> &done) {
+    const auto note = [&](const UserText &what, const Result<void> &done) {
         if (!done)
-            rules.report(u"%1 was not applied: %2"_s.arg(what, done.error().detail));
+            rules.report(userText("provisioning.notApplied", u"%1 was not applied: %2"_s, what, done.error().detail));
         isComplete = isComplete && done;
     };
     for (const auto &[orgId, uid] : wanted.deleted) {
-        // Files often delete a rule and provide it again: then it stays.
+        // Files often delete a rule and provide it again. Such a rule is kept.
         if (!wanted.provided.contains({orgId, uid}) && !unread.mayInclude(uid) && !wanted.hasUnreadGroup)
             note(uid, m_rules.remove(provisioner(orgId), uid, ChangedBy::File));
     }
     for (const Group &group : wanted.groups) {
-        if (!rules.goesOn())
+        if (!rules.continuesOnError())
             return false;
-        note(u"%1: rule group %2"_s.arg(group.path, group.group.name), applyGroup(group));
+        note(withLabel(group.path, userText("provisioning.ruleGroup", u"rule group %1"_s, group.group.name)), applyGroup(group));
     }
     if (rules.mayDelete && unread.isEmpty())
-        note(u"the release of rules that no file has any more"_s, releaseOthers(wanted.groups));
+        note(userText("provisioning.ruleCleanup", u"the cleanup of rules that are no longer in any file"_s), releaseOthers(wanted.groups));
     return isComplete;
 }
 
-/// Creates it if need be. Returns its uid.
+/// Returns the UID of the group's folder, creating the folder if necessary.
 Result<QString> AlertRuleFiles::folderOf(const Group &group)
 {
     const Principal caller = provisioner(group.orgId);
@@ -138,19 +138,16 @@ Result<QString> AlertRuleFiles::folderOf(const Group &group)
         if (given || given.error().code != ErrorCode::NotFound)
             return given.map([&](const FolderView &) { return group.folderUid; });
     }
-    return m_groups.placeOf(group.orgId, group.folder).and_then([&](const FolderPlace &place) {
-        return createMissingFolders(m_folders, caller, place, group.folderUid);
-    });
+    const FolderPlace place = TRY(m_groups.placeOf(group.orgId, group.folder));
+    return createMissingFolders(m_folders, caller, place, group.folderUid);
 }
 
 Result<void> AlertRuleFiles::applyGroup(const Group &group)
 {
-    return folderOf(group)
-        .and_then([&](const QString &folderUid) {
-            AlertRuleGroup wanted = group.group;
-            wanted.folderUid = folderUid;
-            return m_groups.replace(provisioner(group.orgId), std::move(wanted), ChangedBy::File, AlertGroupsService::UnknownUids::Create);
-        })
+    const QString folderUid = TRY(folderOf(group));
+    AlertRuleGroup wanted = group.group;
+    wanted.folderUid = folderUid;
+    return m_groups.replace(provisioner(group.orgId), std::move(wanted), ChangedBy::File, AlertGroupsService::UnknownUids::Create)
         .map([](const AlertGroupChange &) {});
 }
 
@@ -161,17 +158,13 @@ Result<void> AlertRuleFiles::releaseOthers(const std::vector<Group> &groups)
         for (const AlertRule &rule : group.group.rules)
             provided.emplace(group.orgId, rule.uid);
     }
-    const auto marked = m_store.fromFiles();
-    if (!marked)
-        return tl::unexpected(marked.error());
-    for (const auto &[orgId, uid] : *marked) {
+    const auto marked = TRY(m_store.fromFiles());
+    for (const auto &[orgId, uid] : marked) {
         if (provided.contains({orgId, uid}))
             continue;
-        const auto done = m_database.transact([&, org = orgId, name = uid](Transaction &transaction) {
+        TRY(m_database.transact([&, org = orgId, name = uid](Transaction &transaction) {
             return m_store.nextChange(transaction, org).and_then([&](qint64 change) { return m_store.release(org, name, change); });
-        });
-        if (!done)
-            return done;
+        }));
     }
     return {};
 }

@@ -1,13 +1,13 @@
 #pragma once
 
 #include "features/alerting/rules/alertgroupsservice.h"
-#include "features/folders/foldersservice.h"
-#include "features/provisioning/provisionedkind.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/operations/provisioning/provisionedkind.h"
 
 namespace mdash {
 
-/// `groups` and `deleteRules` of `provisioning/alerting/*.yaml`. Rules that no file names any more stay, and people may change them.
-/// One per worker.
+/// `groups` and `deleteRules` of `provisioning/alerting/*.yaml`. A rule that is no longer in any file is kept and becomes editable. One per
+/// worker.
 class AlertRuleFiles final : public ProvisionedKind
 {
 public:

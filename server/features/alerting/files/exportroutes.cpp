@@ -1,6 +1,8 @@
 #include "features/alerting/files/exportroutes.h"
 
+#include "base/commontexts.h"
 #include "base/prometheusduration.h"
+#include "base/try.h"
 #include "features/alerting/files/hcltext.h"
 #include "features/alerting/files/yamltext.h"
 #include "features/alerting/routing/integrationtree.h"
@@ -16,8 +18,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// `{"apiVersion":1, member: […]}` while it is written, for the form that a request asks for: by `format`, else by the first type it
-/// accepts, else YAML.
+/// Builds `{"apiVersion":1, member: […]}` in the requested format: the `format` parameter, else the first accepted type, else YAML.
 class ExportedFile
 {
 public:
@@ -30,7 +31,7 @@ public:
 
     [[nodiscard]] bool isHcl() const { return m_format == "hcl"_L1; }
     JsonWriter &json() { return m_json; }
-    /// Dollar signs doubled, since provisioning files name environment variables by them.
+    /// Doubles dollar signs, because provisioning files use them for environment variables.
     [[nodiscard]] std::string escaped(const std::string &text) const
     {
         return isHcl() ? text : QByteArray::fromStdString(text).replace('$', "$$").toStdString();
@@ -43,14 +44,13 @@ public:
     Result<Response> finish()
     {
         if (m_format != "json"_L1 && m_format != "yaml"_L1 && !isHcl())
-            return fail(ErrorCode::InvalidInput, u"format: expected json, yaml or hcl, got \"%1\""_s.arg(m_format));
+            return fail(ErrorCode::InvalidInput, withLabel(u"format"_s, userText("provisioning.invalidExportFormat",
+                                                                                 u"expected json, yaml or hcl, got \"%1\""_s, m_format)));
         m_json.endArray().endObject();
         Response response = Response::json(m_text);
         if (m_format != "json"_L1) {
-            const auto document = parseWithRules(m_text);
-            if (!document)
-                return tl::unexpected(document.error());
-            response = Response::text(isHcl() ? hclText(document->root()) : yamlText(document->root()));
+            const auto document = TRY(parseWithRules(m_text));
+            response = Response::text(isHcl() ? hclText(document.root()) : yamlText(document.root()));
             response.contentType = isHcl() ? "text/hcl" : "application/yaml";
         }
         if (m_request.queryBoolean("download"))
@@ -65,7 +65,7 @@ private:
     JsonWriter m_json{m_text};
 };
 
-/// Without what a file says elsewhere or not at all.
+/// Omits the fields that a file has elsewhere or not at all.
 void writeFileRule(ExportedFile &file, AlertRule rule)
 {
     static const std::set<std::string_view> left{"id", "orgID", "folderUID", "ruleGroup", "updated", "provenance", missingEvalsCamelField};
@@ -77,7 +77,7 @@ void writeFileRule(ExportedFile &file, AlertRule rule)
     for (const JsonMember &each : document ? document->root().members() : std::vector<JsonMember>()) {
         if (!left.contains(each.key))
             json.rawMember(each.key, verbatim.contains(each.key) ? each.value.json() : file.escaped(each.value.json()));
-        if (each.key == "keep_firing_for" && !file.isHcl()) // as Grafana's files spell it
+        if (each.key == "keep_firing_for" && !file.isHcl()) // the spelling in Grafana's files
             json.rawMember("keepFiringFor", each.value.json());
     }
     if (!rule.dashboardUid.isEmpty() && rule.panelId > 0 && !file.isHcl())
@@ -85,7 +85,7 @@ void writeFileRule(ExportedFile &file, AlertRule rule)
     json.endObject();
 }
 
-/// `folder`, and `folderUid` where the path alone names another folder: two may have the same title.
+/// Writes `folder`, and also `folderUid` if the path alone would select another folder with the same title.
 Result<void> writeFileFolder(ExportedFile &file, const AlertRule &rule, AlertGroupsService &groups)
 {
     const bool hasPath = rule.behaviour == Behaviour::Current && !rule.folderPath.isEmpty();
@@ -138,49 +138,43 @@ Result<Response> ExportRoutes::rules(const Request &request, const Principal &ca
     QStringList folders;
     for (const QString &each : request.queryAll("folderUid"))
         folders += each.split(u',', Qt::SkipEmptyParts);
-    auto groups = m_groups.list(caller, {.folderUid = request.param("folderUid"), .group = name});
-    if (!groups)
-        return tl::unexpected(groups.error());
-    for (AlertRuleGroup &group : *groups)
+    auto groups = TRY(m_groups.list(caller, {.folderUid = request.param("folderUid"), .group = name}));
+    for (AlertRuleGroup &group : groups)
         std::erase_if(group.rules, [&](const AlertRule &rule) { return !uid.isEmpty() && rule.uid != uid; });
-    std::erase_if(*groups, [&](const AlertRuleGroup &each) {
+    std::erase_if(groups, [&](const AlertRuleGroup &each) {
         return each.rules.empty() || (!folders.isEmpty() && !folders.contains(each.folderUid));
     });
-    if (groups->empty() && (!uid.isEmpty() || !name.isEmpty()))
-        return fail(ErrorCode::NotFound, u"there is no such alert rule"_s);
+    if (groups.empty() && (!uid.isEmpty() || !name.isEmpty()))
+        return fail(ErrorCode::NotFound, userText("provisioning.ruleNotFound", u"alert rule not found"_s));
     ExportedFile file(request, "groups");
-    for (const AlertRuleGroup &group : *groups) {
-        if (const auto written = writeFileGroup(file, caller.orgId, group, m_groups); !written)
-            return tl::unexpected(written.error());
-    }
+    for (const AlertRuleGroup &group : groups)
+        TRY(writeFileGroup(file, caller.orgId, group, m_groups));
     return file.finish();
 }
 
 Result<Response> ExportRoutes::policies(const Request &request, const Principal &caller)
 {
-    return m_notifications.document(caller.orgId).and_then([&](const NotificationDocument &document) {
-        ExportedFile file(request, "policies");
-        const std::string policies = jsonBody([&](JsonWriter &tree) { writePolicy(tree, document.policies); });
-        file.json().raw(withMembersOfObject(file.escaped(policies), {{"orgId", std::to_string(caller.orgId.value)}}));
-        return file.finish();
-    });
+    const NotificationDocument document = TRY(m_notifications.document(caller.orgId));
+    ExportedFile file(request, "policies");
+    const std::string policies = jsonBody([&](JsonWriter &tree) { writePolicy(tree, document.policies); });
+    file.json().raw(withMembersOfObject(file.escaped(policies), {{"orgId", std::to_string(caller.orgId.value)}}));
+    return file.finish();
 }
 
 Result<Response> ExportRoutes::muteTimings(const Request &request, const Principal &caller)
 {
     const QString wanted = request.param("name");
-    return m_notifications.document(caller.orgId).and_then([&](const NotificationDocument &document) -> Result<Response> {
-        if (!wanted.isEmpty() && std::ranges::count(document.muteTimings, wanted, &MuteTiming::name) == 0)
-            return fail(ErrorCode::NotFound, u"there is no mute timing \"%1\""_s.arg(wanted));
-        ExportedFile file(request, "muteTimes");
-        for (const MuteTiming &timing : document.muteTimings) {
-            if (wanted.isEmpty() || timing.name == wanted)
-                file.beginNamed(caller.orgId, timing.name)
-                    .rawMember("time_intervals", normalizedTimeIntervals(timing.intervals))
-                    .endObject();
-        }
-        return file.finish();
-    });
+    const NotificationDocument document = TRY(m_notifications.document(caller.orgId));
+    if (!wanted.isEmpty() && std::ranges::count(document.muteTimings, wanted, &MuteTiming::name) == 0)
+        return fail(ErrorCode::NotFound, userText("provisioning.muteTimingNotFound", u"there is no mute timing \"%1\""_s, wanted));
+    ExportedFile file(request, "muteTimes");
+    for (const MuteTiming &muteTiming : document.muteTimings) {
+        if (wanted.isEmpty() || muteTiming.name == wanted)
+            file.beginNamed(caller.orgId, muteTiming.name)
+                .rawMember("time_intervals", normalizedTimeIntervals(muteTiming.intervals))
+                .endObject();
+    }
+    return file.finish();
 }
 
 void ContactPointExportRoutes::declare(Router &router)
@@ -189,15 +183,13 @@ void ContactPointExportRoutes::declare(Router &router)
                 handler(this, &ContactPointExportRoutes::contactPoints)});
 }
 
-Result<std::string> ContactPointExportRoutes::openedSettings(OrgId orgId, const StoredIntegration &integration)
+Result<std::string> ContactPointExportRoutes::decryptedSettings(OrgId orgId, const StoredIntegration &integration)
 {
     std::string settings = integration.settings;
-    for (const auto &[name, sealed] : integration.secrets) {
-        const auto secret = m_configs.open(orgId, integration.uid, name, sealed);
-        if (!secret)
-            return tl::unexpected(secret.error());
+    for (const auto &[name, encrypted] : integration.secrets) {
+        const auto secret = TRY(m_configs.open(orgId, integration.uid, name, encrypted));
         settings = withSetting(integrationTypeOf(integration.type), settings, name,
-                               jsonBody([&](JsonWriter &json) { json.value(secret->reveal().toStdString()); }));
+                               jsonBody([&](JsonWriter &json) { json.value(secret.reveal().toStdString()); }));
     }
     return settings;
 }
@@ -205,21 +197,17 @@ Result<std::string> ContactPointExportRoutes::openedSettings(OrgId orgId, const 
 Result<Response> ContactPointExportRoutes::contactPoints(const Request &request, const Principal &caller)
 {
     const QString wanted = request.query("name").value_or(QString());
-    const auto document = m_configs.document(caller.orgId);
-    if (!document)
-        return tl::unexpected(document.error());
+    const auto document = TRY(m_configs.document(caller.orgId));
     ExportedFile file(request, "contactPoints");
-    for (const StoredContactPoint &point : document->contactPoints) {
+    for (const StoredContactPoint &point : document.contactPoints) {
         if (!wanted.isEmpty() && point.name != wanted)
             continue;
         JsonWriter &json = file.beginNamed(caller.orgId, point.name).key("receivers").beginArray();
         for (const StoredIntegration &each : point.integrations) {
             const auto settings =
-                request.queryBoolean("decrypt") ? openedSettings(caller.orgId, each) : redactedSettings(each, SettingsView::Export);
-            if (!settings)
-                return tl::unexpected(settings.error());
-            json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", file.escaped(*settings));
-            json.member("disableResolveMessage", !each.tellsResolved).endObject();
+                TRY(request.queryBoolean("decrypt") ? decryptedSettings(caller.orgId, each) : redactedSettings(each, SettingsView::Export));
+            json.beginObject().member("uid", each.uid).member("type", each.type).rawMember("settings", file.escaped(settings));
+            json.member("disableResolveMessage", !each.sendResolved).endObject();
         }
         json.endArray().endObject();
     }

@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// `/api/v1/provisioning/…/export`: what is defined, as provisioning files have it. One per worker.
+/// `/api/v1/provisioning/…/export`: exports definitions as provisioning files. One per worker.
 class ExportRoutes
 {
 public:
@@ -22,7 +22,7 @@ private:
     NotificationsService &m_notifications;
 };
 
-/// The same for contact points, whose secrets it can open. One per worker.
+/// Exports contact points, and can decrypt their secrets. One per worker.
 class ContactPointExportRoutes
 {
 public:
@@ -31,7 +31,7 @@ public:
 
 private:
     Result<Response> contactPoints(const Request &request, const Principal &caller);
-    Result<std::string> openedSettings(OrgId orgId, const StoredIntegration &integration);
+    Result<std::string> decryptedSettings(OrgId orgId, const StoredIntegration &integration);
 
     NotificationConfigStore &m_configs;
 };

@@ -10,7 +10,7 @@
 namespace mdash {
 namespace {
 
-/// The provider's name for the member @p name of a @p block.
+/// The Terraform provider's name for the field @p name of a @p block.
 std::string hclName(const std::string &block, std::string_view name)
 {
     static const std::map<std::string, std::string> irregular{{"rules", "rule"},
@@ -42,7 +42,7 @@ std::string hclName(const std::string &block, std::string_view name)
     return lowered(words);
 }
 
-/// The provider has no attribute for it, and takes it in `settings`.
+/// Whether the provider has no attribute for the setting and expects it in `settings`.
 bool isOwnIntegrationSetting(std::string_view type, std::string_view name)
 {
     return name == "payloadFormat" || name == "matchRe" || name == "escapeValues" || (type == "pushover" && name == "html");
@@ -53,7 +53,7 @@ class HclWriter
 public:
     std::string text;
 
-    /// @p head is what stands before the brace, if that is more than @p name.
+    /// @p head is the text before the brace, if that is more than @p name.
     void block(const std::string &name, const JsonValue &object, const std::string &head = {})
     {
         open(head.empty() ? name : head);
@@ -74,7 +74,7 @@ private:
         line("}");
     }
 
-    /// JSON is HCL, but for what would begin a template in a text.
+    /// JSON is valid HCL, except for sequences that start a template within a string.
     void attribute(const std::string &name, const std::string &json)
     {
         line(name + " = " + QByteArray::fromStdString(json).replace("${", "$${").replace("%{", "%%{").toStdString());
@@ -90,7 +90,7 @@ private:
             if (value.isNull() || key == "metadata" || isOwnIntegrationSetting(owner, key))
                 continue;
             if (key == "alert_name" || key == "notification_routes")
-                attribute("# unknown to the provider: " + name, value.json());
+                attribute("# not supported by the Terraform provider: " + name, value.json());
             else if (key == "model")
                 attribute(name, "jsonencode(" + value.json() + ')');
             else if (key == "addresses" && value.isString())
@@ -157,7 +157,7 @@ std::string hclText(const JsonValue &file)
     HclWriter writer;
     for (const auto &[member, kind] : kinds) {
         for (const JsonValue &each : file[member].elements()) {
-            const std::string label = kind + '_' + uidMadeOf({each["folderUid"].text(), each["name"].text()}).first(16).toStdString();
+            const std::string label = kind + '_' + derivedUid({each["folderUid"].text(), each["name"].text()}).first(16).toStdString();
             writer.block(kind, each, "resource \"grafana_" + kind + "\" \"" + label + '"');
         }
     }

@@ -4,8 +4,8 @@
 
 namespace mdash {
 
-/// @p file, a provisioning file without doubled dollar signs whose groups have `folderUid` and `intervalSeconds`, as resources of
-/// Terraform's provider for Grafana.
+/// Converts @p file to resources of Terraform's Grafana provider. @p file is a provisioning file without doubled dollar signs, whose groups
+/// have `folderUid` and `intervalSeconds`.
 [[nodiscard]] std::string hclText(const JsonValue &file);
 
 } // namespace mdash

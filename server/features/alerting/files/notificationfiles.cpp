@@ -1,12 +1,14 @@
 #include "features/alerting/files/notificationfiles.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "features/alerting/files/alertingyaml.h"
 #include "features/alerting/routing/integrationtypes.h"
 #include "features/alerting/routing/integrationview.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/templates/templatelibrary.h"
-#include "features/provisioning/provisionedkind.h"
-#include "features/provisioning/yamlfields.h"
+#include "features/operations/provisioning/provisionedkind.h"
+#include "features/operations/provisioning/yamlfields.h"
 
 #include <map>
 
@@ -15,15 +17,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// What all files together say of an organisation.
+/// The settings of one organisation, merged from all files.
 struct FileNotifications
 {
     std::vector<std::pair<QString, IntegrationDraft>> integrations; // with the names of their contact points
-    QStringList contactPoints; // also those without an integration, which notify nobody
+    QStringList contactPoints; // includes those without an integration, which send no notifications
     std::optional<NotificationPolicy> policies;
     bool resetsPolicies = false, hasUnreadPolicies = false;
     std::vector<MuteTiming> muteTimings;
-    std::vector<MessageTemplate> templates;
+    std::vector<NotificationTemplate> templates;
     QStringList deletedIntegrations, deletedMuteTimings, deletedTemplates; // by uid, name, name
 };
 using AllNotifications = std::map<OrgId, FileNotifications>;
@@ -47,7 +49,7 @@ public:
                 wanted->hasUnreadPolicies = true;
         }
         for (const auto &[wanted, yaml] : items("muteTimes"))
-            append(wanted->muteTimings, take(readYamlTiming(yaml), yaml));
+            append(wanted->muteTimings, take(readYamlMuteTiming(yaml), yaml));
         for (const auto &[wanted, yaml] : items("templates"))
             append(wanted->templates, take(readYamlTemplate(yaml), yaml));
         for (const auto &[wanted, yaml] : items("deleteContactPoints"))
@@ -76,12 +78,12 @@ private:
             list.push_back(*std::move(value));
     }
 
-    /// The elements of the list @p key, each with what is wanted of its organisation.
+    /// The elements of the list @p key, each paired with the collected settings of its organisation.
     std::vector<std::pair<FileNotifications *, YamlValue>> items(const char *key)
     {
         std::vector<std::pair<FileNotifications *, YamlValue>> found;
         for (const YamlValue &yaml : m_unread.list(m_file.path, m_file.content[key])) {
-            if (const auto orgId = take(yaml["orgId"].integer(1), yaml, "")) // all that it holds is unread
+            if (const auto orgId = take(yaml["orgId"].integer(1), yaml, "")) // on failure, the whole item counts as unread
                 found.emplace_back(&m_all[OrgId{std::max<qint64>(1, *orgId)}], yaml);
         }
         return found;
@@ -93,16 +95,16 @@ private:
         if (!name)
             return;
         wanted.contactPoints.append(*name);
-        for (int place = 0; const YamlValue &receiver : m_unread.list(m_file.path, point["receivers"])) {
+        for (int position = 0; const YamlValue &receiver : m_unread.list(m_file.path, point["receivers"])) {
             auto read = readYamlIntegration(receiver);
             if (!read)
-                read.error().detail += u" (contact point %1)"_s.arg(*name);
+                read.error().detail = userText("provisioning.inContactPoint", u"%1 (contact point %2)"_s, read.error().detail, *name);
             auto draft = take(std::move(read), receiver, "uid");
-            // An unread one counts too, so that those after it keep their uids.
+            // An unreadable integration is counted too, so that the following ones keep their UIDs.
             const bool hasUid = !(draft ? draft->integration.uid : receiver["uid"].text().value_or(QString())).isEmpty();
-            const QString madeUid = hasUid ? QString() : uidMadeOf({*name, QString::number(place++)});
+            const QString isGeneratedUid = hasUid ? QString() : derivedUid({*name, QString::number(position++)});
             if (draft && !hasUid)
-                draft->integration.uid = madeUid;
+                draft->integration.uid = isGeneratedUid;
             if (draft)
                 wanted.integrations.emplace_back(*name, *std::move(draft));
         }
@@ -113,7 +115,7 @@ private:
     UnreadItems &m_unread;
 };
 
-/// Creates those that do not exist: also one whose integrations are all faulty, so that the policies that name it can be applied.
+/// Creates missing contact points, even one whose integrations are all invalid, so that policies that refer to it can be applied.
 Result<void> addEmptyContactPoints(NotificationsService &notifications, const Principal &caller, const QStringList &names)
 {
     if (names.isEmpty())
@@ -127,16 +129,16 @@ Result<void> addEmptyContactPoints(NotificationsService &notifications, const Pr
     });
 }
 
-/// Sets the tree of the files, or resets it if they have none. Imported trees stay before it: a trial must not begin to send.
+/// Sets the policy tree from the files, or resets it if they have none. Imported trees stay in front of it, so that shadow mode does not
+/// start sending.
 Result<void> applyFilePolicies(NotificationsService &notifications, const Principal &caller,
                                const std::optional<NotificationPolicy> &wanted)
 {
-    return notifications.document(caller.orgId).and_then([&](const NotificationDocument &present) {
-        NotificationPolicy tree = withBranchesOf(present.policies, wanted.value_or(defaultNotifications().policies));
-        tree.matchers.clear(); // files often have some at the root, which takes every alert
-        return wanted || !tree.routes.empty() ? notifications.setPolicies(caller, tree, ChangedBy::File)
-                                              : notifications.resetPolicies(caller, ChangedBy::File);
-    });
+    const NotificationDocument present = TRY(notifications.document(caller.orgId));
+    NotificationPolicy tree = withBranchesOf(present.policies, wanted.value_or(defaultNotifications().policies));
+    tree.matchers.clear(); // files often have matchers at the root, which must match every alert
+    return wanted || !tree.routes.empty() ? notifications.setPolicies(caller, tree, ChangedBy::File)
+                                          : notifications.resetPolicies(caller, ChangedBy::File);
 }
 
 } // namespace
@@ -150,46 +152,48 @@ QStringList NotificationFiles::keys() const
 Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules)
 {
     AllNotifications all;
-    const auto known = m_notifications.organisations();
-    if (!known)
-        return tl::unexpected(known.error());
-    for (const OrgId orgId : *known)
+    const auto known = TRY(m_notifications.organisations());
+    for (const OrgId orgId : known)
         all.try_emplace(orgId);
     for (const ProvisioningFile &file : files)
         NotificationsReader(file, all, unread).read();
     bool isComplete = true;
-    const auto note = [&](const QString &what, const Result<void> &done) {
+    const auto note = [&](const UserText &what, const Result<void> &done) {
         if (!done)
-            rules.report(u"%1 was not applied: %2"_s.arg(what, done.error().detail));
+            rules.report(userText("provisioning.notApplied", u"%1 was not applied: %2"_s, what, done.error().detail));
         isComplete = isComplete && done;
     };
     const auto isKept = [&](const QStringList &provided, const QString &name) {
         return provided.contains(name) || unread.mayInclude(name);
     };
     constexpr auto file = ChangedBy::File;
-    for (const auto &[orgId, wanted] : all) { // first what policies name, last what they name no more
+    for (const auto &[orgId, wanted] : all) { // first add what the policies refer to, and last remove what they no longer use
         const Principal caller = provisioner(orgId);
-        NotificationMarks marks{{}, {}, {}, wanted.policies.has_value()};
-        for (const MuteTiming &timing : wanted.muteTimings) {
-            marks.muteTimings.append(timing.name);
-            note(u"mute timing "_s + timing.name,
-                 m_notifications.setMuteTiming(caller, timing, NotificationsService::Presence::Either, file));
+        ProvisionedNotifications marks{{}, {}, {}, wanted.policies.has_value()};
+        for (const MuteTiming &muteTiming : wanted.muteTimings) {
+            marks.muteTimings.append(muteTiming.name);
+            note(userText("provisioning.muteTiming", u"mute timing %1"_s, muteTiming.name),
+                 m_notifications.setMuteTiming(caller, muteTiming, NotificationsService::Presence::Either, file));
         }
-        for (const MessageTemplate &text : wanted.templates) {
+        for (const NotificationTemplate &text : wanted.templates) {
             marks.templates.append(text.name);
-            note(u"template "_s + text.name,
+            note(userText("provisioning.template", u"template %1"_s, text.name),
                  checkTemplate({}, text.text).and_then([&] { return m_notifications.setTemplate(caller, text, file); }));
         }
         for (const auto &[name, draft] : wanted.integrations) {
             marks.integrations.append(draft.integration.uid);
-            note(u"contact point "_s + name, m_notifications.putIntegration(caller, name, draft, file));
+            note(userText("provisioning.contactPoint", u"contact point %1"_s, name),
+                 m_notifications.putIntegration(caller, name, draft, file));
             const bool isSent = integrationTypeOf(draft.integration.type).isDeliverable;
-            for (const QString &warning : integrationWarnings(draft.integration))
-                (isSent ? rules.tell : rules.report)(u"contact point %1: %2"_s.arg(name, warning));
+            for (const UserText &warning : integrationWarnings(draft.integration))
+                (isSent ? rules.publish : rules.report)(userText("routing.contactPointError", u"contact point %1: %2"_s, name, warning));
         }
-        note(u"contact points"_s, addEmptyContactPoints(m_notifications, caller, wanted.contactPoints));
+        note(userText("provisioning.contactPoints", u"contact points"_s),
+             addEmptyContactPoints(m_notifications, caller, wanted.contactPoints));
         if (wanted.policies && !wanted.policies->matchers.empty())
-            rules.tell(u"policies: the matchers of the root are left out, since it takes every alert"_s);
+            rules.publish(
+                withLabel(u"policies"_s, userText("provisioning.rootMatchersIgnored",
+                                                  u"the matchers of the default policy are ignored, because it matches all alerts"_s)));
         if (wanted.policies || (wanted.resetsPolicies && !wanted.hasUnreadPolicies && !unread.mayInclude({})))
             note(u"policies"_s, applyFilePolicies(m_notifications, caller, wanted.policies));
         for (const QString &uid : wanted.deletedIntegrations)
@@ -199,7 +203,8 @@ Result<bool> NotificationFiles::apply(const std::vector<ProvisioningFile> &files
         for (const QString &name : wanted.deletedTemplates)
             note(name, isKept(marks.templates, name) ? Result<void>() : m_notifications.removeTemplate(caller, name, file));
         if (rules.mayDelete && unread.isEmpty())
-            note(u"the release of what no file has any more"_s, m_notifications.release(caller, marks));
+            note(userText("provisioning.resourceCleanup", u"the cleanup of resources that are no longer in any file"_s),
+                 m_notifications.release(caller, marks));
     }
     return isComplete;
 }

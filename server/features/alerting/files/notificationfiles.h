@@ -1,12 +1,12 @@
 #pragma once
 
 #include "features/alerting/routing/notificationsservice.h"
-#include "features/provisioning/provisionedkind.h"
+#include "features/operations/provisioning/provisionedkind.h"
 
 namespace mdash {
 
-/// Contact points, policies, mute timings and templates of `provisioning/alerting/*.yaml`. What no file names any more stays, and people
-/// may change it. One per worker.
+/// Contact points, policies, mute timings and templates of `provisioning/alerting/*.yaml`. An object that is no longer in any file is kept
+/// and becomes editable. One per worker.
 class NotificationFiles final : public ProvisionedKind
 {
 public:

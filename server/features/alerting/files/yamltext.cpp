@@ -3,47 +3,39 @@
 #include "base/asciitext.h"
 
 #include <algorithm>
+#include <yaml-cpp/emitter.h>
 
 namespace mdash {
 namespace {
 
-/// Names of members stand as they are, unless YAML would read something else.
-std::string keyText(std::string_view key)
+/// The emitter does not quote a string that looks like a number or a boolean, so this decides for keys. Values are always quoted.
+bool isPlainYamlKey(std::string_view key)
 {
-    constexpr std::string_view words[] = {"y", "n", "yes", "no", "on", "off", "true", "false", "null"};
-    const bool isPlain = !key.empty() && !(key.front() >= '0' && key.front() <= '9') && std::ranges::all_of(key, isWord) &&
-                         std::ranges::find(words, lowered(key)) == std::end(words);
-    std::string text;
-    if (isPlain)
-        text = key;
-    else
-        JsonWriter(text).value(key);
-    return text;
+    constexpr std::string_view keywords[] = {"y", "n", "yes", "no", "on", "off", "true", "false", "null"};
+    return !key.empty() && !(key.front() >= '0' && key.front() <= '9') && std::ranges::all_of(key, isWord) &&
+           std::ranges::find(keywords, lowered(key)) == std::end(keywords);
 }
 
-/// Appends @p value behind `key:` or `-`. What has lines of its own is indented by @p depth.
-void appendYaml(std::string &out, const JsonValue &value, std::size_t depth, bool isInList)
+void emitYaml(YAML::Emitter &out, const JsonValue &value)
 {
-    if ((!value.isObject() && !value.isArray()) || value.size() == 0) {
-        out += ' ' + value.json() + '\n';
-        return;
-    }
-    bool isFirst = isInList; // the first line goes on behind the dash
-    const auto beginLine = [&] {
-        out += isFirst ? std::string(1, ' ') : std::string(2 * depth, ' ');
-        isFirst = false;
-    };
-    if (!isInList)
-        out += '\n';
-    for (const JsonMember &each : value.members()) {
-        beginLine();
-        out += keyText(each.key) + ':';
-        appendYaml(out, each.value, depth + 1, false);
-    }
-    for (const JsonValue &each : value.elements()) {
-        beginLine();
-        out += '-';
-        appendYaml(out, each, depth + 1, true);
+    if (value.isObject()) {
+        out << (value.size() == 0 ? YAML::Flow : YAML::Block) << YAML::BeginMap;
+        for (const JsonMember &field : value.members()) {
+            out << (isPlainYamlKey(field.key) ? YAML::Auto : YAML::DoubleQuoted) << std::string(field.key);
+            emitYaml(out, field.value);
+        }
+        out << YAML::EndMap;
+    } else if (value.isArray()) {
+        out << (value.size() == 0 ? YAML::Flow : YAML::Block) << YAML::BeginSeq;
+        for (const JsonValue &element : value.elements())
+            emitYaml(out, element);
+        out << YAML::EndSeq;
+    } else if (value.isString()) {
+        out << YAML::DoubleQuoted << std::string(value.string());
+    } else if (value.isNull()) {
+        out << YAML::LowerNull << YAML::Null;
+    } else {
+        out << value.json(); // a boolean, or a number with all its digits
     }
 }
 
@@ -51,9 +43,9 @@ void appendYaml(std::string &out, const JsonValue &value, std::size_t depth, boo
 
 std::string yamlText(const JsonValue &value)
 {
-    std::string out;
-    appendYaml(out, value, 0, false);
-    return out.starts_with('\n') ? out.substr(1) : out;
+    YAML::Emitter out;
+    emitYaml(out, value);
+    return std::string(out.c_str(), out.size()) + '\n';
 }
 
 } // namespace mdash

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// @p value as YAML that people can read: a line a member, and scalars as JSON writes them, so that each keeps its kind.
+/// @p value as YAML in block style. Strings are double-quoted, so that "no" or "0123" is read back as a string.
 [[nodiscard]] std::string yamlText(const JsonValue &value);
 
 } // namespace mdash

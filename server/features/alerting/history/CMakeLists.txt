@@ -1,4 +1,4 @@
-# What was the case at an instant, and why somebody was told of it or not.
+# Past alert states, and why a notification was or was not sent.
 mdash_add_feature(
     STORE alerthistorystore.cpp
     ROUTES acknowledgeroutes.cpp alertexplainer.cpp alerthistoryroutes.cpp explainroutes.cpp)

@@ -1,5 +1,6 @@
 #include "api/alerthistory.h"
 #include "api/describedjson.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/states/alertvalues.h"
@@ -12,11 +13,11 @@ namespace mdash {
 
 namespace {
 
-/// The value that a rule compares, and which way is worse; both, where the rule does not say.
+/// The value that a rule compares and the direction that is worse. Both directions count if the rule does not indicate one.
 struct WatchedValue
 {
     std::string refId;
-    bool fearsLow = true, fearsHigh = true;
+    bool alertsBelow = true, alertsAbove = true;
 };
 
 WatchedValue comparedBy(std::string refId, std::string_view evaluator)
@@ -24,11 +25,11 @@ WatchedValue comparedBy(std::string refId, std::string_view evaluator)
     return {std::move(refId), !evaluator.starts_with("gt"), !evaluator.starts_with("lt")};
 }
 
-/// By the first comparison in maths or PromQL.
+/// Uses the first comparison in a math or PromQL expression.
 WatchedValue comparedIn(std::string refId, std::string_view text)
 {
-    const std::size_t place = text.find_first_of("<>");
-    return comparedBy(std::move(refId), place == text.npos ? "" : text[place] == '>' ? "gt" : "lt");
+    const std::size_t position = text.find_first_of("<>");
+    return comparedBy(std::move(refId), position == text.npos ? "" : text[position] == '>' ? "gt" : "lt");
 }
 
 WatchedValue watchedBy(const AlertRule &rule)
@@ -50,56 +51,56 @@ WatchedValue watchedBy(const AlertRule &rule)
     return type == "math" ? comparedIn(input, model["expression"].string()) : comparedIn(step->refId, model["expr"].string());
 }
 
-Acknowledgement acknowledgementOf(const AcknowledgeRequest &asked, const AlertInstance &instance, const WatchedValue &watched)
+Acknowledgement acknowledgementOf(const AcknowledgeRequest &requested, const AlertInstance &instance, const WatchedValue &watched)
 {
-    Acknowledgement made{.ruleUid = instance.ruleUid,
-                         .labelsHash = instance.labelsHash,
-                         .refId = watched.refId,
-                         .idleMs = std::llround(asked.idleMinutes * 60'000)};
+    Acknowledgement created{.ruleUid = instance.ruleUid,
+                            .labelsHash = instance.labelsHash,
+                            .refId = watched.refId,
+                            .idleMs = std::llround(requested.idleMinutes * 60'000)};
     const auto values = readAlertValues(instance.value);
     if (const auto value = values.find(watched.refId); value != values.end()) {
-        const double margin = std::abs(value->second) * asked.worseByPercent / 100;
-        made.lowest = watched.fearsLow ? std::optional(value->second - margin) : std::nullopt;
-        made.highest = watched.fearsHigh ? std::optional(value->second + margin) : std::nullopt;
+        const double margin = std::abs(value->second) * requested.worseByPercent / 100;
+        created.lowest = watched.alertsBelow ? std::optional(value->second - margin) : std::nullopt;
+        created.highest = watched.alertsAbove ? std::optional(value->second + margin) : std::nullopt;
     }
-    return made;
+    return created;
 }
 
 } // namespace
 
 Result<Response> AlertHistoryWorker::acknowledge(const Request &request, const Principal &caller)
 {
-    constexpr double mostMinutes = 10'080;
-    const auto asked = request.json().and_then([](const JsonDocument &body) { return readBody<AcknowledgeRequest>(body.root()); });
-    const auto readable = asked.and_then([&](const auto &) { return m_alerting.states.readable(caller, asked->ruleUid); });
-    const auto now = readable.and_then([&](const auto &) { return m_alerting.silencesStore.now(); });
-    const auto read = [&] { return m_alerting.statesStore.instance(caller.orgId, asked->ruleUid, asked->fingerprint); };
-    const auto instance = now.and_then([&](qint64) { return read(); });
-    if (!instance)
-        return tl::unexpected(instance.error());
-    if (asked->worseByPercent < 0)
-        return fail(ErrorCode::InvalidInput, u"worseByPercent is %1, expected 0 or more"_s.arg(asked->worseByPercent));
-    if (asked->idleMinutes < 0 || asked->idleMinutes > mostMinutes)
-        return fail(ErrorCode::InvalidInput, u"idleMinutes is %1, expected 0 to %2"_s.arg(asked->idleMinutes).arg(mostMinutes));
-    if (!*instance || !(*instance)->isFiring() || !readable->hasFiring(**instance))
-        return fail(ErrorCode::NotFound,
-                    u"no alert of rule \"%1\" fires with the fingerprint \"%2\""_s.arg(asked->ruleUid, fromUtf8(asked->fingerprint)));
+    constexpr double maxMinutes = 10'080;
+    const JsonDocument body = TRY(request.json());
+    const auto requested = TRY(readBody<AcknowledgeRequest>(body.root()));
+    const auto readable = TRY(m_alerting.states.readable(caller, requested.ruleUid));
+    const auto now = TRY(m_alerting.silencesStore.now());
+    const auto read = [&] { return m_alerting.statesStore.instance(caller.orgId, requested.ruleUid, requested.fingerprint); };
+    const auto instance = TRY(read());
+    if (requested.worseByPercent < 0)
+        return fail(ErrorCode::InvalidInput,
+                    userText("history.invalidWorseByPercent", u"worseByPercent is %1, expected 0 or more"_s, requested.worseByPercent));
+    if (requested.idleMinutes < 0 || requested.idleMinutes > maxMinutes)
+        return fail(ErrorCode::InvalidInput,
+                    userText("history.invalidIdleMinutes", u"idleMinutes is %1, expected 0 to %2"_s, requested.idleMinutes, maxMinutes));
+    if (!instance || !instance->isFiring() || !readable.hasFiring(*instance))
+        return fail(ErrorCode::NotFound, userText("history.alertNotFiring", uR"(rule "%1" has no firing alert with the fingerprint "%2")"_s,
+                                                  requested.ruleUid, requested.fingerprint));
 
-    const auto rule = readable->rules.find(asked->ruleUid);
-    Silence silence{.startsAt = *now,
-                    .endsAt = *now + Acknowledgement::longest,
-                    .comment = asked->comment,
+    const auto rule = readable.rules.find(requested.ruleUid);
+    Silence silence{.startsAt = now,
+                    .endsAt = now + Acknowledgement::maxLength,
+                    .comment = requested.comment,
                     .acknowledgement =
-                        acknowledgementOf(*asked, **instance, rule == readable->rules.end() ? WatchedValue() : watchedBy(rule->second))};
-    for (const auto &[name, value] : withoutInternal((*instance)->labels))
+                        acknowledgementOf(requested, *instance, rule == readable.rules.end() ? WatchedValue() : watchedBy(rule->second))};
+    for (const auto &[name, value] : withoutInternal(instance->labels))
         silence.matchers.push_back({name, LabelMatcher::Operator::Equal, value});
-    const auto id = m_alerting.silences.put(caller, std::move(silence));
-    const auto meanwhile = id.and_then([&](const QString &) { return read(); }); // its end would have found no acknowledgement to end
-    return meanwhile
-        .and_then([&](const std::optional<AlertInstance> &one) {
-            return one && one->isFiring() ? Result<void>() : m_alerting.silences.expire(caller, *id);
-        })
-        .map([&] { return Response::json(R"({"silenceID":)" + jsonOf(*id) + '}'); });
+    const QString id = TRY(m_alerting.silences.put(caller, std::move(silence)));
+    // If the alert resolved in the meantime, the acknowledgement did not exist yet and was not ended.
+    const auto current = TRY(read());
+    if (!current || !current->isFiring())
+        TRY(m_alerting.silences.expire(caller, id));
+    return Response::json(R"({"silenceID":)" + jsonOf(id) + '}');
 }
 
 } // namespace mdash

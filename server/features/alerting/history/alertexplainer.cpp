@@ -13,46 +13,61 @@ namespace mdash {
 
 namespace {
 
-QString spokenTime(qint64 instant)
+QString formatTimeOfDay(qint64 timestamp)
 {
-    return QDateTime::fromMSecsSinceEpoch(instant, Qt::UTC).toString(u"yyyy-MM-dd HH:mm:ss 'UTC'");
+    return QDateTime::fromMSecsSinceEpoch(timestamp, Qt::UTC).toString(u"yyyy-MM-dd HH:mm:ss 'UTC'");
 }
 
-/// @p sentence has no full stop yet.
-ExplainedReceiver because(const char *reason, QString sentence)
+/// The text has no final full stop yet.
+ExplainedReceiver reasonSuffix(const char *reason, UserText message)
 {
-    return {.reason = QString::fromLatin1(reason), .sentence = std::move(sentence)};
+    return {.reason = QString::fromLatin1(reason), .message = std::move(message)};
 }
 
-/// What became of @p message, which says @p what: "that it fires".
-ExplainedReceiver fateOfMessage(const PastMessage &message, const QString &what)
+/// The delivery status of @p message. @p what describes its content, such as "that it fires".
+ExplainedReceiver deliveryStatusText(const PastNotification &message, const UserText &what)
 {
-    const QString when = spokenTime(message.decidedAt),
-                  instead = message.inPlaceOf.isEmpty() ? QString() : u" as the fallback for "_s + message.inPlaceOf;
-    ExplainedReceiver fate;
-    if (message.state == MessageState::Sent)
-        fate = because("told", u"Notified %1 at %2 by node %3%4"_s.arg(what, when, message.node, instead));
-    else if (message.state == MessageState::Withheld)
-        fate = because("withheld", u"Would have been notified %1 at %2, but %3"_s.arg(
-                                       what, when, message.error.isEmpty() ? u"the contact point was in shadow mode"_s : message.error));
-    else if (message.state == MessageState::Unknown)
-        fate = because("unknown", u"Possibly notified %1: the delivery status of the notification of %2 is unknown"_s.arg(what, when));
-    else if (message.state == MessageState::Dead)
-        fate = because("dead", u"Not notified %1, because the notification of %2 failed: %3"_s.arg(what, when, message.error));
+    const QString when = formatTimeOfDay(message.decidedAt);
+    const UserText sender = message.fallbackFor.isEmpty()
+                                ? UserText(message.node)
+                                : userText("history.asFallback", u"%1 as the fallback for %2"_s, message.node, message.fallbackFor);
+    ExplainedReceiver deliveryStatus;
+    if (message.state == NotificationState::Sent)
+        deliveryStatus = reasonSuffix("told", userText("history.notified", u"Notified %1 at %2 by node %3"_s, what, when, sender));
+    else if (message.state == NotificationState::Shadowed)
+        deliveryStatus = reasonSuffix(
+            "withheld",
+            message.error.isEmpty()
+                ? userText("history.shadowed", u"Would have been notified %1 at %2, but the contact point was in shadow mode"_s, what, when)
+                : userText("history.notSent", u"Would have been notified %1 at %2, but %3"_s, what, when, message.error));
+    else if (message.state == NotificationState::Unknown)
+        deliveryStatus = reasonSuffix(
+            "unknown", userText("history.possiblyNotified",
+                                u"Possibly notified %1: the delivery status of the notification of %2 is unknown"_s, what, when));
+    else if (message.state == NotificationState::Failed)
+        deliveryStatus = reasonSuffix(
+            "dead", userText("history.failed", u"Not notified %1, because the notification of %2 failed: %3"_s, what, when, message.error));
     else if (!message.error.isEmpty() || message.node.isEmpty())
-        fate = because("queued", u"Not yet notified %1: the notification of %2 is pending (%3)"_s.arg(
-                                     what, when, message.error.isEmpty() ? u"no attempt yet"_s : message.error));
+        deliveryStatus = reasonSuffix(
+            "queued",
+            message.error.isEmpty()
+                ? userText("history.queued", u"Not yet notified %1: the notification of %2 is pending (no attempt yet)"_s, what, when)
+                : userText("history.pending", u"Not yet notified %1: the notification of %2 is pending (%3)"_s, what, when, message.error));
     else
-        fate = because("claimed", u"Not yet notified %1: node %3 is sending the notification of %2"_s.arg(what, when, message.node));
-    fate.isTold = message.state == MessageState::Sent;
-    fate.nkey = message.nkey;
-    return fate;
+        deliveryStatus =
+            reasonSuffix("claimed", userText("history.sending", u"Not yet notified %1: node %2 is sending the notification of %3"_s, what,
+                                             message.node, when));
+    deliveryStatus.isNotified = message.state == NotificationState::Sent;
+    deliveryStatus.idempotencyKey = message.idempotencyKey;
+    return deliveryStatus;
 }
 
-ExplainedReceiver waitsForSlot(const NotificationRoute &route)
+ExplainedReceiver waitsForFlush(const NotificationRoute &route)
 {
-    return because("waiting", u"Not yet notified: its group is waiting for the next flush (group wait %1, group interval %2)"_s.arg(
-                                  fromUtf8(formatDuration(route.groupWait)), fromUtf8(formatDuration(route.groupInterval))));
+    return reasonSuffix("waiting",
+                        userText("history.waitingForFlush",
+                                 u"Not yet notified: its group is waiting for the next flush (group wait %1, group interval %2)"_s,
+                                 formatDuration(route.groupWait), formatDuration(route.groupInterval)));
 }
 
 ExplainedReceiver withoutRoute(const AlertInstance &instance, const QString &receiver, const std::vector<AlertGroupKey> &groups)
@@ -60,14 +75,17 @@ ExplainedReceiver withoutRoute(const AlertInstance &instance, const QString &rec
     QStringList others;
     for (const AlertGroupKey &group : groups)
         others.append(group.route->receiver);
-    if (instance.labels.contains(blindLabel))
-        return because("blind", u"Not notified separately: the data source is unreachable, and one alert covers all its rules."_s);
+    if (instance.labels.contains(unreachableSourceLabel))
+        return reasonSuffix("blind",
+                            userText("history.dataSourceUnreachable",
+                                     u"Not notified separately: the data source is unreachable, and one alert covers all its rules."_s));
     if (others.isEmpty())
-        return because("noRoute", u"Not notified: the rule names no contact point."_s);
+        return reasonSuffix("noRoute", userText("history.noContactPoint", u"Not notified: the rule has no contact point."_s));
     if (receiver.isEmpty() || others.contains(receiver))
-        return because("noRoute",
-                       u"Not notified: contact point %1 has no integration."_s.arg(receiver.isEmpty() ? others.front() : receiver));
-    return because("noRoute", u"Not notified: the policies route it to %2, not to %1."_s.arg(receiver, others.join(u", ")));
+        return reasonSuffix("noRoute", userText("history.noIntegration", u"Not notified: contact point %1 has no integration."_s,
+                                                receiver.isEmpty() ? others.front() : receiver));
+    return reasonSuffix("noRoute", userText("history.routedElsewhere", u"Not notified: the policies route it to %1, not to %2."_s,
+                                            others.join(u", "), receiver));
 }
 
 } // namespace
@@ -80,12 +98,12 @@ struct AlertExplainer::Case
     const Recipient &recipient;
     const Messages &messages; // of its group
 
-    /// The last one that the integration got before @p instant, if that held the instance as firing.
-    [[nodiscard]] const PastMessage *toldBefore(qint64 instant) const
+    /// The last notification that the integration received before the given time, if it listed the instance as firing.
+    [[nodiscard]] const PastNotification *notifiedBefore(qint64 timestamp) const
     {
         const auto last =
-            std::ranges::find_if(messages, [&](const PastMessage *each) { return each->isTold() && each->decidedAt < instant; });
-        return last != messages.end() && (*last)->tells.has(hash) ? *last : nullptr;
+            std::ranges::find_if(messages, [&](const PastNotification *each) { return each->isNotified() && each->decidedAt < timestamp; });
+        return last != messages.end() && (*last)->notifiedSet.has(hash) ? *last : nullptr;
     }
 };
 
@@ -99,41 +117,47 @@ AlertExplainer::AlertExplainer(OrgId orgId, const PastAlerting &past, std::funct
         }
     }
     m_inhibitors.emplace(m_config.inhibitRules, m_firingLabels);
-    for (const PastMessage &each : past.messages) {
-        if (each.state != MessageState::Superseded)
+    for (const PastNotification &each : past.messages) {
+        if (each.state != NotificationState::Superseded)
             m_messages[{each.integrationUid, each.groupId}].push_back(&each);
     }
 }
 
-/// The sentence is a clause: "silenced by kim until …".
-std::optional<ExplainedReceiver> AlertExplainer::whyQuiet(const Case &which, qint64 instant) const
+/// The explanation is a clause: "silenced by kim until …".
+std::optional<ExplainedReceiver> AlertExplainer::suppressionReason(const Case &which, qint64 timestamp) const
 {
     for (const Silence &each : m_past.silences) {
-        if (!each.isActiveAt(instant) || !each.covers(which.instance))
+        if (!each.isActiveAt(timestamp) || !each.covers(which.instance))
             continue;
         const QString comment = each.comment.isEmpty() ? QString() : u" (%1)"_s.arg(each.comment.left(200));
         if (each.acknowledgement)
-            return because("acknowledged", u"acknowledged by %1 at %2%3"_s.arg(each.createdBy, spokenTime(each.startsAt), comment));
-        return because("silenced", u"silenced by %1 until %2%3"_s.arg(each.createdBy, spokenTime(each.endsAt), comment));
+            return reasonSuffix("acknowledged", userText("history.acknowledged", u"acknowledged by %1 at %2"_s, each.createdBy,
+                                                         formatTimeOfDay(each.startsAt) + comment));
+        return reasonSuffix(
+            "silenced", userText("history.silenced", u"silenced by %1 until %2"_s, each.createdBy, formatTimeOfDay(each.endsAt) + comment));
     }
-    for (const std::size_t place : m_inhibitors->of(which.instance)) {
-        if (const AlertInstance &source = *m_firing[place]; source.since <= instant)
-            return because("inhibited", u"inhibited by "_s + (m_mayName(source.ruleUid) ? alertNameOf(source.labels) : u"another alert"_s));
+    for (const std::size_t position : m_inhibitors->of(which.instance)) {
+        if (const AlertInstance &source = *m_firing[position]; epochMillisOf(source.since) <= timestamp)
+            return reasonSuffix("inhibited", m_mayName(source.ruleUid)
+                                                 ? userText("history.inhibitedBy", u"inhibited by %1"_s, alertNameOf(source.labels))
+                                                 : userText("history.inhibited", u"inhibited by another alert"_s));
     }
-    if (const auto timing = quietTiming(m_config, which.route, instant)) {
-        return timing->isMute ? because("muted", u"muted by the time interval \"%1\""_s.arg(timing->name))
-                              : because("inactive", u"outside the active time interval \"%1\""_s.arg(timing->name));
+    if (const auto muteTiming = mutingInterval(m_config, which.route, timestamp)) {
+        return muteTiming->isMute
+                   ? reasonSuffix("muted", userText("history.muted", u"muted by the time interval \"%1\""_s, muteTiming->name))
+                   : reasonSuffix("inactive", userText("history.outsideActiveInterval", u"outside the active time interval \"%1\""_s,
+                                                       muteTiming->name));
     }
     return std::nullopt;
 }
 
-/// An edit of the policies may have moved the instance, with what was told of it.
-const PastMessage *AlertExplainer::toldInAnotherGroup(const Case &which) const
+/// A policy change may have moved the instance to another group, together with its notification log.
+const PastNotification *AlertExplainer::notifiedInAnotherGroup(const Case &which) const
 {
-    for (const PastMessage &each : m_past.messages) {
-        if (each.decidedAt < which.instance.since)
+    for (const PastNotification &each : m_past.messages) {
+        if (each.decidedAt < epochMillisOf(which.instance.since))
             break;
-        if (each.isTold() && each.integrationUid == which.recipient.integration.uid && each.tells.has(which.hash))
+        if (each.isNotified() && each.integrationUid == which.recipient.integration.uid && each.notifiedSet.has(which.hash))
             return &each;
     }
     return nullptr;
@@ -141,60 +165,68 @@ const PastMessage *AlertExplainer::toldInAnotherGroup(const Case &which) const
 
 ExplainedReceiver AlertExplainer::ofFiring(const Case &which) const
 {
-    const PastMessage *told = which.messages.empty() ? toldInAnotherGroup(which) : which.toldBefore(m_past.at + 1);
-    auto quiet = whyQuiet(which, m_past.at);
-    if (told) {
-        ExplainedReceiver fate = fateOfMessage(*told, u"that it fires"_s);
+    const PastNotification *notified = which.messages.empty() ? notifiedInAnotherGroup(which) : which.notifiedBefore(m_past.at + 1);
+    auto quiet = suppressionReason(which, m_past.at);
+    if (notified) {
+        ExplainedReceiver deliveryStatus = deliveryStatusText(*notified, userText("history.thatItFires", u"that it is firing"_s));
         if (quiet) {
-            fate.reason = quiet->reason;
-            fate.sentence += u", and not again while it is "_s + quiet->sentence;
-        } else if (fate.isTold) {
-            fate.sentence += u", and unchanged since"_s;
+            deliveryStatus.reason = quiet->reason;
+            deliveryStatus.message = userText("history.notRepeatedWhileSuppressed", u"%1, and not again while it is %2"_s,
+                                              deliveryStatus.message, quiet->message);
+        } else if (deliveryStatus.isNotified) {
+            deliveryStatus.message = userText("history.unchangedSince", u"%1, and unchanged since"_s, deliveryStatus.message);
         }
-        return fate;
+        return deliveryStatus;
     }
-    if (!which.messages.empty() && which.messages.front()->tells.has(which.hash) &&
-        which.messages.front()->decidedAt >= which.instance.since)
-        return fateOfMessage(*which.messages.front(), u"that it fires"_s);
+    if (!which.messages.empty() && which.messages.front()->notifiedSet.has(which.hash) &&
+        which.messages.front()->decidedAt >= epochMillisOf(which.instance.since))
+        return deliveryStatusText(*which.messages.front(), userText("history.thatItFires", u"that it is firing"_s));
     if (quiet) {
-        quiet->sentence.prepend(u"Not notified: it is ");
+        quiet->message = userText("history.suppressed", u"Not notified: it is %1"_s, quiet->message);
         return *quiet;
     }
-    if (which.recipient.standsBy)
-        return because("standsBy", u"Not notified: this is a fallback, and the integration before it has not failed"_s);
-    return waitsForSlot(which.route);
+    if (which.recipient.isFallback)
+        return reasonSuffix("standsBy", userText("history.fallbackNotNeeded",
+                                                 u"Not notified: this is a fallback, and the integration before it has not failed"_s));
+    return waitsForFlush(which.route);
 }
 
 ExplainedReceiver AlertExplainer::ofResolved(const Case &which) const
 {
-    const qint64 resolvedAt = which.instance.since;
-    if (!which.toldBefore(resolvedAt)) {
-        const auto quiet = whyQuiet(which, resolvedAt - 1);
-        ExplainedReceiver why = quiet.value_or(because("resolved", u"over before a notification was delivered"_s));
-        why.sentence = u"Not notified: it was %1, and resolved at %2"_s.arg(why.sentence, spokenTime(resolvedAt));
-        return why;
+    const qint64 resolvedAt = epochMillisOf(which.instance.since);
+    if (!which.notifiedBefore(resolvedAt)) {
+        const auto quiet = suppressionReason(which, resolvedAt - 1);
+        ExplainedReceiver reason = quiet.value_or(
+            reasonSuffix("resolved", userText("history.resolvedBeforeDelivery", u"over before a notification was delivered"_s)));
+        reason.message = userText("history.suppressedUntilResolved", u"Not notified: it was %1, and resolved at %2"_s, reason.message,
+                                  formatTimeOfDay(resolvedAt));
+        return reason;
     }
-    if (!which.recipient.integration.tellsResolved)
-        return because("notWanted",
-                       u"Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration"_s);
-    const PastMessage *telling = nullptr; // the first one that arrived, else the last one that was tried
-    for (const PastMessage *each : which.messages) {
-        if (each->decidedAt >= resolvedAt && !each->tells.has(which.hash) && (!telling || each->isTold()))
+    if (!which.recipient.integration.sendResolved)
+        return reasonSuffix(
+            "notWanted",
+            userText("history.resolvedDisabled",
+                     u"Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration"_s));
+    const PastNotification *telling = nullptr; // the first one delivered, otherwise the last one attempted
+    for (const PastNotification *each : which.messages) {
+        if (each->decidedAt >= resolvedAt && !each->notifiedSet.has(which.hash) && (!telling || each->isNotified()))
             telling = each;
     }
     if (telling)
-        return fateOfMessage(*telling, u"that it resolved"_s);
-    if (const auto timing = quietTiming(m_config, which.route, m_past.at))
-        return because(timing->isMute ? "muted" : "inactive",
-                       u"Not yet notified that it resolved: the time interval \"%1\" suppresses notifications"_s.arg(timing->name));
-    return waitsForSlot(which.route);
+        return deliveryStatusText(*telling, userText("history.thatItResolved", u"that it resolved"_s));
+    if (const auto muteTiming = mutingInterval(m_config, which.route, m_past.at))
+        return reasonSuffix(muteTiming->isMute ? "muted" : "inactive",
+                            userText("history.resolvedMuted",
+                                     u"Not yet notified that it resolved: the time interval \"%1\" suppresses notifications"_s,
+                                     muteTiming->name));
+    return waitsForFlush(which.route);
 }
 
 ExplainedAlert AlertExplainer::explain(const PastInstance &alert, const OwnRoutes &routes, const QString &receiver) const
 {
     const AlertInstance &instance = alert.instance;
-    ExplainedAlert explained{instance.ruleUid,       instance.labelsHash, withoutInternal(instance.labels),
-                             nameOf(instance.state), instance.since,      {}};
+    ExplainedAlert explained{instance.ruleUid,       instance.labelsHash,           withoutInternal(instance.labels),
+                             nameOf(instance.state), epochMillisOf(instance.since), {}};
     const auto groups = groupsOf(m_config, instance.labels, routes, instance.ruleUid);
     const Messages none;
     for (const AlertGroupKey &group : groups) {
@@ -202,22 +234,24 @@ ExplainedAlert AlertExplainer::explain(const PastInstance &alert, const OwnRoute
             if (!receiver.isEmpty() && recipient.point.name != receiver)
                 continue;
             const auto messages = m_messages.find({recipient.integration.uid, group.groupId});
-            const Case which{instance, toldHashOf(instance), *group.route, recipient,
+            const Case which{instance, instanceHashOf(instance), *group.route, recipient,
                              messages == m_messages.end() ? none : messages->second};
-            ExplainedReceiver &why = explained.receivers.emplace_back();
+            ExplainedReceiver &reason = explained.receivers.emplace_back();
             if (instance.isFiring())
-                why = ofFiring(which);
+                reason = ofFiring(which);
             else if (instance.state == AlertState::Pending)
-                why = because("pending", u"Not notified: it is still pending, since %1"_s.arg(spokenTime(instance.since)));
+                reason = reasonSuffix("pending", userText("history.stillPending", u"Not notified: it has been pending since %1"_s,
+                                                          formatTimeOfDay(epochMillisOf(instance.since))));
             else if (alert.from == AlertState::Pending)
-                why = because("pending", u"Not notified: it was only pending, until %1"_s.arg(spokenTime(instance.since)));
+                reason = reasonSuffix("pending", userText("history.onlyPending", u"Not notified: it was only pending, until %1"_s,
+                                                          formatTimeOfDay(epochMillisOf(instance.since))));
             else
-                why = ofResolved(which);
-            why.sentence += u'.';
-            why.receiver = recipient.point.name;
-            why.integration = recipient.integration.uid;
-            why.type = recipient.integration.type;
-            why.integrationName = integrationNameOf(recipient.point, recipient.integration);
+                reason = ofResolved(which);
+            reason.message += u'.';
+            reason.receiver = recipient.point.name;
+            reason.integration = recipient.integration.uid;
+            reason.type = recipient.integration.type;
+            reason.integrationName = integrationNameOf(recipient.point, recipient.integration);
         }
     }
     if (explained.receivers.empty())

@@ -6,24 +6,24 @@
 
 namespace mdash {
 
-/// Says for an alert and each integration, in one sentence, why it had been told at an instant or had not.
+/// Explains in one sentence per integration why an alert had or had not been notified at a given time.
 class AlertExplainer
 {
 public:
-    /// @p past outlives it. Alerts of rules for which @p mayName is false are not named where they inhibit others.
+    /// @p past must outlive this object. Inhibiting alerts are not named if @p mayName is false for their rule.
     AlertExplainer(OrgId orgId, const PastAlerting &past, std::function<bool(const QString &ruleUid)> mayName);
 
-    /// With @p receiver, of that contact point alone.
+    /// If @p receiver is given, explains only that contact point.
     [[nodiscard]] ExplainedAlert explain(const PastInstance &alert, const OwnRoutes &routes, const QString &receiver = {}) const;
 
 private:
     struct Case;
-    using Messages = std::vector<const PastMessage *>; // newest first
+    using Messages = std::vector<const PastNotification *>; // newest first
 
     [[nodiscard]] ExplainedReceiver ofFiring(const Case &which) const;
     [[nodiscard]] ExplainedReceiver ofResolved(const Case &which) const;
-    [[nodiscard]] std::optional<ExplainedReceiver> whyQuiet(const Case &which, qint64 instant) const;
-    [[nodiscard]] const PastMessage *toldInAnotherGroup(const Case &which) const;
+    [[nodiscard]] std::optional<ExplainedReceiver> suppressionReason(const Case &which, qint64 timestamp) const;
+    [[nodiscard]] const PastNotification *notifiedInAnotherGroup(const Case &which) const;
 
     const PastAlerting &m_past;
     const std::function<bool(const QString &)> m_mayName;

@@ -7,16 +7,16 @@ namespace mdash {
 
 struct StateChangeList;
 
-/// The instant that @p text says, as `now-1h`, a date or ms; @p otherwise if it is empty. Fails with InvalidInput that begins with @p name.
+/// Parses @p text as `now-1h`, a date or ms. Returns @p otherwise if it is empty. Fails with InvalidInput that starts with @p name.
 [[nodiscard]] Result<qint64> alertInstantOf(std::string_view name, const QString &text, qint64 now, qint64 otherwise);
 
-/// Questions about what alerts did, and acknowledging them.
-class AlertHistoryWorker
+/// Routes for alert history, explanations and acknowledgements.
+class AlertHistoryWorker final : public WorkerPart
 {
 public:
-    using Needs = Uses<AlertingWorker>;
-    AlertHistoryWorker(WorkerBase &worker, Needs needs) : m_database(worker.database), m_alerting(needs.get<AlertingWorker>()) {}
-    void declare(Router &router);
+    using Dependencies = Uses<AlertingWorker>;
+    AlertHistoryWorker(WorkerBase &worker, Dependencies deps) : m_database(worker.database), m_alerting(deps.get<AlertingWorker>()) {}
+    void declare(Router &router) override;
 
 private:
     // alerthistoryroutes.cpp

@@ -1,6 +1,7 @@
 #include "api/alerthistory.h"
 #include "api/describedjson.h"
 #include "base/timerange.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/states/alertvalues.h"
@@ -13,7 +14,7 @@ namespace mdash {
 
 namespace {
 
-/// As the field's history has a change in its column `line`.
+/// Formats a change like the column `line` of Grafana's state history.
 std::string historyLine(const StateChange &change)
 {
     return jsonBody([&](JsonWriter &json) {
@@ -26,7 +27,7 @@ std::string historyLine(const StateChange &change)
 }
 
 /// `labels_team=db`
-std::vector<LabelMatcher> labelsAskedFor(const Request &request)
+std::vector<LabelMatcher> requestedLabels(const Request &request)
 {
     std::vector<LabelMatcher> matchers;
     for (const auto &[name, value] : QUrlQuery(fromUtf8(request.rawQuery)).queryItems(QUrl::FullyDecoded)) {
@@ -60,42 +61,40 @@ void AlertHistoryWorker::declare(Router &router)
                 handler(this, &AlertHistoryWorker::acknowledge)});
 }
 
-/// @p isOfField: parameters have the field's names, and times are seconds.
+/// In the Grafana-compatible variant, parameters have Grafana's names and times are in seconds.
 Result<StateChangeList> AlertHistoryWorker::changes(const Request &request, const Principal &caller, bool isOfField)
 {
-    constexpr qint64 usual = 1'000, most = 10'000;
+    constexpr qint64 defaultValue = 1'000, maximum = 10'000;
     const QString ruleUid = request.query(isOfField ? "ruleUID" : "rule").value_or(QString());
     const QString dashboardUid = request.query(isOfField ? "dashboardUID" : "dashboardUid").value_or(QString());
-    const auto readable = m_alerting.states.readable(caller, ruleUid, {.dashboardUid = dashboardUid});
-    const auto now = readable.and_then([&](const auto &) { return m_alerting.silencesStore.now(); });
+    const auto readable = TRY(m_alerting.states.readable(caller, ruleUid, {.dashboardUid = dashboardUid}));
+    const auto now = TRY(m_alerting.silencesStore.now());
     const auto timeOf = [&](std::string_view name, qint64 otherwise) {
         const QString text = request.query(name).value_or(QString());
-        return alertInstantOf(name, isOfField && text.toLongLong() > 0 ? text + u"000"_s : text, *now, otherwise);
+        return alertInstantOf(name, isOfField && text.toLongLong() > 0 ? text + u"000"_s : text, now, otherwise);
     };
-    const auto from = now.and_then([&](qint64) { return timeOf("from", 0); });
-    const auto to = from.and_then([&](qint64) { return timeOf("to", *now); });
-    if (!to)
-        return tl::unexpected(to.error());
+    const auto from = TRY(timeOf("from", 0));
+    const auto to = TRY(timeOf("to", now));
     QStringList uids = ruleUid.isEmpty() ? QStringList() : QStringList{ruleUid};
     if (!dashboardUid.isEmpty()) {
-        for (const auto &[uid, rule] : readable->rules)
+        for (const auto &[uid, rule] : readable.rules)
             uids.append(uid);
         if (uids.isEmpty())
             return StateChangeList();
     }
-    const auto labels = labelsAskedFor(request);
-    const qint64 limit = std::clamp<qint64>(request.queryInteger("limit", usual), 1, most);
-    const bool isFiltered = !labels.empty() || (uids.isEmpty() && readable->uids);
-    return m_store.transitions(caller.orgId, uids, *from - 1, *to, isFiltered ? most : limit)
+    const auto labels = requestedLabels(request);
+    const qint64 limit = std::clamp<qint64>(request.queryInteger("limit", defaultValue), 1, maximum);
+    const bool isFiltered = !labels.empty() || (uids.isEmpty() && readable.uids);
+    return m_store.transitions(caller.orgId, uids, from - 1, to, isFiltered ? maximum : limit)
         .map([&](const std::vector<PastInstance> &found) {
             StateChangeList list;
             for (const auto &[one, before, routes] : found) {
-                if (!readable->has(one) || !matchesAll(labels, one.labels) || std::ssize(list.transitions) == limit)
+                if (!readable.has(one) || !matchesAll(labels, one.labels) || std::ssize(list.transitions) == limit)
                     continue;
-                const auto rule = readable->rules.find(one.ruleUid);
-                list.transitions.push_back({one.ruleUid, one.labelsHash, withoutInternal(one.labels), one.since, nameOf(before),
-                                            nameOf(one.state), one.reason, one.value,
-                                            rule == readable->rules.end() ? 0 : rule->second.panelId});
+                const auto rule = readable.rules.find(one.ruleUid);
+                list.transitions.push_back({one.ruleUid, one.labelsHash, withoutInternal(one.labels), epochMillisOf(one.since),
+                                            nameOf(before), nameOf(one.state), one.reason, one.value,
+                                            rule == readable.rules.end() ? 0 : rule->second.panelId});
             }
             return list;
         });

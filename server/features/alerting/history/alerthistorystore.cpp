@@ -1,6 +1,8 @@
 #include "features/alerting/history/alerthistorystore.h"
 
+#include "base/try.h"
 #include "features/alerting/alerts/silencesstore.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::StringLiterals;
 
@@ -8,38 +10,47 @@ namespace mdash {
 
 namespace {
 
-/// Transitions that older programs wrote have no labels of their own.
-const QString selectTransition =
-    u"SELECT t.org_id, t.rule_uid, t.labels_hash, COALESCE(t.labels, i.labels), t.from_state, t.to_state, t.reason, t.value, t.tick,"
-    " t.routes FROM alert_transition t"
-    " LEFT JOIN alert_instance i ON i.org_id = t.org_id AND i.rule_uid = t.rule_uid AND i.labels_hash = t.labels_hash"_s;
+/// Transitions written by older releases have no labels of their own.
+constexpr Columns transitionColumns({"t.org_id",
+                                     "t.rule_uid",
+                                     "t.labels_hash",
+                                     {"labels", "COALESCE(t.labels, i.labels)"},
+                                     "t.from_state",
+                                     "t.to_state",
+                                     "t.reason",
+                                     "t.value",
+                                     "t.tick",
+                                     "t.routes"});
+const QString selectTransition = transitionColumns.select(
+    u"FROM alert_transition t"
+    " LEFT JOIN alert_instance i ON i.org_id = t.org_id AND i.rule_uid = t.rule_uid AND i.labels_hash = t.labels_hash"_s);
 
 PastInstance readPastInstance(const Row &row)
 {
-    const qint64 tick = row.integer(8);
-    AlertInstance instance{.orgId = row.id<OrgId>(0),
-                           .ruleUid = row.text(1),
-                           .labelsHash = row.utf8(2),
-                           .labels = readLabels(row.utf8(3)),
-                           .state = alertStateOf(row.text(5)),
-                           .reason = row.utf8(6),
-                           .value = row.utf8(7),
+    const TimePoint tick = fromEpochMillis(row.integer(transitionColumns["tick"]));
+    AlertInstance instance{.orgId = row.id<OrgId>(transitionColumns["org_id"]),
+                           .ruleUid = row.text(transitionColumns["rule_uid"]),
+                           .labelsHash = row.utf8(transitionColumns["labels_hash"]),
+                           .labels = readLabels(row.utf8(transitionColumns["labels"])),
+                           .state = alertStateOf(row.text(transitionColumns["to_state"])),
+                           .reason = row.utf8(transitionColumns["reason"]),
+                           .value = row.utf8(transitionColumns["value"]),
                            .startsAt = tick,
                            .since = tick,
                            .lastTick = tick};
     if (!instance.isFiring())
         instance.resolvedAt = tick;
-    return {std::move(instance), alertStateOf(row.text(4)), row.utf8(9)};
+    return {std::move(instance), alertStateOf(row.text(transitionColumns["from_state"])), row.utf8(transitionColumns["routes"])};
 }
 
 } // namespace
 
 Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, const QStringList &ruleUids, qint64 after, qint64 to,
-                                                                 qint64 most)
+                                                                 qint64 limit)
 {
     SqlValues values{orgId, after, to};
     values.insert(values.end(), ruleUids.begin(), ruleUids.end());
-    values.emplace_back(most);
+    values.emplace_back(limit);
     const QString ofRules =
         ruleUids.isEmpty() ? QString() : u" AND t.rule_uid IN (%1)"_s.arg(QStringList(ruleUids.size(), u"?"_s).join(u','));
     return m_database.select(selectTransition +
@@ -50,18 +61,17 @@ Result<std::vector<PastInstance>> AlertHistoryStore::transitions(OrgId orgId, co
 Result<void> AlertHistoryStore::readDocument(OrgId orgId, PastAlerting &past)
 {
     Result<NotificationDocument> document = defaultNotifications();
-    const auto read =
-        m_database.forEach(u"SELECT version, config, updated_at, updated_by FROM alert_config WHERE org_id = ? AND updated_at <= ?"
+    TRY(m_database.forEach(u"SELECT version, config, updated_at, updated_by FROM alert_config WHERE org_id = ? AND updated_at <= ?"
                            " ORDER BY version DESC LIMIT 1"_s,
                            {orgId, past.at}, [&](const Row &row) {
                                document = readNotifications(row.utf8(1), row.integer(0));
                                past.documentUpdatedAt = row.integer(2);
                                past.documentUpdatedBy = row.text(3);
-                           });
-    return read ? document.map([&](NotificationDocument &found) { past.document = std::move(found); }) : read;
+                           }));
+    return document.map([&](NotificationDocument &found) { past.document = std::move(found); });
 }
 
-Result<std::vector<PastMessage>> AlertHistoryStore::messages(OrgId orgId, qint64 at, const QString &ruleUid)
+Result<std::vector<PastNotification>> AlertHistoryStore::messages(OrgId orgId, qint64 at, const QString &ruleUid)
 {
     const QString ofRule = u" JOIN alert_message_rule r ON r.nkey = o.nkey WHERE r.org_id = ? AND o.decided_at <= ? AND r.rule_uid = ?"
                            " ORDER BY o.decided_at DESC LIMIT 5000"_s;
@@ -70,33 +80,49 @@ Result<std::vector<PastMessage>> AlertHistoryStore::messages(OrgId orgId, qint64
         " GROUP BY group_id, integration_uid, CASE WHEN finished_at <= ? THEN state ELSE '' END) AS l"
         " ON l.group_id = o.group_id AND l.integration_uid = o.integration_uid AND l.seq = o.seq"
         " ORDER BY o.decided_at DESC"_s;
-    return m_database.select(
-        u"SELECT o.nkey, o.group_id, o.integration_uid, o.state, o.finished_at, o.decided_at, o.grid_from, o.tells,"
-        " COALESCE(n.name, o.owner), o.last_error, o.in_place_of FROM alert_outbox o"
-        " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(o.owner, 1, 36)"_s +
-            (ruleUid.isEmpty() ? lastOnes : ofRule),
-        {orgId, at, ruleUid.isEmpty() ? SqlValue(at) : SqlValue(ruleUid)}, [at](const Row &row) {
-            const MessageState state = row.optionalInteger(4) > at ? MessageState::Claimed : messageStateOf(row.text(3));
-            return PastMessage{
-                row.text(0), row.utf8(1), row.text(2), state, row.integer(5), row.integer(6), ToldSet::fromBytes(row.bytes(7)),
-                row.text(8), row.text(9), row.text(10)};
-        });
+    static constexpr Columns columns({"o.nkey",
+                                      "o.group_id",
+                                      "o.integration_uid",
+                                      "o.state",
+                                      "o.finished_at",
+                                      "o.decided_at",
+                                      "o.grid_from",
+                                      "o.tells",
+                                      {"node", "COALESCE(n.name, o.owner)"},
+                                      "o.last_error",
+                                      "o.in_place_of"});
+    return m_database.select(columns.select(u"FROM alert_outbox o"
+                                            " LEFT JOIN cluster_node n ON n.node_id = SUBSTR(o.owner, 1, 36)"_s) +
+                                 (ruleUid.isEmpty() ? lastOnes : ofRule),
+                             {orgId, at, ruleUid.isEmpty() ? SqlValue(at) : SqlValue(ruleUid)}, [at](const Row &row) {
+                                 const NotificationState state = row.optionalInteger(columns["finished_at"]) > at
+                                                                     ? NotificationState::Claimed
+                                                                     : notificationStateOf(row.text(columns["state"]));
+                                 return PastNotification{.idempotencyKey = row.text(columns["nkey"]),
+                                                         .groupId = row.utf8(columns["group_id"]),
+                                                         .integrationUid = row.text(columns["integration_uid"]),
+                                                         .state = state,
+                                                         .decidedAt = row.integer(columns["decided_at"]),
+                                                         .scheduleOrigin = row.integer(columns["grid_from"]),
+                                                         .notifiedSet = NotifiedSet::fromBytes(row.bytes(columns["tells"])),
+                                                         .node = row.text(columns["node"]),
+                                                         .error = row.text(columns["last_error"]),
+                                                         .fallbackFor = row.text(columns["in_place_of"])};
+                             });
 }
 
 Result<PastAlerting> AlertHistoryStore::asOf(OrgId orgId, qint64 at, const QString &ruleUid)
 {
     constexpr qint64 oneDay = 86'400'000;
-    auto instances = m_database.select(
+    auto instances = TRY(m_database.select(
         selectTransition + u" JOIN (SELECT rule_uid, labels_hash, MAX(tick) AS tick FROM alert_transition WHERE org_id = ? AND tick <= ?"
                            " GROUP BY rule_uid, labels_hash) AS l ON l.rule_uid = t.rule_uid AND l.labels_hash = t.labels_hash"
                            " AND l.tick = t.tick WHERE t.org_id = ? AND (t.to_state <> 'Normal' OR t.tick > ? OR t.rule_uid = ?)"
                            " ORDER BY t.tick DESC, t.rule_uid, t.labels_hash"_s,
-        {orgId, at, orgId, at - oneDay, ruleUid}, readPastInstance);
-    auto silences = instances.and_then([&](const auto &) { return SilencesStore(m_database).list(orgId, at - oneDay); });
-    auto told = silences.and_then([&](const auto &) { return messages(orgId, at, ruleUid); });
-    if (!told)
-        return tl::unexpected(told.error());
-    PastAlerting past{.at = at, .instances = *std::move(instances), .silences = *std::move(silences), .messages = *std::move(told)};
+        {orgId, at, orgId, at - oneDay, ruleUid}, readPastInstance));
+    auto silences = TRY(SilencesStore(m_database).list(orgId, at - oneDay));
+    auto notified = TRY(messages(orgId, at, ruleUid));
+    PastAlerting past{.at = at, .instances = std::move(instances), .silences = std::move(silences), .messages = std::move(notified)};
     return readDocument(orgId, past).map([&] { return std::move(past); });
 }
 

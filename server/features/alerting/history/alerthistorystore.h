@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// An instance as a transition left it, without annotations: `since` is the transition's tick.
+/// An instance as recorded by a transition, without annotations. `since` is the transition's tick.
 struct PastInstance
 {
     AlertInstance instance;
@@ -14,52 +14,53 @@ struct PastInstance
     std::string routes; // for ownRoutesIn()
 };
 
-/// A message as it stood at an instant.
-struct PastMessage
+/// The state of a notification at a given time.
+struct PastNotification
 {
-    QString nkey;
+    QString idempotencyKey;
     std::string groupId;
     QString integrationUid;
-    MessageState state = MessageState::Queued;
-    qint64 decidedAt = 0, gridFrom = 0;
-    ToldSet tells;
-    QString node, error, inPlaceOf;
+    NotificationState state = NotificationState::Queued;
+    qint64 decidedAt = 0, scheduleOrigin = 0;
+    NotifiedSet notifiedSet;
+    QString node, error, fallbackFor;
 
-    [[nodiscard]] bool isTold() const
+    [[nodiscard]] bool isNotified() const
     {
-        return state == MessageState::Sent || state == MessageState::Unknown || state == MessageState::Withheld;
+        return state == NotificationState::Sent || state == NotificationState::Unknown || state == NotificationState::Shadowed;
     }
 };
 
-/// All that decided what was told in an organisation at one instant.
+/// Everything that determined an organisation's notifications at a given time.
 struct PastAlerting
 {
     qint64 at = 0;
     NotificationDocument document;
     qint64 documentUpdatedAt = 0;
     QString documentUpdatedBy;
-    std::vector<PastInstance> instances; // not Normal, or not for a day yet
-    std::vector<Silence> silences; // that had not ended a day before; later ones too
-    std::vector<PastMessage> messages; // newest first: of each group and integration the last in each state
+    std::vector<PastInstance> instances; // not Normal, or Normal for less than a day
+    std::vector<Silence> silences; // excludes those that ended over a day earlier; includes later ones
+    std::vector<PastNotification> messages; // newest first; the last one in each state per group and integration
 };
 
-/// Reads transitions, messages, silences and policies as they were. Times are ms of the database's clock.
+/// Reads past transitions, notifications, silences and policies. Times are ms by the database's clock.
 class AlertHistoryStore
 {
 public:
-    static constexpr qint64 keptFor = 30 * 86'400'000LL;
+    static constexpr qint64 retention = 30 * 86'400'000LL;
 
     explicit AlertHistoryStore(Database &database) : m_database(database) {}
 
-    /// After @p after up to @p to, newest first; of all rules if @p ruleUids is empty.
+    /// Transitions after @p after up to @p to, newest first. An empty @p ruleUids means all rules.
     [[nodiscard]] Result<std::vector<PastInstance>> transitions(OrgId orgId, const QStringList &ruleUids, qint64 after, qint64 to,
-                                                                qint64 most);
-    /// With @p ruleUid it has all instances that this rule ever had, and its last messages in place of those of all groups.
+                                                                qint64 limit);
+    /// If @p ruleUid is given, the result has all instances that this rule ever had, and its last notifications instead of those of all
+    /// groups.
     [[nodiscard]] Result<PastAlerting> asOf(OrgId orgId, qint64 at, const QString &ruleUid = {});
 
 private:
     Result<void> readDocument(OrgId orgId, PastAlerting &past);
-    Result<std::vector<PastMessage>> messages(OrgId orgId, qint64 at, const QString &ruleUid);
+    Result<std::vector<PastNotification>> messages(OrgId orgId, qint64 at, const QString &ruleUid);
 
     Database &m_database;
 };

@@ -1,7 +1,9 @@
 #include "api/describedjson.h"
+#include "base/commontexts.h"
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/alerting/delivery/messageledgerroutes.h"
+#include "features/alerting/delivery/notificationhistoryroutes.h"
 #include "features/alerting/history/alertexplainer.h"
 #include "features/alerting/history/alerthistoryfeature.h"
 #include "features/alerting/routing/matchertext.h"
@@ -13,7 +15,7 @@ namespace mdash {
 
 namespace {
 
-constexpr std::size_t mostExplained = 1'000, mostExported = 100'000;
+constexpr std::size_t maxExplained = 1'000, maxExported = 100'000;
 
 SilenceAsOf silenceAsOf(const Silence &silence)
 {
@@ -23,7 +25,7 @@ SilenceAsOf silenceAsOf(const Silence &silence)
     return shown;
 }
 
-/// A silence that the caller may not read still explains why an alert of theirs is quiet, without its id, author and comment.
+/// A silence that the caller may not read still explains why their alert is silenced, but without its id, author and comment.
 void anonymiseOtherSilences(std::vector<Silence> &silences, const std::vector<Silence> &allowed)
 {
     std::set<QString> ids;
@@ -35,30 +37,29 @@ void anonymiseOtherSilences(std::vector<Silence> &silences, const std::vector<Si
     }
 }
 
-Result<void> addMessagesOfTheDay(AlertingAsOf &answer, MessageLedger ledger, OrgId orgId, const ReadableAlerts &readable, std::size_t most)
+Result<void> addMessagesOfTheDay(AlertingAsOf &result, NotificationHistory history, OrgId orgId, const ReadableAlerts &readable,
+                                 std::size_t limit)
 {
     constexpr qint64 page = 500;
-    MessageLedger::Filter filter{.from = answer.at - 86'400'000, .to = answer.at};
-    for (std::size_t read = 0; read < most; read += page) {
-        auto found = ledger.list(orgId, filter, page);
-        auto rules = found.and_then([&](const auto &entries) { return ledger.rulesOf(entries); });
-        if (!rules)
-            return tl::unexpected(rules.error());
-        for (NotificationEntry &entry : *found) {
+    NotificationHistory::Filter filter{.from = result.at - 86'400'000, .to = result.at};
+    for (std::size_t read = 0; read < limit; read += page) {
+        auto found = TRY(history.list(orgId, filter, page));
+        auto rules = TRY(history.rulesOf(found));
+        for (NotificationEntry &entry : found) {
             filter.beforeTime = entry.decidedAt;
-            filter.beforeKey = entry.nkey;
-            if (entry.finishedAt > answer.at) {
-                entry.state = nameOf(MessageState::Queued);
+            filter.beforeKey = entry.idempotencyKey;
+            if (entry.finishedAt > result.at) {
+                entry.state = nameOf(NotificationState::Queued);
                 entry.finishedAt.reset();
             }
-            entry.problem.clear(); // it describes the present
-            if (isReadableNotification((*rules)[entry.nkey], readable))
-                answer.notifications.push_back(std::move(entry));
+            entry.problem.clear(); // it describes the present, not the requested time
+            if (isReadableNotification(rules[entry.idempotencyKey], readable))
+                result.notifications.push_back(std::move(entry));
         }
-        if (std::ssize(*found) < page)
+        if (std::ssize(found) < page)
             return {};
     }
-    answer.isTruncated = true;
+    result.isTruncated = true;
     return {};
 }
 
@@ -66,17 +67,15 @@ Result<void> addMessagesOfTheDay(AlertingAsOf &answer, MessageLedger ledger, Org
 
 Result<PastAlerting> AlertHistoryWorker::pastOf(const Request &request, const Principal &caller, const QString &ruleUid)
 {
-    const auto now = m_alerting.silencesStore.now();
-    const auto at = now.and_then([&](qint64) { return alertInstantOf("at", request.query("at").value_or(QString()), *now, *now); });
-    if (!at)
-        return tl::unexpected(at.error());
-    if (*at < *now - AlertHistoryStore::keptFor)
-        return fail(ErrorCode::InvalidInput, u"at is %1, expected an instant of the last 30 days"_s.arg(fromUtf8(formatTimestamp(*at))));
-    return m_store.asOf(caller.orgId, std::min(*at, *now), ruleUid).and_then([&](PastAlerting past) {
-        return m_alerting.access.allowed(caller, past.silences, Right::View).map([&](const std::vector<Silence> &allowed) {
-            anonymiseOtherSilences(past.silences, allowed);
-            return std::move(past);
-        });
+    const auto now = TRY(m_alerting.silencesStore.now());
+    const auto at = TRY(alertInstantOf("at", request.query("at").value_or(QString()), now, now));
+    if (at < now - AlertHistoryStore::retention)
+        return fail(ErrorCode::InvalidInput,
+                    userText("history.invalidTime", u"at is %1, expected a time within the last 30 days"_s, formatTimestamp(at)));
+    PastAlerting past = TRY(m_store.asOf(caller.orgId, std::min(at, now), ruleUid));
+    return m_alerting.access.allowed(caller, past.silences, Right::View).map([&](const std::vector<Silence> &allowed) {
+        anonymiseOtherSilences(past.silences, allowed);
+        return std::move(past);
     });
 }
 
@@ -85,57 +84,55 @@ Result<Response> AlertHistoryWorker::explain(const Request &request, const Princ
     const QString ruleUid = request.query("rule").value_or(QString()), receiver = request.query("receiver").value_or(QString());
     const std::string fingerprint = request.query("fingerprint").value_or(QString()).toStdString();
     if (ruleUid.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"rule: expected the uid of an alert rule, or \"(received)\", got none"_s);
-    const auto readable = m_alerting.states.readable(caller, ruleUid);
-    auto past = readable.and_then([&](const auto &) { return pastOf(request, caller, ruleUid); });
-    if (!past)
-        return tl::unexpected(past.error());
-    std::ranges::stable_partition(past->instances, [](const PastInstance &each) { return each.instance.state != AlertState::Normal; });
+        return fail(
+            ErrorCode::InvalidInput,
+            withLabel(u"rule"_s, userText("history.ruleUidMissing", u"expected the uid of an alert rule, or \"(received)\", got none"_s)));
+    const auto readable = TRY(m_alerting.states.readable(caller, ruleUid));
+    auto past = TRY(pastOf(request, caller, ruleUid));
+    std::ranges::stable_partition(past.instances, [](const PastInstance &each) { return each.instance.state != AlertState::Normal; });
     std::map<QString, bool> nameable;
-    const AlertExplainer explainer(caller.orgId, *past, [&](const QString &uid) {
+    const AlertExplainer explainer(caller.orgId, past, [&](const QString &uid) {
         if (!nameable.contains(uid))
-            nameable[uid] = readable->has(uid) || m_alerting.rules.find(caller, uid);
+            nameable[uid] = readable.has(uid) || m_alerting.rules.find(caller, uid);
         return nameable[uid];
     });
-    AlertExplanation answer{past->at};
-    for (const PastInstance &each : past->instances) {
-        if (each.instance.ruleUid != ruleUid || !readable->has(each.instance) ||
+    AlertExplanation result{past.at};
+    for (const PastInstance &each : past.instances) {
+        if (each.instance.ruleUid != ruleUid || !readable.has(each.instance) ||
             (!fingerprint.empty() && each.instance.labelsHash != fingerprint))
             continue;
-        answer.isTruncated = answer.alerts.size() == mostExplained;
-        if (answer.isTruncated)
+        result.isTruncated = result.alerts.size() == maxExplained;
+        if (result.isTruncated)
             break;
-        answer.alerts.push_back(explainer.explain(each, readable->routesOf(ruleUid, each.routes, past->at), receiver));
+        result.alerts.push_back(explainer.explain(each, readable.routesOf(ruleUid, each.routes, past.at), receiver));
     }
-    return Response::json(jsonOf(answer));
+    return Response::json(jsonOf(result));
 }
 
 Result<Response> AlertHistoryWorker::asOf(const Request &request, const Principal &caller)
 {
-    const auto readable = m_alerting.states.readable(caller);
-    const auto past = readable.and_then([&](const auto &) { return pastOf(request, caller, {}); });
-    if (!past)
-        return tl::unexpected(past.error());
+    const auto readable = TRY(m_alerting.states.readable(caller));
+    const auto past = TRY(pastOf(request, caller, {}));
     const bool isFile = request.queryBoolean("download");
-    const std::size_t most = isFile ? mostExported : mostExplained;
-    const AlertExplainer explainer(caller.orgId, *past, [&](const QString &uid) { return readable->has(uid); });
-    const std::string policies = jsonBody([&](JsonWriter &json) { writePolicy(json, past->document.policies); });
-    AlertingAsOf answer{past->at, {past->document.version, past->documentUpdatedAt, past->documentUpdatedBy, {policies}}};
-    for (const PastInstance &each : past->instances) {
-        if (each.instance.state == AlertState::Normal || !readable->has(each.instance))
+    const std::size_t limit = isFile ? maxExported : maxExplained;
+    const AlertExplainer explainer(caller.orgId, past, [&](const QString &uid) { return readable.has(uid); });
+    const std::string policies = jsonBody([&](JsonWriter &json) { writePolicy(json, past.document.policies); });
+    AlertingAsOf result{past.at, {past.document.version, past.documentUpdatedAt, past.documentUpdatedBy, {policies}}};
+    for (const PastInstance &each : past.instances) {
+        if (each.instance.state == AlertState::Normal || !readable.has(each.instance))
             continue;
-        answer.isTruncated = answer.alerts.size() == most;
-        if (answer.isTruncated)
+        result.isTruncated = result.alerts.size() == limit;
+        if (result.isTruncated)
             break;
-        answer.alerts.push_back(explainer.explain(each, readable->routesOf(each.instance.ruleUid, each.routes, past->at)));
+        result.alerts.push_back(explainer.explain(each, readable.routesOf(each.instance.ruleUid, each.routes, past.at)));
     }
-    for (const Silence &silence : past->silences) {
-        if (silence.isActiveAt(past->at) && !silence.id.isEmpty())
-            answer.silences.push_back(silenceAsOf(silence));
+    for (const Silence &silence : past.silences) {
+        if (silence.isActiveAt(past.at) && !silence.id.isEmpty())
+            result.silences.push_back(silenceAsOf(silence));
     }
-    return addMessagesOfTheDay(answer, MessageLedger(m_database), caller.orgId, *readable, most).map([&] {
-        Response response = Response::json(jsonOf(answer));
-        std::string stamp = formatTimestamp(answer.at);
+    return addMessagesOfTheDay(result, NotificationHistory(m_database), caller.orgId, readable, limit).map([&] {
+        Response response = Response::json(jsonOf(result));
+        std::string stamp = formatTimestamp(result.at);
         std::erase(stamp, ':');
         if (isFile)
             response.header("Content-Disposition", "attachment; filename=\"alerting-" + stamp + ".json\"");

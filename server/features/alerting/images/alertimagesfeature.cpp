@@ -1,8 +1,8 @@
-#include "features/alerting/pictures/alertpicturesfeature.h"
+#include "features/alerting/images/alertimagesfeature.h"
 
 #include "base/utf8.h"
 #include "features/alerting/states/alertinstance.h"
-#include "features/rendering/rendererprogram.h"
+#include "features/views/rendering/rendererprogram.h"
 #include "platform/work/continuation.h"
 
 #include <QPromise>
@@ -12,45 +12,46 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr Millis pictureSpan = std::chrono::hours(1), pictureLife = std::chrono::days(7);
+constexpr Millis imageTimeRange = std::chrono::hours(1), imageLifetime = std::chrono::days(7);
 
-QFuture<Result<std::string>> pictureAtHand(Result<std::string> png)
+QFuture<Result<std::string>> cachedImage(Result<std::string> png)
 {
     return QtFuture::makeReadyFuture(std::move(png));
 }
 
 } // namespace
 
-AlertPicturesNode::AlertPicturesNode(NodeBase &node)
-    : m_node(node), m_isOn(node.settings->boolean(u"unified_alerting.screenshots"_s, u"capture"_s) && !rendererProgram().isEmpty()),
+AlertImagesNode::AlertImagesNode(NodeBase &node)
+    : m_node(node), m_isEnabled(node.settings->boolean(u"unified_alerting.screenshots"_s, u"capture"_s) && !rendererProgram().isEmpty()),
       m_links(node.secretKey)
 {}
 
-qint64 AlertPicturesNode::now() const
+qint64 AlertImagesNode::now() const
 {
     return (m_node.clock.now() + m_node.clockOffset()).time_since_epoch().count();
 }
 
-std::string AlertPicturesNode::urlOf(PictureAccess &access, const AlertInstance &alert) const
+std::string AlertImagesNode::urlOf(ImageAccess &access, const AlertInstance &alert) const
 {
     const auto dashboard = alert.annotations.find("__dashboardUid__"), panel = alert.annotations.find("__panelId__");
-    if (!m_isOn || dashboard == alert.annotations.end() || panel == alert.annotations.end() || alert.ruleUid.startsWith(u'('))
+    if (!m_isEnabled || dashboard == alert.annotations.end() || panel == alert.annotations.end() || alert.ruleUid.startsWith(u'('))
         return {};
-    const qint64 second = now() / 1'000 * 1'000; // so that the alerts of a message share their picture
-    const AlertPicture picture{alert.orgId, second, fromUtf8(panel->second).toLongLong(), fromUtf8(dashboard->second), alert.ruleUid};
-    if (!access.mayShow(picture))
+    const qint64 second = now() / 1'000 * 1'000; // so that the alerts of a notification share one image
+    const AlertImage image{alert.orgId, second, fromUtf8(panel->second).toLongLong(), fromUtf8(dashboard->second), alert.ruleUid};
+    if (!access.mayShow(image))
         return {};
-    return m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString() + "render/alerts/" + m_links.nameOf(picture);
+    return m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString() + "render/alerts/" + m_links.nameOf(image);
 }
 
-QFuture<Result<std::string>> AlertPicturesNode::png(const QString &url)
+QFuture<Result<std::string>> AlertImagesNode::png(const QString &url)
 {
     const QString name = url.section(u'/', -1);
-    const auto picture = m_links.pictureNamed(name);
-    if (!m_isOn || !picture || now() - picture->at > pictureLife.count())
-        return pictureAtHand(fail(ErrorCode::NotFound, u"no such picture: those of alerts are shown for 7 days"_s));
+    const auto image = m_links.imageNamed(name);
+    if (!m_isEnabled || !image || now() - image->at > imageLifetime.count())
+        return cachedImage(
+            fail(ErrorCode::NotFound, userText("notifications.imageNotFound", u"image not found: alert images are kept for 7 days"_s)));
     if (const std::lock_guard lock(m_mutex); const std::string *drawn = m_drawn[name])
-        return pictureAtHand(*drawn);
+        return cachedImage(*drawn);
     const auto promise = std::make_shared<QPromise<Result<std::string>>>();
     promise->start();
     const auto finish = [this, name, promise](const Result<std::string> &drawn) {
@@ -59,28 +60,28 @@ QFuture<Result<std::string>> AlertPicturesNode::png(const QString &url)
         promise->addResult(drawn);
         promise->finish();
     };
-    if (!m_post([finish, picture](Worker &worker) { whenFinished(worker.draw(*picture), finish); }))
-        finish(fail(ErrorCode::Unavailable, u"this node is too busy for pictures"_s));
+    if (!m_post([finish, image](Worker &worker) { whenFinished(worker.draw(*image), finish); }))
+        finish(fail(ErrorCode::Unavailable, userText("notifications.imageNodeBusy", u"this node is too busy to render images"_s)));
     return promise->future();
 }
 
-AlertPicturesWorker::AlertPicturesWorker(WorkerBase &worker, Needs needs)
-    : m_node(needs.get<AlertPicturesNode>()), m_access(worker.database, needs.get<ContentNode>().catalogue, *worker.node.settings),
-      m_rendering(needs.get<RenderingWorker>().routes),
+AlertImagesWorker::AlertImagesWorker(WorkerBase &worker, Dependencies deps)
+    : m_node(deps.get<AlertImagesNode>()), m_access(worker.database, deps.get<ContentNode>().catalogue, *worker.node.settings),
+      m_rendering(deps.get<RenderingWorker>().routes),
       m_timeout(worker.node.settings->duration(u"unified_alerting.screenshots"_s, u"capture_timeout"_s))
 {}
 
-void AlertPicturesWorker::declare(Router &router)
+void AlertImagesWorker::declare(Router &router)
 {
     router.add({Method::Get, "/render/alerts/:code", Access::everyone(), 0,
                 [this](const Request &request, const Principal &) { return fileReply(m_node.png(request.param("code")), "image/png"); }});
 }
 
-QFuture<Result<std::string>> AlertPicturesWorker::draw(const AlertPicture &picture)
+QFuture<Result<std::string>> AlertImagesWorker::draw(const AlertImage &image)
 {
-    return m_rendering.draw(m_access.viewerOf(picture), picture.dashboardUid,
-                            {{.panelId = picture.panelId, .width = 1'000, .height = 500, .theme = "light"}, m_timeout},
-                            {.from = std::to_string(picture.at - pictureSpan.count()), .to = std::to_string(picture.at)});
+    return m_rendering.draw(m_access.viewerOf(image), image.dashboardUid,
+                            {{.panelId = image.panelId, .width = 1'000, .height = 500, .theme = "light"}, m_timeout},
+                            {.from = std::to_string(image.at - imageTimeRange.count()), .to = std::to_string(image.at)});
 }
 
 } // namespace mdash

@@ -1,52 +1,51 @@
 #pragma once
 
-#include "features/alerting/pictures/pictureaccess.h"
-#include "features/content/contentfeature.h"
-#include "features/rendering/renderingfeature.h"
+#include "features/alerting/images/imageaccess.h"
+#include "features/dashboards/content/contentfeature.h"
+#include "features/views/rendering/renderingfeature.h"
 
 #include <QCache>
 
 namespace mdash {
 
 struct AlertInstance;
-class AlertPicturesWorker;
+class AlertImagesWorker;
 
-/// The pictures of alert messages. A message names one by its address, and it is drawn when somebody asks. Thread-safe.
-class AlertPicturesNode
+/// Panel images for notifications. A notification refers to an image by URL, and the image is rendered on request. Thread-safe.
+class AlertImagesNode final : public NodePartWithWorker<AlertImagesWorker>
 {
 public:
-    using Worker = AlertPicturesWorker;
-    explicit AlertPicturesNode(NodeBase &node);
-    void attach(PostTo<Worker> post) { m_post = std::move(post); }
+    explicit AlertImagesNode(NodeBase &node);
+    void attach(PostTo<Worker> post) override { m_post = std::move(post); }
 
-    /// Empty if the alert has no panel that it may show, or pictures are off. @p access is the calling thread's.
-    [[nodiscard]] std::string urlOf(PictureAccess &access, const AlertInstance &alert) const;
-    /// By its address or the last part of it. Fails with NotFound, or as RenderQueue::render(); cancelled if the workers end.
+    /// Empty if the alert has no panel that it may show, or if images are disabled. @p access belongs to the calling thread.
+    [[nodiscard]] std::string urlOf(ImageAccess &access, const AlertInstance &alert) const;
+    /// @p url is the image's URL or its last segment. Fails with NotFound, or like RenderQueue::render(). Cancelled if the workers stop.
     [[nodiscard]] QFuture<Result<std::string>> png(const QString &url);
 
 private:
     [[nodiscard]] qint64 now() const;
 
     const NodeBase &m_node;
-    const bool m_isOn;
-    const PictureLinks m_links;
+    const bool m_isEnabled;
+    const ImageLinks m_links;
     PostTo<Worker> m_post;
     std::mutex m_mutex; // guards m_drawn
-    QCache<QString, std::string> m_drawn{8 << 20}; // bytes
+    QCache<QString, std::string> m_drawn{8 << 20}; // limit in bytes
 };
 
-class AlertPicturesWorker
+class AlertImagesWorker final : public WorkerPart
 {
 public:
-    using Needs = Uses<AlertPicturesNode, ContentNode, RenderingWorker>;
-    AlertPicturesWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<AlertImagesNode, ContentNode, RenderingWorker>;
+    AlertImagesWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
 
-    [[nodiscard]] QFuture<Result<std::string>> draw(const AlertPicture &picture);
+    [[nodiscard]] QFuture<Result<std::string>> draw(const AlertImage &image);
 
 private:
-    AlertPicturesNode &m_node;
-    PictureAccess m_access;
+    AlertImagesNode &m_node;
+    ImageAccess m_access;
     RenderRoutes &m_rendering;
     const Millis m_timeout;
 };

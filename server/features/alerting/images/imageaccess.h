@@ -1,24 +1,25 @@
 #pragma once
 
-#include "features/alerting/pictures/picturelinks.h"
+#include "features/alerting/images/imagelinks.h"
 #include "features/alerting/rules/alertrulesstore.h"
-#include "features/contentrights/contentrightsservice.h"
+#include "features/dashboards/contentrights/contentpermissionsservice.h"
 
 namespace mdash {
 
 class Settings;
 
-/// Which panels an alert may show. A rule can name any dashboard, so it shows only those that its authors may see: the one whose panel
-/// alert it is, those of its own folder, and those that are open to all editors. Of the thread of its database connection.
-class PictureAccess
+/// Decides which panels an alert may show. A rule can link to any dashboard, so only dashboards that its authors may see are allowed: the
+/// one that defines it as a panel alert, those in its own folder, and those open to all editors. Use on the thread of its database
+/// connection.
+class ImageAccess
 {
 public:
-    PictureAccess(Database &database, ContentCatalogue &catalogue, const Settings &settings);
+    ImageAccess(Database &database, ContentCatalogue &catalogue, const Settings &settings);
 
-    /// With whose permissions @p picture is drawn.
-    [[nodiscard]] Principal viewerOf(const AlertPicture &picture);
-    /// False also if the dashboard is gone, or if that cannot be read now.
-    [[nodiscard]] bool mayShow(const AlertPicture &picture);
+    /// The principal whose permissions are used to render the image.
+    [[nodiscard]] Principal viewerOf(const AlertImage &image);
+    /// Also false if the dashboard no longer exists or cannot be read now.
+    [[nodiscard]] bool mayShow(const AlertImage &image);
 
 private:
     ContentCatalogue &m_catalogue;
@@ -26,8 +27,8 @@ private:
     AlertRulesStore m_rules;
     PermissionsStore m_permissionsStore;
     PermissionsService m_permissions;
-    ContentRightsService m_rights;
-    /// Results of mayShow() by organisation, rule and dashboard, for pictures of one second: a notification has many alerts of a rule.
+    ContentPermissionsService m_contentPermissions;
+    /// Caches mayShow() by organisation, rule and dashboard for the images of one second, because a notification has many alerts of a rule.
     std::map<std::tuple<OrgId, QString, QString>, bool> m_known;
     qint64 m_knownAt = 0;
 };

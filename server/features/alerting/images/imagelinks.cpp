@@ -1,25 +1,22 @@
-#include "features/alerting/pictures/picturelinks.h"
+#include "features/alerting/images/imagelinks.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-std::string PictureLinks::nameOf(const AlertPicture &picture) const
+std::string ImageLinks::nameOf(const AlertImage &image) const
 {
-    const QByteArray text = u"%1/%2/%3/%4/%5"_s.arg(picture.orgId.value)
-                                .arg(picture.at)
-                                .arg(picture.panelId)
-                                .arg(picture.ruleUid, picture.dashboardUid)
-                                .toUtf8();
+    const QByteArray text =
+        u"%1/%2/%3/%4/%5"_s.arg(image.orgId.value).arg(image.at).arg(image.panelId).arg(image.ruleUid, image.dashboardUid).toUtf8();
     return base64Url(text) + '.' + base64Url(m_key.sign(text)) + ".png";
 }
 
-std::optional<AlertPicture> PictureLinks::pictureNamed(const QString &name) const
+std::optional<AlertImage> ImageLinks::imageNamed(const QString &name) const
 {
     const QString text = QString::fromUtf8(QByteArray::fromBase64(name.section(u'.', 0, 0).toUtf8(), QByteArray::Base64UrlEncoding));
-    const auto number = [&](int place) { return text.section(u'/', place, place).toLongLong(); };
-    const AlertPicture picture{OrgId{number(0)}, number(1), number(2), text.section(u'/', 4), text.section(u'/', 3, 3)};
-    return equalInConstantTime(nameOf(picture), name.toUtf8()) ? std::optional(picture) : std::nullopt;
+    const auto number = [&](int position) { return text.section(u'/', position, position).toLongLong(); };
+    const AlertImage image{OrgId{number(0)}, number(1), number(2), text.section(u'/', 4), text.section(u'/', 3, 3)};
+    return equalInConstantTime(nameOf(image), name.toUtf8()) ? std::optional(image) : std::nullopt;
 }
 
 } // namespace mdash

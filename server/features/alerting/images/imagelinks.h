@@ -9,8 +9,8 @@
 
 namespace mdash {
 
-/// A rule's panel at the time of a message.
-struct AlertPicture
+/// A rule's panel at the time of a notification.
+struct AlertImage
 {
     OrgId orgId;
     qint64 at = 0; // epoch ms
@@ -18,15 +18,15 @@ struct AlertPicture
     QString dashboardUid, ruleUid;
 };
 
-/// File names that say what is to be drawn, and are signed: any node answers them, and nothing is stored. Thread-safe.
-class PictureLinks
+/// Signed file names that describe the image to render. Any node can serve them, and nothing is stored. Thread-safe.
+class ImageLinks
 {
 public:
-    explicit PictureLinks(const Secret &secretKey) : m_key(deriveKey(secretKey, "alert pictures")) {}
+    explicit ImageLinks(const Secret &secretKey) : m_key(deriveKey(secretKey, "alert pictures")) {}
 
-    [[nodiscard]] std::string nameOf(const AlertPicture &picture) const;
-    /// None if no node of the cluster has made @p name.
-    [[nodiscard]] std::optional<AlertPicture> pictureNamed(const QString &name) const;
+    [[nodiscard]] std::string nameOf(const AlertImage &image) const;
+    /// Returns nullopt unless a node of this cluster signed @p name.
+    [[nodiscard]] std::optional<AlertImage> imageNamed(const QString &name) const;
 
 private:
     HmacKey m_key;

@@ -2,33 +2,33 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/import/alertimportroutes.h"
-#include "features/datasources/datasourcesfeature.h"
+#include "features/datasources/datasources/datasourcesfeature.h"
 
 namespace mdash {
 
-struct AlertImportWorker
+struct AlertImportWorker final : WorkerPart
 {
-    using Needs = Uses<AlertingWorker, FoldersWorker, DataSourcesWorker>;
-    AlertImportWorker(WorkerBase &worker, Needs needs)
-        : means{worker.database,
-                needs.get<AlertingWorker>().configs,
-                needs.get<AlertingWorker>().notifications,
-                needs.get<AlertingWorker>().rules,
-                needs.get<AlertingWorker>().groups,
-                needs.get<FoldersWorker>().service,
-                needs.get<DataSourcesWorker>().service,
-                worker.node.settings->duration(QStringLiteral("unified_alerting"), QStringLiteral("min_interval"))}
+    using Dependencies = Uses<AlertingWorker, FoldersWorker, DataSourcesWorker>;
+    AlertImportWorker(WorkerBase &worker, Dependencies dependencies)
+        : deps{worker.database,
+               dependencies.get<AlertingWorker>().configs,
+               dependencies.get<AlertingWorker>().notifications,
+               dependencies.get<AlertingWorker>().rules,
+               dependencies.get<AlertingWorker>().groups,
+               dependencies.get<FoldersWorker>().service,
+               dependencies.get<DataSourcesWorker>().service,
+               worker.node.settings->duration(QStringLiteral("unified_alerting"), QStringLiteral("min_interval"))}
     {}
-    void declare(Router &router)
+    void declare(Router &router) override
     {
         routes.declare(router);
         contactPointExports.declare(router);
     }
 
-    const ImportMeans means;
-    AlertImportService service{means};
+    const ImportDependencies deps;
+    AlertImportService service{deps};
     AlertImportRoutes routes{service};
-    ContactPointExportRoutes contactPointExports{means.configs};
+    ContactPointExportRoutes contactPointExports{deps.configs};
 };
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "api/alertimport.h"
 #include "api/describedjson.h"
+#include "base/try.h"
 
 namespace mdash {
 
@@ -18,9 +19,8 @@ Result<AlertImportRequest> AlertImportRoutes::read(const Request &request)
 
 Result<Response> AlertImportRoutes::post(const Request &request, const Principal &caller)
 {
-    return read(request)
-        .and_then([&](const AlertImportRequest &wanted) { return m_service.import(caller, wanted); })
-        .map([](const AlertImportReport &report) { return Response::json(jsonOf(report)); });
+    const AlertImportRequest wanted = TRY(read(request));
+    return m_service.import(caller, wanted).map([](const AlertImportReport &report) { return Response::json(jsonOf(report)); });
 }
 
 } // namespace mdash

@@ -1,11 +1,13 @@
 #include "features/alerting/import/alertimportservice.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "features/alerting/import/alertoriginstore.h"
 #include "features/alerting/import/importfiles.h"
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/import/rulesmerge.h"
 #include "features/alerting/routing/notificationcheck.h"
-#include "features/compatibility/compatibilitystore.h"
+#include "features/operations/compatibility/compatibilitystore.h"
 
 #include <algorithm>
 
@@ -19,14 +21,16 @@ Result<void> checkImportSize(const ImportedAlerting &all)
     std::size_t integrations = 0;
     for (const auto &point : all.contactPoints)
         integrations += point.value.integrations.size();
-    const std::size_t most =
-        std::max({integrations, all.contactPoints.size(), all.timings.size(), all.templates.size(), all.inhibitRules.size()});
-    if (most <= mostImportedNames)
+    const std::size_t limit =
+        std::max({integrations, all.contactPoints.size(), all.muteTimings.size(), all.templates.size(), all.inhibitRules.size()});
+    if (limit <= maxImportedNames)
         return {};
     return fail(
         ErrorCode::InvalidInput,
-        u"files: expected at most %1 each of receivers, integrations, timings, templates and inhibit rules, got %2"_s.arg(mostImportedNames)
-            .arg(most));
+        withLabel(u"files"_s,
+                  userText("import.tooManyResources",
+                           u"expected at most %1 each of receivers, integrations, time intervals, templates and inhibition rules, got %2"_s,
+                           maxImportedNames, limit)));
 }
 
 Result<RouteJoin> routeJoinOf(const QString &text)
@@ -35,15 +39,17 @@ Result<RouteJoin> routeJoinOf(const QString &text)
         return RouteJoin::Separate;
     if (text == "merge"_L1 || text == "replace"_L1)
         return text == "merge"_L1 ? RouteJoin::Merge : RouteJoin::Replace;
-    return fail(ErrorCode::InvalidInput, u"routes: expected separate, merge or replace, got \"%1\""_s.arg(text.left(100)));
+    return fail(
+        ErrorCode::InvalidInput,
+        withLabel(u"routes"_s, userText("import.invalidPolicyMode", u"expected separate, merge or replace, got \"%1\""_s, text.left(100))));
 }
 
-QStringList importFindings(const AlertImportReport &report)
+UserTextList importWarnings(const AlertImportReport &report)
 {
-    QStringList lines;
+    UserTextList lines;
     for (const AlertImportFileReport &file : report.files) {
         if (!file.error.isEmpty())
-            lines.append(u"%1: not read: %2"_s.arg(file.name, file.error));
+            lines.append(withLabel(file.name, userText("import.fileSkipped", u"skipped: %1"_s, file.error)));
         for (const AlertImportNote &note : file.notes)
             lines.append(u"%1: %2%3"_s.arg(file.name, note.place.isEmpty() ? QString() : note.place + u": "_s, note.text));
     }
@@ -52,81 +58,87 @@ QStringList importFindings(const AlertImportReport &report)
 
 } // namespace
 
-Result<void> AlertImportService::importNotifications(const Principal &caller, ImportedAlerting &all, ImportOrigin &origin, bool isWithheld,
+Result<void> AlertImportService::importNotifications(const Principal &caller, ImportedAlerting &all, ImportOrigin &origin, bool isShadowed,
                                                      bool isDryRun)
 {
-    NotificationConfigStore &configs = m_means.configs;
-    const auto seal = [&](IntegrationDraft &draft, const StoredIntegration *stored) {
+    NotificationConfigStore &configs = m_deps.configs;
+    const auto encrypt = [&](IntegrationDraft &draft, const StoredIntegration *stored) {
         return keepSameSecrets(configs, caller.orgId, draft, stored).and_then([&] {
-            for (const auto &secret : draft.secrets) // all that a dry run needs: sealing may write a data key
+            for (const auto &secret : draft.secrets) // enough for a dry run; encrypting could write a data key
                 draft.integration.secrets[secret.first] = {};
-            return isDryRun ? Result<void>() : sealSecrets(configs, caller.orgId, draft);
+            return isDryRun ? Result<void>() : encryptSecrets(configs, caller.orgId, draft);
         });
     };
-    auto merged = configs.document(caller.orgId);
-    if (!merged)
-        return tl::unexpected(merged.error());
-    auto good = NotificationsMerge(*merged, all, origin, isWithheld, seal).run().and_then([&] { return checkNotifications(*merged); });
-    if (good && isWithheld && std::ranges::count(merged->policies.routes, origin.name(), originOfBranch) == 0) {
-        return fail(ErrorCode::InvalidInput,
-                    u"files: shadow mode needs the old system's routes: expected alertmanager.yml or exported policies. %1"_s
-                        .arg(importFindings(all.report).mid(0, 20).join("; "_L1))
-                        .trimmed());
+    auto merged = TRY(configs.document(caller.orgId));
+    auto good = NotificationsMerge(merged, all, origin, isShadowed, encrypt).run().and_then([&] { return checkNotifications(merged); });
+    if (good && isShadowed && std::ranges::count(merged.policies.routes, origin.name(), originOfBranch) == 0) {
+        const UserText warnings = joinTexts(importWarnings(all.report).mid(0, 20), u"; "_s);
+        const UserText problem = withLabel(
+            u"files"_s,
+            userText("import.shadowNeedsRoutes",
+                     u"shadow mode needs the old system's routes: expected alertmanager.yml or exported policies. %1"_s, warnings));
+        return fail(ErrorCode::InvalidInput, keepIdIfUnchanged(problem, problem.trimmed()));
     }
     if (!good || isDryRun)
         return good;
     const QStringList marks = origin.takeNewMarks();
     return configs.change(caller.orgId, caller.login, [&](NotificationDocument &document) -> Result<void> {
-        if (document.version != merged->version)
-            return fail(ErrorCode::Conflict, u"somebody changed contact points or policies meanwhile: import again"_s);
-        document = *merged;
-        return AlertOriginStore(m_means.database).addMarks(caller.orgId, marks);
+        if (document.version != merged.version)
+            return fail(ErrorCode::Conflict,
+                        userText("import.concurrentChange",
+                                 u"someone else changed the contact points or policies during the import: import again"_s));
+        document = merged;
+        return AlertOriginStore(m_deps.database).addMarks(caller.orgId, marks);
     });
 }
 
 Result<AlertImportReport> AlertImportService::import(const Principal &caller, const AlertImportRequest &request, Purpose purpose)
 {
-    if (request.files.empty() || request.files.size() > mostImportedNames)
-        return fail(ErrorCode::InvalidInput, u"files: expected 1 to %1, got %2"_s.arg(mostImportedNames).arg(request.files.size()));
-    const auto join = routeJoinOf(request.routes);
-    const auto behaviour = join.and_then([&](RouteJoin) { return CompatibilityStore(m_means.database).behaviour(); });
-    if (!behaviour)
-        return tl::unexpected(behaviour.error());
-    ImportedAlerting all = readImportFiles(request.files, *behaviour);
-    all.routeJoin = *join;
-    AlertOriginStore store(m_means.database);
-    const auto origins = store.find(caller.orgId);
-    auto marks = origins ? store.marks(caller.orgId) : tl::unexpected(origins.error());
-    if (!marks)
-        return tl::unexpected(marks.error());
-    const bool isNewTrial = purpose == Purpose::NewTrial, isWithheld = isNewTrial || origins->isTrialRunning();
-    if (isNewTrial && origins->hasTrial())
-        return fail(ErrorCode::Conflict, u"shadow mode has already been started: import into it, or end it first"_s);
-    if (isNewTrial && origins->wasReceiving())
-        all.note({}, u"alerts that are posted to the Alertmanager API notify as before: shadow mode gets only those sent to its own URL"_s);
-    if (origins->isTrialRunning())
-        all.note({}, u"shadow mode is on: this import joins it, and sends nothing until it is promoted"_s);
-    ImportOrigin origin(isNewTrial ? origins->ofTrial() : origins->ofImports(), *std::move(marks));
-    RulesMerge rules(m_means, caller, request, all, origin);
-    return checkImportSize(all)
-        .and_then([&] { return rules.prepare(); })
-        .and_then([&] { return importNotifications(caller, all, origin, isWithheld, request.dryRun); })
-        .and_then([&] { return rules.run(isWithheld); })
-        .map([&] { return std::move(all.report); });
+    if (request.files.empty() || request.files.size() > maxImportedNames)
+        return fail(ErrorCode::InvalidInput, withLabel(u"files"_s, userText("validation.outOfRangeFromOne", u"expected 1 to %1, got %2"_s,
+                                                                            maxImportedNames, request.files.size())));
+    const auto join = TRY(routeJoinOf(request.routes));
+    const auto behaviour = TRY(CompatibilityStore(m_deps.database).behaviour());
+    ImportedAlerting all = readImportFiles(request.files, behaviour);
+    all.routeJoin = join;
+    AlertOriginStore store(m_deps.database);
+    const auto origins = TRY(store.find(caller.orgId));
+    auto marks = TRY(store.marks(caller.orgId));
+    const bool isNewShadow = purpose == Purpose::NewShadowRun, isShadowed = isNewShadow || origins.isShadowRunning();
+    if (isNewShadow && origins.hasShadowRun())
+        return fail(ErrorCode::Conflict,
+                    userText("import.shadowAlreadyStarted", u"shadow mode has already been started: import into it, or end it first"_s));
+    if (isNewShadow && origins.wasReceiving())
+        all.record(
+            {}, userText(
+                    "import.shadowIgnoresPostedAlerts",
+                    u"alerts that are posted to the Alertmanager API notify as before: shadow mode gets only those sent to its own URL"_s));
+    if (origins.isShadowRunning())
+        all.record({},
+                   userText("import.joinsShadow", u"shadow mode is on: this import joins it, and sends nothing until it is promoted"_s));
+    ImportOrigin origin(isNewShadow ? origins.ofShadow() : origins.ofImports(), std::move(marks));
+    RulesMerge rules(m_deps, caller, request, all, origin);
+    TRY(checkImportSize(all));
+    TRY(rules.prepare());
+    TRY(importNotifications(caller, all, origin, isShadowed, request.dryRun));
+    return rules.run(isShadowed).map([&] { return std::move(all.report); });
 }
 
 QString importReportText(const AlertImportReport &report, bool isDryRun)
 {
-    const QString counts = u"%1: rules %2, recording rules %3, contact points %4, policies %5, timings %6, templates %7, inhibit rules %8"_s
-                               .arg(isDryRun ? "would be taken over"_L1 : "taken over"_L1)
-                               .arg(report.rules)
-                               .arg(report.recordingRules)
-                               .arg(report.contactPoints)
-                               .arg(report.policies)
-                               .arg(report.timings)
-                               .arg(report.templates)
-                               .arg(report.inhibitRules);
-    return (importFindings(report) << counts).join(u'\n');
+    const UserText counts =
+        isDryRun
+            ? userText(
+                  "import.previewSummary",
+                  u"would be imported: rules %1, recording rules %2, contact points %3, policies %4, time intervals %5, templates %6, inhibition rules %7"_s,
+                  report.rules, report.recordingRules, report.contactPoints, report.policies, report.muteTimings, report.templates,
+                  report.inhibitRules)
+            : userText(
+                  "import.summary",
+                  u"imported: rules %1, recording rules %2, contact points %3, policies %4, time intervals %5, templates %6, inhibition rules %7"_s,
+                  report.rules, report.recordingRules, report.contactPoints, report.policies, report.muteTimings, report.templates,
+                  report.inhibitRules);
+    return joinTexts(importWarnings(report) << counts, u"\n"_s);
 }
 
 } // namespace mdash

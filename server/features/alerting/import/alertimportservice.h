@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/error.h"
-#include "features/alerting/import/importmeans.h"
+#include "features/alerting/import/importdependencies.h"
 #include "model/principal.h"
 
 namespace mdash {
@@ -11,27 +11,27 @@ struct AlertImportRequest;
 struct ImportedAlerting;
 class ImportOrigin;
 
-/// Takes over the alerting of another system from its files. Notifications are written at once and first, then each rule group; the same
-/// import again completes one that was cut short. For administrators of the organisation. One per worker.
+/// Imports alerting from the files of another system. The notification configuration is written first, in one step, and then each rule
+/// group. Repeating an interrupted import completes it. For organisation administrators. One per worker.
 class AlertImportService
 {
 public:
-    explicit AlertImportService(const ImportMeans &means) : m_means(means) {}
+    explicit AlertImportService(const ImportDependencies &deps) : m_deps(deps) {}
 
     enum class Purpose {
-        Import, // joins a trial if there is one
-        NewTrial,
+        Import, // joins the shadow run if there is one
+        NewShadowRun,
     };
-    /// What is wrong in files is in the report. Fails with InvalidInput, before anything is written, if the request is wrong.
+    /// Errors in the files are listed in the report. An invalid request fails with InvalidInput before anything is written.
     Result<AlertImportReport> import(const Principal &caller, const AlertImportRequest &request, Purpose purpose = Purpose::Import);
 
 private:
-    Result<void> importNotifications(const Principal &caller, ImportedAlerting &all, ImportOrigin &origin, bool isWithheld, bool isDryRun);
+    Result<void> importNotifications(const Principal &caller, ImportedAlerting &all, ImportOrigin &origin, bool isShadowed, bool isDryRun);
 
-    const ImportMeans m_means;
+    const ImportDependencies m_deps;
 };
 
-/// @p report as the command prints it.
+/// Formats @p report for the command line.
 [[nodiscard]] QString importReportText(const AlertImportReport &report, bool isDryRun);
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #include "features/alerting/import/alertmanagerfile.h"
 
+#include "base/commontexts.h"
 #include "base/utf8.h"
 #include "features/alerting/import/alertmanagerreceivers.h"
 #include "features/alerting/import/alertorigin.h"
@@ -10,112 +11,114 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// What @p route says beyond what was read of it as @p policy.
-void readRestOfRoute(const ImportReading &reading, const YamlValue &route, NotificationPolicy &policy, TreeDialect dialect)
+/// Reads the settings of @p route that are not already in @p policy.
+void readRestOfRoute(const ImportReader &reader, const YamlValue &route, NotificationPolicy &policy, TreeDialect dialect)
 {
-    reading.leaveOutOthers(route, u"receiver group_by continue matchers match match_re object_matchers mute_time_intervals"
-                                  " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId"_s);
-    for (const QString &warning : matcherWarnings(policy.matchers))
-        reading.note(route, warning);
+    reader.skipOthers(route, u"receiver group_by continue matchers match match_re object_matchers mute_time_intervals"
+                             " active_time_intervals routes group_wait group_interval repeat_interval provenance orgId"_s);
+    for (const UserText &warning : matcherWarnings(policy.matchers))
+        reader.record(route, warning);
     if (dialect == TreeDialect::Alertmanager && route["group_by"].isList() && policy.groupBy.empty())
-        policy.groupBy = {originLabel}; // one group for all; an empty list would inherit here
-    if (constexpr Millis shortest{1'000}; policy.groupInterval.value_or(shortest) < shortest) {
-        reading.note(route["group_interval"], u"would make a storm of messages, and is 1s here"_s);
-        policy.groupInterval = shortest;
+        policy.groupBy = {originLabel}; // one group for all alerts; here an empty list would inherit
+    if (constexpr Millis minimum{1'000}; policy.groupInterval.value_or(minimum) < minimum) {
+        reader.record(route["group_interval"],
+                      userText("import.groupIntervalRaised", u"raised to 1s, because it would cause a flood of notifications"_s));
+        policy.groupInterval = minimum;
     }
     const auto children = route["routes"].elements();
     for (std::size_t i = 0; i < children.size() && i < policy.routes.size(); ++i)
-        readRestOfRoute(reading, children[i], policy.routes[i], dialect);
+        readRestOfRoute(reader, children[i], policy.routes[i], dialect);
 }
 
-void readImportedInhibitRule(const ImportReading &reading, const YamlValue &yaml)
+void readImportedInhibitRule(const ImportReader &reader, const YamlValue &yaml)
 {
-    reading.leaveOutOthers(yaml, u"name equal source_matchers source_match source_match_re target_matchers target_match target_match_re"_s);
+    reader.skipOthers(yaml, u"name equal source_matchers source_match source_match_re target_matchers target_match target_match_re"_s);
     const auto rules = yaml.textual()
                            .json()
                            .and_then([](const std::string &json) { return JsonDocument::parse('[' + json + ']'); })
                            .and_then([](const JsonDocument &list) { return readInhibitRules(list.root()); });
     if (!rules)
-        return reading.leaveOut(yaml, QString(rules.error().detail).remove("inhibit_rules[0]."_L1));
-    for (const QString &warning : matcherWarnings(rules->front().source) + matcherWarnings(rules->front().target))
-        reading.note(yaml, warning);
-    reading.all.inhibitRules.insert(reading.all.inhibitRules.end(), rules->begin(), rules->end());
+        return reader.skip(yaml, QString(rules.error().detail).remove("inhibit_rules[0]."_L1));
+    for (const UserText &warning : matcherWarnings(rules->front().source) + matcherWarnings(rules->front().target))
+        reader.record(yaml, warning);
+    reader.all.inhibitRules.insert(reader.all.inhibitRules.end(), rules->begin(), rules->end());
 }
 
-void readImportedReceiver(const ImportReading &reading, const YamlValue &receiver, const AlertmanagerReceivers &receivers)
+void readImportedReceiver(const ImportReader &reader, const YamlValue &receiver, const AlertmanagerReceivers &receivers)
 {
-    ImportedContactPoint point{reading.text(receiver["name"])};
-    reading.leaveOutUnlessMapping(receiver);
+    ImportedContactPoint point{reader.text(receiver["name"])};
+    reader.skipUnlessMapping(receiver);
     for (const auto &[member, configs] : receiver.members()) {
         if (member == "name"_L1)
             continue;
-        for (const YamlValue &config : reading.list(configs)) {
+        for (const YamlValue &config : reader.list(configs)) {
             if (member == "grafana_managed_receiver_configs"_L1)
-                readImportedIntegration(reading, point, config);
+                readImportedIntegration(reader, point, config);
             else
-                reading.add(point.integrations, config, receivers.read(member, config));
+                reader.add(point.integrations, config, receivers.read(member, config));
         }
     }
-    reading.all.contactPoints.push_back({reading.place(receiver), std::move(point)});
+    reader.all.contactPoints.push_back({reader.place(receiver), std::move(point)});
 }
 
 } // namespace
 
-void readImportedIntegration(const ImportReading &reading, ImportedContactPoint &point, const YamlValue &yaml)
+void readImportedIntegration(const ImportReader &reader, ImportedContactPoint &point, const YamlValue &yaml)
 {
-    reading.noteVariables(yaml);
+    reader.recordVariables(yaml);
     auto draft = readYamlIntegration(yaml);
     for (const auto &[name, isSet] : yaml["secureFields"].members()) {
         if (draft && isSet.boolean(false).value_or(false) && !draft->secrets.contains(name.toStdString()))
             draft->kept.insert(name.toStdString());
     }
     for (const std::string &name : draft ? draft->kept : std::set<std::string>())
-        reading.note(yaml, u"the export hides the secret %1: export with decrypt=true, or enter it here"_s.arg(fromUtf8(name)));
-    reading.add(point.integrations, yaml, std::move(draft));
+        reader.record(yaml, userText("import.secretRedacted",
+                                     u"the secret %1 is redacted in the export: export with decrypt=true, or enter it here"_s, name));
+    reader.add(point.integrations, yaml, std::move(draft));
 }
 
-void readImportedTree(const ImportReading &reading, const YamlValue &route, TreeDialect dialect)
+void readImportedTree(const ImportReader &reader, const YamlValue &route, TreeDialect dialect)
 {
-    if (const auto &first = reading.all.tree)
-        return reading.leaveOut(route, u"an import has one tree, that of %1"_s.arg(reading.all.report.files.at(first->place.file).name));
+    if (const auto &first = reader.all.tree)
+        return reader.skip(route, userText("import.secondPolicyTree", u"only one policy tree can be imported, and the one in %1 is used"_s,
+                                           reader.all.report.files.at(first->place.file).name));
     auto tree = readYamlPolicy(route);
     if (!tree)
-        return reading.leaveOut(route, tree.error().detail);
+        return reader.skip(route, tree.error().detail);
     if (tree->receiver.isEmpty())
-        return reading.leaveOut(route, u"receiver: expected the name of one at the root, got none"_s);
+        return reader.skip(route, withLabel(u"receiver"_s, userText("import.rootReceiverMissing", u"required for the root route"_s)));
     if (!std::exchange(tree->matchers, {}).empty())
-        reading.leaveOut(route["matchers"], u"the root takes every alert"_s);
+        reader.skip(route["matchers"], userText("import.rootMatchesAll", u"the root route matches all alerts"_s));
     tree->continues = false;
-    readRestOfRoute(reading, route, *tree, dialect);
-    reading.all.tree = {reading.place(route), *std::move(tree)};
+    readRestOfRoute(reader, route, *tree, dialect);
+    reader.all.tree = {reader.place(route), *std::move(tree)};
 }
 
-bool readAlertmanagerDocument(const ImportReading &reading, const YamlValue &root)
+bool readAlertmanagerDocument(const ImportReader &reader, const YamlValue &root)
 {
     if (!root["route"].exists() && !root["receivers"].exists())
         return false;
-    reading.leaveOutOthers(root,
-                           u"global route receivers inhibit_rules templates mute_time_intervals time_intervals muteTimeProvenances"_s);
-    reading.leaveOutUnlessMapping(root["global"]);
-    const AlertmanagerReceivers receivers(reading, root["global"]);
+    reader.skipOthers(root, u"global route receivers inhibit_rules templates mute_time_intervals time_intervals muteTimeProvenances"_s);
+    reader.skipUnlessMapping(root["global"]);
+    const AlertmanagerReceivers receivers(reader, root["global"]);
     const YamlValue timeout = root["global"]["resolve_timeout"];
-    if (const Millis duration = reading.duration(timeout); duration > Millis(0))
-        reading.all.resolveTimeout = {reading.place(timeout), duration};
+    if (const Millis duration = reader.duration(timeout); duration > Millis(0))
+        reader.all.resolveTimeout = {reader.place(timeout), duration};
     const bool isOfGrafana = std::ranges::any_of(
         root["receivers"].elements(), [](const YamlValue &receiver) { return receiver["grafana_managed_receiver_configs"].exists(); });
-    readImportedTree(reading, root["route"], isOfGrafana ? TreeDialect::Grafana : TreeDialect::Alertmanager);
-    for (const YamlValue &receiver : reading.list(root["receivers"]))
-        readImportedReceiver(reading, receiver, receivers);
-    if (reading.all.tree) // it has been checked
-        noteMatchRe(reading, root["route"]);
-    for (const YamlValue &rule : reading.list(root["inhibit_rules"]))
-        readImportedInhibitRule(reading, rule);
+    readImportedTree(reader, root["route"], isOfGrafana ? TreeDialect::Grafana : TreeDialect::Alertmanager);
+    for (const YamlValue &receiver : reader.list(root["receivers"]))
+        readImportedReceiver(reader, receiver, receivers);
+    if (reader.all.tree) // already validated
+        recordMatchRe(reader, root["route"]);
+    for (const YamlValue &rule : reader.list(root["inhibit_rules"]))
+        readImportedInhibitRule(reader, rule);
     for (const char *member : {"mute_time_intervals", "time_intervals"}) {
-        for (const YamlValue &timing : reading.list(root[member]))
-            reading.add(reading.all.timings, timing, readYamlTiming(timing));
+        for (const YamlValue &muteTiming : reader.list(root[member]))
+            reader.add(reader.all.muteTimings, muteTiming, readYamlMuteTiming(muteTiming));
     }
-    for (const YamlValue &pattern : reading.list(root["templates"]))
-        reading.add(reading.all.templatePatterns, pattern, pattern.text());
+    for (const YamlValue &pattern : reader.list(root["templates"]))
+        reader.add(reader.all.templatePatterns, pattern, pattern.text());
     return true;
 }
 

@@ -1,8 +1,9 @@
 #include "features/alerting/import/alertmanagerreceivers.h"
 
 #include "api/describedjson.h"
+#include "base/try.h"
 #include "features/alerting/routing/integrationtree.h"
-#include "features/provisioning/yamlfields.h"
+#include "features/operations/provisioning/yamlfields.h"
 
 #include <algorithm>
 
@@ -14,14 +15,14 @@ namespace {
 struct ReceiverKind
 {
     const char *theirs, *ours;
-    const char *settings; // `theirs:ours`, or the name that both have; ~ stands for `http_config.`
-    bool tellsResolved = true; // unless send_resolved says it
+    const char *settings; // `theirs:ours`, or the common name; ~ abbreviates `http_config.`
+    bool sendResolved = true; // the default of send_resolved
 };
 
-/// Of each type that is sent by HTTP.
+/// Common to all types that send by HTTP.
 constexpr char receiverHttpSettings[] = "~proxy_url ~no_proxy ~proxy_connect_header ~follow_redirects";
 
-// A global setting `slack_api_url` holds where a slack receiver has no `api_url`.
+// A global setting such as `slack_api_url` applies if a slack receiver has no `api_url`.
 constexpr ReceiverKind receiverKinds[] = {
     {"discord", "discord", "webhook_url:url title message avatar_url"},
     {"email", "email", "to:addresses text:message html headers.subject:subject", false},
@@ -59,9 +60,9 @@ constexpr ReceiverKind receiverKinds[] = {
     {"wechat", "wechat", "api_url api_secret corp_id", false},
 };
 
-constexpr QLatin1StringView proxyFromEnvironment("http_config.proxy_from_environment"); // as it is here in any case
+constexpr QLatin1StringView proxyFromEnvironment("http_config.proxy_from_environment"); // always the behaviour here
 
-using ReceiverLeaves = std::map<QString, YamlValue>; // by path in small letters
+using ReceiverLeaves = std::map<QString, YamlValue>; // by lower-case path
 using ReceiverSettings = QMap<QString, QString>;
 
 ReceiverSettings ourSettingNames(const ReceiverKind &kind)
@@ -91,23 +92,24 @@ QString globalPathOf(const ReceiverKind &kind, const QString &path)
     return path.startsWith("http_config."_L1) ? path : QString::fromLatin1(kind.theirs) + u'_' + path;
 }
 
-QString whyReceiverSettingIsLeft(const QString &path)
+UserText skipReasonOfSetting(const QString &path)
 {
     const bool isOfMailServer =
         path.startsWith("smtp_"_L1) || path.startsWith("auth_"_L1) || u"from smarthost hello require_tls"_s.split(u' ').contains(path);
     if (isOfMailServer)
-        return u"e-mail leaves as the section [smtp] of the settings says"_s;
+        return userText("import.smtpIgnored", u"e-mail is sent with the [smtp] settings of this server"_s);
     if (path.endsWith("_file"_L1))
-        return u"files of the old machine are not read: expected the value itself in %1"_s.arg(path.chopped(5));
-    return u"there is no such setting here"_s;
+        return userText("import.fileReferenceUnsupported", u"references to files are not supported: put the value itself in %1"_s,
+                        path.chopped(5));
+    return userText("import.unsupportedSetting", u"this setting is not supported"_s);
 }
 
-QString addressWithPath(const QString &base, const QString &path)
+QString urlWithPath(const QString &base, const QString &path)
 {
     return base + (base.endsWith(u'/') ? ""_L1 : "/"_L1) + path;
 }
 
-/// Where the two programs mean different things by a setting.
+/// Adapts the settings whose meaning differs between Alertmanager and this server.
 Result<void> adaptReceiverSettings(std::string_view type, ReceiverSettings &settings)
 {
     if (type == "slack" && settings.contains(u"token"_s) && settings.value(u"url"_s).endsWith("chat.postMessage"_L1))
@@ -115,7 +117,7 @@ Result<void> adaptReceiverSettings(std::string_view type, ReceiverSettings &sett
     if (type == "slack" && settings.contains(u"url"_s))
         settings.remove(u"token"_s);
     if (type == "opsgenie" && settings.contains(u"apiUrl"_s))
-        settings.insert(u"apiUrl"_s, addressWithPath(settings.value(u"apiUrl"_s), u"v2/alerts"_s));
+        settings.insert(u"apiUrl"_s, urlWithPath(settings.value(u"apiUrl"_s), u"v2/alerts"_s));
     if (type == "opsgenie")
         settings.insert(u"sendTagsAs"_s, u"details"_s);
     if (type == "pagerduty")
@@ -134,14 +136,15 @@ Result<void> adaptReceiverSettings(std::string_view type, ReceiverSettings &sett
     if (type == "victorops") {
         const QString key = settings.take(u"api_key"_s), routing = settings.take(u"routing_key"_s);
         if (key.isEmpty() || routing.isEmpty() || routing.contains("{{"_L1))
-            return fail(ErrorCode::InvalidInput, u"expected an api_key and a routing_key that is no template"_s);
+            return fail(ErrorCode::InvalidInput,
+                        userText("import.victorOpsKeys", u"expected an api_key and a routing_key that is not a template"_s));
         const QString base = settings.value(u"url"_s, u"https://alert.victorops.com/integrations/generic/20131114/alert"_s);
-        settings.insert(u"url"_s, addressWithPath(base, key + u'/' + routing));
+        settings.insert(u"url"_s, urlWithPath(base, key + u'/' + routing));
     }
     return {};
 }
 
-/// The settings of an integration while they are collected.
+/// The settings collected so far for an integration.
 struct MappedReceiver
 {
     const IntegrationType &type;
@@ -177,7 +180,7 @@ struct MappedReceiver
     }
 };
 
-/// Adds to the receiver of each route the `match_re` of that route and of those above it.
+/// Adds the `match_re` of each route and its ancestors to the route's receiver.
 void addMatchReLines(std::map<QString, std::set<QString>> &byReceiver, const YamlValue &route, QString receiver, std::set<QString> lines)
 {
     if (const QString own = route["receiver"].text().value_or(QString()); !own.isEmpty())
@@ -191,9 +194,9 @@ void addMatchReLines(std::map<QString, std::set<QString>> &byReceiver, const Yam
 
 } // namespace
 
-AlertmanagerReceivers::AlertmanagerReceivers(const ImportReading &reading, const YamlValue &global) : m_reading(reading)
+AlertmanagerReceivers::AlertmanagerReceivers(const ImportReader &reader, const YamlValue &global) : m_reader(reader)
 {
-    constexpr std::size_t longest = 16u << 10; // each integration gets a copy
+    constexpr std::size_t maxLength = 16u << 10; // each integration gets a copy
     std::set<QString> known{u"resolve_timeout"_s, proxyFromEnvironment};
     for (const ReceiverKind &kind : receiverKinds) {
         for (const QString &path : ourSettingNames(kind).keys())
@@ -203,9 +206,9 @@ AlertmanagerReceivers::AlertmanagerReceivers(const ImportReading &reading, const
     addReceiverLeaves(leaves, global, {});
     for (const auto &[path, value] : leaves) {
         if (!known.contains(path))
-            reading.leaveOut(value, whyReceiverSettingIsLeft(path));
-        else if (const auto json = value.json(); !json || json->size() > longest)
-            reading.leaveOut(value, u"expected at most 16 KiB"_s);
+            reader.skip(value, skipReasonOfSetting(path));
+        else if (const auto json = value.json(); !json || json->size() > maxLength)
+            reader.skip(value, userText("validation.max16KiB", u"expected at most 16 KiB"_s));
         else
             m_global.emplace(path, value);
     }
@@ -217,9 +220,10 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
         receiverKinds, [&](const ReceiverKind &each) { return member == QString::fromLatin1(each.theirs) + "_configs"_L1; });
     const IntegrationType *type = kind == std::end(receiverKinds) ? nullptr : findIntegrationType(kind->ours);
     if (!type)
-        return fail(ErrorCode::InvalidInput, u"there is no integration for %1 here"_s.arg(member));
-    if (++m_reading.all.integrations > mostImportedNames)
-        return fail(ErrorCode::InvalidInput, u"expected at most %1 integrations"_s.arg(mostImportedNames));
+        return fail(ErrorCode::InvalidInput, userText("import.unsupportedIntegration", u"the integration %1 is not supported"_s, member));
+    if (++m_reader.all.integrations > maxImportedNames)
+        return fail(ErrorCode::InvalidInput,
+                    userText("import.tooManyIntegrations", u"expected at most %1 integrations"_s, maxImportedNames));
     const ReceiverSettings names = ourSettingNames(*kind);
     ReceiverLeaves leaves;
     addReceiverLeaves(leaves, config, {});
@@ -234,35 +238,33 @@ Result<IntegrationDraft> AlertmanagerReceivers::read(const QString &member, cons
             (path == "http_config.authorization.type"_L1 && type->type == "slack"))
             continue;
         const bool isKept = names.contains(path) || (!type->isDeliverable && !path.endsWith("_file"_L1));
-        const auto done =
-            isKept ? mapped.set(names.value(path, path), value) : fail(ErrorCode::InvalidInput, whyReceiverSettingIsLeft(path));
+        const auto done = isKept ? mapped.set(names.value(path, path), value) : fail(ErrorCode::InvalidInput, skipReasonOfSetting(path));
         if (done)
-            m_reading.noteVariables(value);
+            m_reader.recordVariables(value);
         else
-            m_reading.leaveOut(value, done.error().detail);
+            m_reader.skip(value, done.error().detail);
     }
-    if (type->type == "email") // Alertmanager sends one mail to all addresses
+    if (type->type == "email") // Alertmanager sends one e-mail to all addresses
         mapped.others.emplace_back("singleEmail", "true");
-    return adaptReceiverSettings(type->type, mapped.texts)
-        .and_then([&] { return config["send_resolved"].boolean(kind->tellsResolved); })
-        .and_then([&](bool tellsResolved) {
-            std::string text;
-            JsonWriter json(text);
-            json.beginObject().member("type", type->type).member("disableResolveMessage", !tellsResolved);
-            json.rawMember("settings", mapped.json()).endObject();
-            return readIntegrationText(text);
-        });
+    TRY(adaptReceiverSettings(type->type, mapped.texts));
+    const bool sendResolved = TRY(config["send_resolved"].boolean(kind->sendResolved));
+    std::string text;
+    JsonWriter json(text);
+    json.beginObject().member("type", type->type).member("disableResolveMessage", !sendResolved);
+    json.rawMember("settings", mapped.json()).endObject();
+    return readIntegrationText(text);
 }
 
-void noteMatchRe(const ImportReading &reading, const YamlValue &tree)
+void recordMatchRe(const ImportReader &reader, const YamlValue &tree)
 {
     std::map<QString, std::set<QString>> byReceiver;
     addMatchReLines(byReceiver, tree, {}, {});
-    for (auto &point : reading.all.contactPoints) {
+    for (auto &point : reader.all.contactPoints) {
         const std::set<QString> &lines = byReceiver[point.value.name];
         for (auto &each : point.value.integrations) {
             StoredIntegration &integration = each.value.integration;
-            if (!lines.empty() && integration.uid.isEmpty() && integrationTypeOf(integration.type).option("matchRe")) // Grafana's have uids
+            // integrations in Grafana's format have UIDs
+            if (!lines.empty() && integration.uid.isEmpty() && integrationTypeOf(integration.type).option("matchRe"))
                 integration.settings =
                     withMembersOfObject(integration.settings, {{"matchRe", jsonOf(QStringList(lines.begin(), lines.end()).join(u'\n'))}});
         }
@@ -287,7 +289,8 @@ void useRedefinedDefaults(ImportedAlerting &all)
         for (auto &each : point.value.integrations) {
             StoredIntegration &integration = each.value.integration;
             for (const auto &setting : byType[integration.type]) {
-                if (integration.uid.isEmpty() && rawMember(integration.settings, setting.first).empty()) // Grafana's have uids
+                // integrations in Grafana's format have UIDs
+                if (integration.uid.isEmpty() && rawMember(integration.settings, setting.first).empty())
                     integration.settings = withMembersOfObject(integration.settings, {setting});
             }
         }

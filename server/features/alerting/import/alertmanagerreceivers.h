@@ -4,23 +4,25 @@
 
 namespace mdash {
 
-/// Makes integrations of what the receivers of one alertmanager.yml have, and notes the settings that have no place in them.
+/// Converts the receivers of one alertmanager.yml to integrations, and reports the settings that have no equivalent.
 class AlertmanagerReceivers
 {
 public:
-    AlertmanagerReceivers(const ImportReading &reading, const YamlValue &global);
+    AlertmanagerReceivers(const ImportReader &reader, const YamlValue &global);
     /// @p config is an element of a receiver's list @p member, such as slack_configs.
     [[nodiscard]] Result<IntegrationDraft> read(const QString &member, const YamlValue &config) const;
 
 private:
-    const ImportReading &m_reading;
+    const ImportReader &m_reader;
     std::map<QString, YamlValue> m_global; // by path
 };
 
-/// Sets `matchRe` of the integrations that send Alertmanager's group key: a stored policy does not say how its matchers were written.
-void noteMatchRe(const ImportReading &reading, const YamlValue &tree);
+/// Sets `matchRe` on the integrations that send Alertmanager's group key, because a stored policy does not record how its matchers were
+/// written.
+void recordMatchRe(const ImportReader &reader, const YamlValue &tree);
 
-/// When all files are read: a setting that a receiver leaves open calls the template `slack.default.text`, or its like, if they define it.
+/// Call after all files are read. An unset receiver setting then calls its default template, such as `slack.default.text`, if the files
+/// redefine it.
 void useRedefinedDefaults(ImportedAlerting &all);
 
 } // namespace mdash

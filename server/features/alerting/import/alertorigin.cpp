@@ -8,21 +8,21 @@ namespace mdash {
 
 QString ImportOrigin::uidOf(const QStringList &parts) const
 {
-    return m_name + u'-' + uidMadeOf(parts);
+    return m_name + u'-' + derivedUid(parts);
 }
 
-bool ImportOrigin::wrote(const QStringList &thing) const
+bool ImportOrigin::wrote(const QStringList &object) const
 {
-    return m_marks.contains(uidMadeOf(QStringList(m_name) + thing));
+    return m_marks.contains(derivedUid(QStringList(m_name) + object));
 }
 
-void ImportOrigin::writes(const QStringList &thing)
+void ImportOrigin::writes(const QStringList &object)
 {
-    if (const auto [mark, isNew] = m_marks.insert(uidMadeOf(QStringList(m_name) + thing)); isNew)
+    if (const auto [mark, isNew] = m_marks.insert(derivedUid(QStringList(m_name) + object)); isNew)
         m_newMarks.append(*mark);
 }
 
-Labels AlertTwins::add(Labels ours)
+Labels DuplicateAlertIndex::add(Labels ours)
 {
     std::erase_if(ours,
                   [](const auto &each) { return each.first.starts_with("__") || each.first == "grafana_folder" || each.second.empty(); });
@@ -33,7 +33,7 @@ Labels AlertTwins::add(Labels ours)
     return ours;
 }
 
-std::optional<Labels> AlertTwins::of(const Labels &theirs) const
+std::optional<Labels> DuplicateAlertIndex::of(const Labels &theirs) const
 {
     std::optional<Labels> best;
     for (const auto &[names, ours] : m_byNames) {

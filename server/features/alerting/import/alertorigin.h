@@ -9,23 +9,23 @@
 
 namespace mdash {
 
-/// One import, or all of a trial, and what it has written so far.
+/// One import, or all imports of a shadow run, and the objects it has written so far.
 class ImportOrigin
 {
 public:
     ImportOrigin(QString name, std::set<QString> marks) : m_name(std::move(name)), m_marks(std::move(marks)) {}
 
     [[nodiscard]] const QString &name() const { return m_name; }
-    [[nodiscard]] bool isTrial() const { return m_name.startsWith(u"trial"); }
-    /// Follows the name of what is imported where people have taken that name.
+    [[nodiscard]] bool isShadow() const { return m_name.startsWith(u"trial"); }
+    /// Appended to the name of an imported object if a user's object already has that name.
     [[nodiscard]] QString suffix() const { return QStringLiteral(" (%1)").arg(m_name); }
     [[nodiscard]] QString uidOf(const QStringList &parts) const;
-    [[nodiscard]] bool madeUid(const QString &uid) const { return uid.startsWith(m_name + u'-'); }
+    [[nodiscard]] bool isGeneratedUid(const QString &uid) const { return uid.startsWith(m_name + u'-'); }
 
-    /// @p thing is its kind, name and content, or the beginning of that.
-    [[nodiscard]] bool wrote(const QStringList &thing) const;
-    void writes(const QStringList &thing);
-    /// To be stored no later than the things.
+    /// The list holds the object's kind, name and content, or a prefix of these.
+    [[nodiscard]] bool wrote(const QStringList &object) const;
+    void writes(const QStringList &object);
+    /// Store the marks no later than the objects they describe.
     [[nodiscard]] QStringList takeNewMarks() { return std::exchange(m_newMarks, {}); }
 
 private:
@@ -34,13 +34,13 @@ private:
     QStringList m_newMarks;
 };
 
-/// Finds the alerts of ours that are one of the old system, which adds labels of its own to what it sends.
-class AlertTwins
+/// Matches our alerts to those of the old system, which adds its own labels when it sends them.
+class DuplicateAlertIndex
 {
 public:
-    /// Answers the labels that count.
+    /// Returns the labels used for matching.
     Labels add(Labels ours);
-    /// The one with most labels, as add() answered it.
+    /// The match with the most labels, as add() returned it.
     [[nodiscard]] std::optional<Labels> of(const Labels &theirs) const;
 
 private:

@@ -1,6 +1,8 @@
 #include "features/alerting/import/alertoriginstore.h"
 
-#include "features/alerting/evaluation/severalrows.h"
+#include "base/try.h"
+#include "features/alerting/evaluation/batchwrite.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -9,27 +11,41 @@ namespace mdash {
 bool AlertOrigins::wasReceiving() const
 {
     constexpr qint64 lately = 30 * 86'400'000LL;
-    return postedAt > 0 && postedAt > (hasTrial() ? startedAt : now) - lately;
+    return postedAt > 0 && postedAt > (hasShadowRun() ? startedAt : now) - lately;
 }
 
-QString AlertOrigins::ofTrial() const
+QString AlertOrigins::ofShadow() const
 {
-    return u"trial%1"_s.arg(endedTrials + 1);
+    return u"trial%1"_s.arg(endedShadowRuns + 1);
 }
 
 QString AlertOrigins::ofKept() const
 {
-    return keptTrial > 0 ? u"trial%1"_s.arg(keptTrial) : u"import"_s;
+    return retainedShadowRun > 0 ? u"trial%1"_s.arg(retainedShadowRun) : u"import"_s;
 }
 
 Result<std::optional<AlertOrigins>> AlertOriginStore::read(OrgId orgId, const QString &locking)
 {
-    return m_database.selectOne(u"SELECT kept_trial, ended_trials, trial_state, token_hash, started_at, posted_at, last_tick,"
-                                " config_version, DBNOW FROM alert_origin WHERE org_id = ? %1"_s.arg(locking),
-                                {orgId}, [](const Row &row) {
-                                    return AlertOrigins{row.integer(0), row.integer(1), row.text(2),    row.text(3),   row.integer(4),
-                                                        row.integer(5), row.integer(6), row.integer(7), row.integer(8)};
-                                });
+    static constexpr Columns columns({"kept_trial",
+                                      "ended_trials",
+                                      "trial_state",
+                                      "token_hash",
+                                      "started_at",
+                                      "posted_at",
+                                      "last_tick",
+                                      "config_version",
+                                      {"now", "DBNOW"}});
+    return m_database.selectOne(columns.select(u"FROM alert_origin WHERE org_id = ? %1"_s).arg(locking), {orgId}, [](const Row &row) {
+        return AlertOrigins{.retainedShadowRun = row.integer(columns["kept_trial"]),
+                            .endedShadowRuns = row.integer(columns["ended_trials"]),
+                            .shadowState = row.text(columns["trial_state"]),
+                            .tokenHash = row.text(columns["token_hash"]),
+                            .startedAt = row.integer(columns["started_at"]),
+                            .postedAt = row.integer(columns["posted_at"]),
+                            .lastTick = row.integer(columns["last_tick"]),
+                            .configVersion = row.integer(columns["config_version"]),
+                            .now = row.integer(columns["now"])};
+    });
 }
 
 Result<AlertOrigins> AlertOriginStore::find(OrgId orgId)
@@ -49,12 +65,13 @@ Result<AlertOrigins> AlertOriginStore::lock(OrgId orgId)
 
 Result<void> AlertOriginStore::write(OrgId orgId, const AlertOrigins &origins)
 {
-    return m_database
-        .execute(u"UPDATE alert_origin SET kept_trial = ?, ended_trials = ?, trial_state = ?, token_hash = ?, started_at = ?,"
-                 " posted_at = ?, last_tick = ?, config_version = ? WHERE org_id = ?"_s,
-                 {origins.keptTrial, origins.endedTrials, origins.trialState, origins.tokenHash, origins.startedAt, origins.postedAt,
-                  origins.lastTick, origins.configVersion, orgId})
-        .map([](qint64) {});
+    const ColumnValues row{
+        {"kept_trial", origins.retainedShadowRun}, {"ended_trials", origins.endedShadowRuns}, {"trial_state", origins.shadowState},
+        {"token_hash", origins.tokenHash},         {"started_at", origins.startedAt},         {"posted_at", origins.postedAt},
+        {"last_tick", origins.lastTick},           {"config_version", origins.configVersion},
+    };
+    TRY(m_database.execute(row.update(u"alert_origin"_s, u"org_id = ?"_s), row.values({orgId})));
+    return {};
 }
 
 Result<std::optional<OrgId>> AlertOriginStore::ownerOfToken(const QString &tokenHash)
@@ -66,9 +83,9 @@ Result<std::optional<OrgId>> AlertOriginStore::ownerOfToken(const QString &token
 Result<std::set<QString>> AlertOriginStore::marks(OrgId orgId)
 {
     std::set<QString> all;
-    return m_database
-        .forEach(u"SELECT mark FROM alert_imported WHERE org_id = ?"_s, {orgId}, [&](const Row &row) { all.insert(row.text(0)); })
-        .map([&] { return std::move(all); });
+    TRY(m_database.forEach(u"SELECT mark FROM alert_imported WHERE org_id = ?"_s, {orgId},
+                           [&](const Row &row) { all.insert(row.text(0)); }));
+    return all;
 }
 
 Result<void> AlertOriginStore::addMarks(OrgId orgId, const QStringList &marks)

@@ -6,25 +6,26 @@
 
 namespace mdash {
 
-/// A row of alert_origin. An origin, "import" or "trial1", "trial2" …, names imported rules, received alerts and the tree that routes them.
+/// A row of alert_origin. An origin ("import", "trial1", "trial2", …) identifies imported rules, received alerts and the tree that routes
+/// them.
 struct AlertOrigins
 {
-    qint64 keptTrial = 0; // number of the last one that ended as real
-    qint64 endedTrials = 0;
-    QString trialState = QStringLiteral("none"); // running, real
+    qint64 retainedShadowRun = 0; // number of the last shadow run that was promoted when it ended
+    qint64 endedShadowRuns = 0;
+    QString shadowState = QStringLiteral("none"); // none, running, or real (promoted)
     QString tokenHash;
     qint64 startedAt = 0;
-    qint64 postedAt = 0; // when an alert was last received that was not the trial's
+    qint64 postedAt = 0; // when the last alert outside the shadow run was received
     qint64 lastTick = 0, configVersion = 0; // of the last write of received alerts
     qint64 now = 0; // when the row was read
 
-    [[nodiscard]] bool hasTrial() const { return trialState != u"none"; }
-    [[nodiscard]] bool isTrialRunning() const { return trialState == u"running"; }
-    /// Whether people relied on received alerts when the trial began: then it has only those that come to its own address.
+    [[nodiscard]] bool hasShadowRun() const { return shadowState != u"none"; }
+    [[nodiscard]] bool isShadowRunning() const { return shadowState == u"running"; }
+    /// Whether received alerts were in use when the shadow run started. If so, the run covers only alerts posted to its own URL.
     [[nodiscard]] bool wasReceiving() const;
-    /// Of the present or the next one.
-    [[nodiscard]] QString ofTrial() const;
-    [[nodiscard]] QString ofImports() const { return hasTrial() ? ofTrial() : ofKept(); }
+    /// The origin of the current or the next shadow run.
+    [[nodiscard]] QString ofShadow() const;
+    [[nodiscard]] QString ofImports() const { return hasShadowRun() ? ofShadow() : ofKept(); }
     [[nodiscard]] QString ofPosts() const { return wasReceiving() ? ofKept() : ofImports(); }
     [[nodiscard]] QString ofKept() const;
 };
@@ -36,9 +37,9 @@ public:
     explicit AlertOriginStore(Database &database) : m_database(database) {}
 
     [[nodiscard]] Result<AlertOrigins> find(OrgId orgId);
-    /// In a transaction, until whose end nobody else has it.
+    /// Call in a transaction. The row stays locked until it ends.
     [[nodiscard]] Result<AlertOrigins> lock(OrgId orgId);
-    /// After lock().
+    /// Call after lock().
     Result<void> write(OrgId orgId, const AlertOrigins &origins);
     [[nodiscard]] Result<std::optional<OrgId>> ownerOfToken(const QString &tokenHash);
 

@@ -3,7 +3,7 @@
 #include "api/describedjson.h"
 #include "features/alerting/import/alertmanagerfile.h"
 #include "features/alerting/rules/alertrulejson.h"
-#include "features/provisioning/yamlfields.h"
+#include "features/operations/provisioning/yamlfields.h"
 
 #include <algorithm>
 
@@ -12,10 +12,10 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-QString firstTextAmong(const ImportReading &reading, std::initializer_list<YamlValue> values)
+QString firstTextAmong(const ImportReader &reader, std::initializer_list<YamlValue> values)
 {
     const auto found = std::ranges::find_if(values, &YamlValue::exists);
-    return found == values.end() ? QString() : reading.text(*found);
+    return found == values.end() ? QString() : reader.text(*found);
 }
 
 bool anyRuleHas(const YamlValue &group, const char *member)
@@ -23,19 +23,19 @@ bool anyRuleHas(const YamlValue &group, const char *member)
     return std::ranges::any_of(group["rules"].elements(), [&](const YamlValue &rule) { return rule[member].exists(); });
 }
 
-void readGrafanaGroup(const ImportReading &reading, const YamlValue &yaml, const YamlValue &otherName)
+void readGrafanaGroup(const ImportReader &reader, const YamlValue &yaml, const YamlValue &otherName)
 {
-    ImportedGroup group{firstTextAmong(reading, {yaml["folder"], yaml["folderUid"], yaml["folderRef"]}),
-                        firstTextAmong(reading, {yaml["name"], otherName}), reading.duration(yaml["interval"])};
-    if (reading.all.behaviour == Behaviour::Current)
-        group.folderUid = reading.text(yaml["folderUid"]);
-    for (const YamlValue &rule : reading.list(yaml["rules"]))
-        reading.add(group.rules, rule, readYamlRule(rule, group.name, reading.all.behaviour));
-    reading.all.groups.push_back({reading.place(yaml), std::move(group)});
+    ImportedGroup group{firstTextAmong(reader, {yaml["folder"], yaml["folderUid"], yaml["folderRef"]}),
+                        firstTextAmong(reader, {yaml["name"], otherName}), reader.duration(yaml["interval"])};
+    if (reader.all.behaviour == Behaviour::Current)
+        group.folderUid = reader.text(yaml["folderUid"]);
+    for (const YamlValue &rule : reader.list(yaml["rules"]))
+        reader.add(group.rules, rule, readYamlRule(rule, group.name, reader.all.behaviour));
+    reader.all.groups.push_back({reader.place(yaml), std::move(group)});
 }
 
 /// `{folder: [group]}` of the ruler API.
-bool readRulerFolders(const ImportReading &reading, const YamlValue &root)
+bool readRulerFolders(const ImportReader &reader, const YamlValue &root)
 {
     bool isOne = false;
     for (const auto &[folder, groups] : root.members()) {
@@ -45,10 +45,10 @@ bool readRulerFolders(const ImportReading &reading, const YamlValue &root)
             isOne = true;
             const auto json = yaml.json().and_then([](const std::string &text) { return JsonDocument::parse(text); });
             const auto read = json.and_then([](const JsonDocument &document) { return readRulerGroup(document.root()); });
-            reading.add(reading.all.groups, yaml, read.map([&, title = folder](const AlertRuleGroup &from) {
+            reader.add(reader.all.groups, yaml, read.map([&, title = folder](const AlertRuleGroup &from) {
                 ImportedGroup group{title, from.name, from.interval};
                 for (const AlertRule &rule : from.rules)
-                    group.rules.push_back({reading.place(yaml), rule});
+                    group.rules.push_back({reader.place(yaml), rule});
                 return group;
             }));
         }
@@ -56,16 +56,16 @@ bool readRulerFolders(const ImportReading &reading, const YamlValue &root)
     return isOne;
 }
 
-/// With its integrations in `receivers`, or one of them by itself, as the API lists them.
-void readGrafanaContactPoint(const ImportReading &reading, const YamlValue &yaml, const QString &name)
+/// Reads a contact point with its integrations in `receivers`, or a single integration as the API lists it.
+void readGrafanaContactPoint(const ImportReader &reader, const YamlValue &yaml, const QString &name)
 {
-    auto &points = reading.all.contactPoints;
-    if (points.empty() || points.back().value.name != name || points.back().place.file != reading.file)
-        points.push_back({reading.place(yaml), {name}});
-    for (const YamlValue &each : yaml["type"].exists() ? std::vector{yaml} : reading.list(yaml["receivers"])) {
+    auto &points = reader.all.contactPoints;
+    if (points.empty() || points.back().value.name != name || points.back().place.file != reader.file)
+        points.push_back({reader.place(yaml), {name}});
+    for (const YamlValue &each : yaml["type"].exists() ? std::vector{yaml} : reader.list(yaml["receivers"])) {
         if (each["valuesFrom"].exists())
-            reading.leaveOut(each["valuesFrom"], u"expected the values themselves in settings"_s);
-        readImportedIntegration(reading, points.back().value, each);
+            reader.skip(each["valuesFrom"], userText("import.secureSettingsUnsupported", u"put the secret values directly in settings"_s));
+        readImportedIntegration(reader, points.back().value, each);
     }
 }
 
@@ -78,29 +78,32 @@ bool isProvisioningDocument(const YamlValue &root)
                               root["policies"].exists() || root["muteTimes"].exists());
 }
 
-void readProvisioningDocument(const ImportReading &reading, const YamlValue &root)
+void readProvisioningDocument(const ImportReader &reader, const YamlValue &root)
 {
     for (const auto &[member, value] : root.members()) {
         if (member == "apiVersion"_L1)
             continue;
-        for (const YamlValue &each : reading.list(value)) {
+        for (const YamlValue &each : reader.list(value)) {
             if (member == "groups"_L1)
-                readGrafanaGroup(reading, each, each["title"]);
+                readGrafanaGroup(reader, each, each["title"]);
             else if (member == "contactPoints"_L1)
-                readGrafanaContactPoint(reading, each, reading.text(each["name"]));
+                readGrafanaContactPoint(reader, each, reader.text(each["name"]));
             else if (member == "policies"_L1)
-                readImportedTree(reading, each);
+                readImportedTree(reader, each);
             else if (member == "muteTimes"_L1)
-                reading.add(reading.all.timings, each, readYamlTiming(each));
+                reader.add(reader.all.muteTimings, each, readYamlMuteTiming(each));
             else if (member == "templates"_L1)
-                reading.add(reading.all.templates, each, readYamlTemplate(each));
+                reader.add(reader.all.templates, each, readYamlTemplate(each));
             else
-                reading.leaveOut(each, u"an import adds groups, contactPoints, policies, muteTimes and templates, and deletes nothing"_s);
+                reader.skip(
+                    each,
+                    userText("import.unsupportedSection",
+                             u"only groups, contactPoints, policies, muteTimes and templates are imported, and nothing is deleted"_s));
         }
     }
 }
 
-/// `data` of a rule whose resource has its queries by refId; @p source becomes the refId of its result.
+/// Builds `data` for a rule whose resource lists its queries by refId. Sets @p source to the refId of the result.
 std::string resourceQueriesJson(YamlFields &fields, QString &source)
 {
     std::string text;
@@ -122,30 +125,30 @@ std::string resourceQueriesJson(YamlFields &fields, QString &source)
 
 std::string resourceRouteJson(YamlFields &fields, const YamlValue &settings)
 {
-    constexpr std::pair<const char *, const char *> spellings[] = {{"receiver", "receiver"},
-                                                                   {"groupBy", "group_by"},
-                                                                   {"groupWait", "group_wait"},
-                                                                   {"groupInterval", "group_interval"},
-                                                                   {"repeatInterval", "repeat_interval"},
-                                                                   {"muteTimeIntervals", "mute_time_intervals"},
-                                                                   {"activeTimeIntervals", "active_time_intervals"}};
+    constexpr std::pair<const char *, const char *> formats[] = {{"receiver", "receiver"},
+                                                                 {"groupBy", "group_by"},
+                                                                 {"groupWait", "group_wait"},
+                                                                 {"groupInterval", "group_interval"},
+                                                                 {"repeatInterval", "repeat_interval"},
+                                                                 {"muteTimeIntervals", "mute_time_intervals"},
+                                                                 {"activeTimeIntervals", "active_time_intervals"}};
     RawMembers route;
-    for (const auto &[theirs, ours] : spellings) {
+    for (const auto &[theirs, ours] : formats) {
         if (settings[theirs].exists())
             route.emplace_back(ours, fields.take(settings[theirs].textual().json(), std::string("null")));
     }
     return route.empty() ? "null" : withMembersOfObject("{}", route);
 }
 
-void readRuleResource(const ImportReading &reading, const YamlValue &metadata, const YamlValue &spec)
+void readRuleResource(const ImportReader &reader, const YamlValue &metadata, const YamlValue &spec)
 {
-    ImportedGroup group{firstTextAmong(reading, {metadata["annotations"]["grafana.app/folder"], metadata["labels"]["grafana.app/folder"]}),
-                        firstTextAmong(reading, {metadata["labels"]["grafana.com/group"], metadata["name"], spec["title"]}),
-                        reading.duration(spec["trigger"]["interval"])};
+    ImportedGroup group{firstTextAmong(reader, {metadata["annotations"]["grafana.app/folder"], metadata["labels"]["grafana.app/folder"]}),
+                        firstTextAmong(reader, {metadata["labels"]["grafana.com/group"], metadata["name"], spec["title"]}),
+                        reader.duration(spec["trigger"]["interval"])};
     YamlFields fields(spec);
     QString source;
     RawMembers rule{{"data", resourceQueriesJson(fields, source)},
-                    {"uid", jsonOf(reading.text(metadata["name"]))},
+                    {"uid", jsonOf(reader.text(metadata["name"]))},
                     {"notification_settings", resourceRouteJson(fields, spec["notificationSettings"])}};
     rule.emplace_back("condition", jsonOf(source));
     if (spec["metric"].exists()) {
@@ -153,65 +156,65 @@ void readRuleResource(const ImportReading &reading, const YamlValue &metadata, c
             {"metric", fields.text("metric")}, {"from", source}, {"target_datasource_uid", fields.text("targetDatasourceUID")}};
         rule.emplace_back("record", jsonOf(record));
     }
-    reading.add(group.rules, spec,
-                fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group.name, reading.all.behaviour, rule); }));
-    reading.all.groups.push_back({reading.place(spec), std::move(group)});
+    reader.add(group.rules, spec,
+               fields.finish(true).and_then([&](bool) { return readYamlRule(spec, group.name, reader.all.behaviour, rule); }));
+    reader.all.groups.push_back({reader.place(spec), std::move(group)});
 }
 
-bool readGrafanaResource(const ImportReading &reading, const YamlValue &root)
+bool readGrafanaResource(const ImportReader &reader, const YamlValue &root)
 {
     const QString kind = root["kind"].text().value_or(QString());
     const YamlValue metadata = root["metadata"], spec = root["spec"];
     if (kind == "AlertRule"_L1 || kind == "RecordingRule"_L1)
-        readRuleResource(reading, metadata, spec);
+        readRuleResource(reader, metadata, spec);
     else if (kind == "GrafanaAlertRuleGroup"_L1)
-        readGrafanaGroup(reading, spec, metadata["name"]);
+        readGrafanaGroup(reader, spec, metadata["name"]);
     else if (kind == "GrafanaContactPoint"_L1)
-        readGrafanaContactPoint(reading, spec, firstTextAmong(reading, {spec["name"], metadata["name"]}));
+        readGrafanaContactPoint(reader, spec, firstTextAmong(reader, {spec["name"], metadata["name"]}));
     else if (kind == "GrafanaNotificationPolicy"_L1)
-        readImportedTree(reading, spec["route"]);
+        readImportedTree(reader, spec["route"]);
     else if (kind == "GrafanaMuteTiming"_L1 || kind == "TimeInterval"_L1)
-        reading.add(reading.all.timings, spec, readYamlTiming(spec));
+        reader.add(reader.all.muteTimings, spec, readYamlMuteTiming(spec));
     else if (kind == "GrafanaNotificationTemplate"_L1)
-        reading.add(reading.all.templates, spec, readYamlTemplate(spec));
+        reader.add(reader.all.templates, spec, readYamlTemplate(spec));
     else
         return false;
     return true;
 }
 
-bool readGrafanaAnswer(const ImportReading &reading, const YamlValue &root)
+bool readGrafanaResponse(const ImportReader &reader, const YamlValue &root)
 {
     const bool isNamed = root["name"].exists();
     if (root["data"].isList() && root["title"].exists()) {
-        ImportedGroup group{reading.text(root["folderUID"]), firstTextAmong(reading, {root["ruleGroup"], root["title"]})};
-        reading.add(group.rules, root, readYamlRule(root, group.name, reading.all.behaviour));
-        reading.all.groups.push_back({reading.place(root), std::move(group)});
+        ImportedGroup group{reader.text(root["folderUID"]), firstTextAmong(reader, {root["ruleGroup"], root["title"]})};
+        reader.add(group.rules, root, readYamlRule(root, group.name, reader.all.behaviour));
+        reader.all.groups.push_back({reader.place(root), std::move(group)});
     } else if (anyRuleHas(root, "data")) {
-        readGrafanaGroup(reading, root, root["title"]);
+        readGrafanaGroup(reader, root, root["title"]);
     } else if (isNamed && (root["receivers"].exists() || root["settings"].exists())) {
-        readGrafanaContactPoint(reading, root, reading.text(root["name"]));
+        readGrafanaContactPoint(reader, root, reader.text(root["name"]));
     } else if (isNamed && root["time_intervals"].exists()) {
-        reading.add(reading.all.timings, root, readYamlTiming(root));
+        reader.add(reader.all.muteTimings, root, readYamlMuteTiming(root));
     } else if (isNamed && root["template"].exists()) {
-        reading.add(reading.all.templates, root, readYamlTemplate(root));
+        reader.add(reader.all.templates, root, readYamlTemplate(root));
     } else if (root["receiver"].exists() && !root["route"].exists()) {
-        readImportedTree(reading, root);
-    } else if (readAlertmanagerDocument(reading, root["alertmanager_config"])) {
+        readImportedTree(reader, root);
+    } else if (readAlertmanagerDocument(reader, root["alertmanager_config"])) {
         for (const auto &[name, text] : root["template_files"].members())
-            reading.all.templates.push_back({reading.place(text), {name, reading.text(text).toStdString(), {}}});
+            reader.all.templates.push_back({reader.place(text), {name, reader.text(text).toStdString(), {}}});
     } else {
-        return readRulerFolders(reading, root);
+        return readRulerFolders(reader, root);
     }
     return true;
 }
 
 } // namespace
 
-bool readGrafanaDocument(const ImportReading &reading, const YamlValue &root)
+bool readGrafanaDocument(const ImportReader &reader, const YamlValue &root)
 {
     if (!isProvisioningDocument(root))
-        return readGrafanaResource(reading, root) || readGrafanaAnswer(reading, root);
-    readProvisioningDocument(reading, root.unescaped());
+        return readGrafanaResource(reader, root) || readGrafanaResponse(reader, root);
+    readProvisioningDocument(reader, root.unescaped());
     return true;
 }
 

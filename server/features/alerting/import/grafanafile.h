@@ -4,8 +4,8 @@
 
 namespace mdash {
 
-/// Reads a provisioning file, an answer of the provisioning, ruler or configuration API, or a Kubernetes resource of Grafana or its
-/// operator. False if @p root is none of them.
-[[nodiscard]] bool readGrafanaDocument(const ImportReading &reading, const YamlValue &root);
+/// Reads a provisioning file, a response of the provisioning, ruler or configuration API, or a Kubernetes resource of Grafana or its
+/// operator. Returns false if @p root is none of these.
+[[nodiscard]] bool readGrafanaDocument(const ImportReader &reader, const YamlValue &root);
 
 } // namespace mdash

@@ -12,8 +12,8 @@ class FoldersService;
 class NotificationConfigStore;
 class NotificationsService;
 
-/// What an import uses of its worker.
-struct ImportMeans
+/// The worker's services that an import uses.
+struct ImportDependencies
 {
     Database &database;
     NotificationConfigStore &configs;
@@ -22,7 +22,7 @@ struct ImportMeans
     AlertGroupsService &groups;
     FoldersService &folders;
     DataSourcesService &sources;
-    Millis shortestInterval;
+    Millis minInterval;
 };
 
 } // namespace mdash

@@ -8,16 +8,16 @@ namespace mdash {
 namespace {
 
 template<class Value>
-Value readOrLeftOut(const ImportReading &reading, const YamlValue &yaml, Result<Value> read)
+Value readOrSkip(const ImportReader &reader, const YamlValue &yaml, Result<Value> read)
 {
     if (!read)
-        reading.leaveOut(yaml, read.error().detail);
+        reader.skip(yaml, read.error().detail);
     return std::move(read).value_or(Value());
 }
 
 } // namespace
 
-QStringList namesDefinedIn(const MessageTemplate &text)
+QStringList namesDefinedIn(const NotificationTemplate &text)
 {
     static const QRegularExpression definition(uR"(\{\{-?\s*(?:define|block)\s+["`]([^"`]+))"_s);
     QStringList names;
@@ -27,63 +27,66 @@ QStringList namesDefinedIn(const MessageTemplate &text)
     return names;
 }
 
-void ImportedAlerting::note(const ImportPlace &place, const QString &text)
+void ImportedAlerting::record(const ImportLocation &place, const UserText &text)
 {
-    constexpr std::size_t mostNotes = 2'000;
-    constexpr qsizetype longest = 600;
+    constexpr std::size_t maxNotes = 2'000;
+    constexpr qsizetype maxLength = 600;
     auto &notes = report.files.at(place.file).notes;
-    if (notes.size() < mostNotes)
-        notes.push_back({place.field.left(longest), text.left(longest)});
-    else if (notes.size() == mostNotes)
-        notes.push_back({{}, u"there is more to say than these %1 notes"_s.arg(mostNotes)});
+    if (notes.size() < maxNotes)
+        notes.push_back({place.field.left(maxLength), text.size() <= maxLength ? text : UserText(text.left(maxLength))});
+    else if (notes.size() == maxNotes)
+        notes.push_back({{}, userText("import.notesTruncated", u"only the first %1 notes are shown"_s, maxNotes)});
 }
 
-void ImportedAlerting::leaveOut(const ImportPlace &place, QString why)
+void ImportedAlerting::skip(const ImportLocation &place, UserText reason)
 {
-    note(place, u"not taken over: "_s + why.remove("invalid object specification: "_L1).remove("invalid alert rule: "_L1));
+    record(place, userText("import.notImported", u"not imported: %1"_s,
+                           reason.remove("invalid object specification: "_L1).remove("invalid alert rule: "_L1)));
 }
 
-void ImportReading::leaveOutUnlessMapping(const YamlValue &yaml) const
+void ImportReader::skipUnlessMapping(const YamlValue &yaml) const
 {
     if (!yaml.exists() || yaml.isMapping())
         return;
-    // The value is not quoted: it may be a line with a password that was not read as a field.
+    // The message does not quote the value, which may be a line with a password that was not parsed as a field.
     const bool hasNoBreakSpace = yaml.text().value_or(QString()).contains(QChar::Nbsp);
-    leaveOut(yaml, hasNoBreakSpace ? u"expected a mapping, got text with a no-break space (U+00A0)"_s : u"expected a mapping"_s);
+    skip(yaml, hasNoBreakSpace ? userText("import.noBreakSpace", u"expected a mapping, got text with a no-break space (U+00A0)"_s)
+                               : userText("validation.notMapping", u"expected a mapping"_s));
 }
 
-void ImportReading::leaveOutOthers(const YamlValue &yaml, const QString &known) const
+void ImportReader::skipOthers(const YamlValue &yaml, const QString &known) const
 {
     const QStringList names = known.split(u' ');
-    leaveOutUnlessMapping(yaml);
+    skipUnlessMapping(yaml);
     for (const auto &[name, value] : yaml.members()) {
         if (value.exists() && !names.contains(name, Qt::CaseInsensitive))
-            leaveOut(value, u"there is no such setting here"_s);
+            skip(value, userText("import.unsupportedSetting", u"this setting is not supported"_s));
     }
 }
 
-void ImportReading::noteVariables(const YamlValue &yaml) const
+void ImportReader::recordVariables(const YamlValue &yaml) const
 {
     static const QRegularExpression variable(uR"(\$(__env|__file)?\{[\w/]|^\$[A-Z][A-Z0-9_]+$)"_s);
     if (variable.match(yaml.text().value_or(QString())).hasMatch())
-        note(yaml, u"names a variable, which an import does not fill in: expected its value"_s);
+        record(yaml, userText("import.variableUnsupported",
+                              u"contains a variable, which is not expanded on import: replace it with its value"_s));
     for (const auto &[name, value] : yaml.members())
-        noteVariables(value);
+        recordVariables(value);
 }
 
-std::vector<YamlValue> ImportReading::list(const YamlValue &yaml) const
+std::vector<YamlValue> ImportReader::list(const YamlValue &yaml) const
 {
-    return readOrLeftOut(*this, yaml, yaml.list());
+    return readOrSkip(*this, yaml, yaml.list());
 }
 
-QString ImportReading::text(const YamlValue &yaml) const
+QString ImportReader::text(const YamlValue &yaml) const
 {
-    return readOrLeftOut(*this, yaml, yaml.text());
+    return readOrSkip(*this, yaml, yaml.text());
 }
 
-Millis ImportReading::duration(const YamlValue &yaml) const
+Millis ImportReader::duration(const YamlValue &yaml) const
 {
-    return readOrLeftOut(*this, yaml, readYamlDuration(yaml, Millis(0)));
+    return readOrSkip(*this, yaml, readYamlDuration(yaml, Millis(0)));
 }
 
 } // namespace mdash

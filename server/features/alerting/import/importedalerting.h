@@ -6,29 +6,29 @@
 
 namespace mdash {
 
-constexpr std::size_t mostImportedNames = 5'000; // of contact points, integrations, timings, templates and inhibit rules, each
+constexpr std::size_t maxImportedNames = 5'000; // each of contact points, integrations, mute timings, templates and inhibit rules
 
-struct ImportPlace
+struct ImportLocation
 {
-    std::size_t file = 0; // in the report
+    std::size_t file = 0; // index in the report
     QString field;
 };
 
 template<class Value>
 struct Imported
 {
-    ImportPlace place;
+    ImportLocation place;
     Value value;
 };
 
 struct ImportedGroup
 {
-    QString folder; // as RuleFolders::placeOf() takes it; may be empty
+    QString folder; // in the format of RuleFolders::placeOf(); may be empty
     QString name;
-    Millis interval{0}; // 0: not said
-    bool isOfPrometheus = false; // its queries name no data source yet
+    Millis interval{0}; // 0: not set
+    bool isOfPrometheus = false; // its queries have no data source yet
     std::vector<Imported<AlertRule>> rules{};
-    QString folderUid{}; // counts instead of `folder` if there is such a folder
+    QString folderUid{}; // overrides `folder` if such a folder exists
 };
 
 struct ImportedContactPoint
@@ -40,52 +40,52 @@ struct ImportedContactPoint
 /// How imported routes join a policy tree that users have edited.
 enum class RouteJoin {
     Separate, // a branch for imported rules and received alerts only
-    Merge, // after the present policies, for all alerts
+    Merge, // after the existing policies, for all alerts
     Replace,
 };
 
-/// What the files of one import say, in our terms, and the report so far. Plain value.
+/// The converted contents of the files of one import, and the report so far. A plain value.
 struct ImportedAlerting
 {
     std::vector<Imported<ImportedGroup>> groups;
     std::vector<Imported<ImportedContactPoint>> contactPoints;
-    std::size_t integrations = 0; // read of Alertmanager's receivers
+    std::size_t integrations = 0; // count read from Alertmanager receivers
     std::optional<Imported<NotificationPolicy>> tree;
     RouteJoin routeJoin = RouteJoin::Separate;
-    std::vector<Imported<MuteTiming>> timings;
-    std::vector<Imported<MessageTemplate>> templates;
+    std::vector<Imported<MuteTiming>> muteTimings;
+    std::vector<Imported<NotificationTemplate>> templates;
     std::vector<InhibitRule> inhibitRules;
     std::optional<Imported<Millis>> resolveTimeout;
-    std::vector<Imported<QString>> templatePatterns; // of the files that an alertmanager.yml wants
-    Millis evaluationInterval{60'000}; // of prometheus.yml, as the next
+    std::vector<Imported<QString>> templatePatterns; // template files that an alertmanager.yml refers to
+    Millis evaluationInterval{60'000}; // this and the next come from prometheus.yml
     Labels externalLabels;
     AlertImportReport report;
     Behaviour behaviour = Behaviour::Current;
-    MemoryCharge memory{MemoryBudget(MemoryBudget::Owner::Request)}; // of all files
+    MemoryCharge memory{MemoryBudget(MemoryBudget::Owner::Request)}; // for all files
 
-    void note(const ImportPlace &place, const QString &text);
-    void leaveOut(const ImportPlace &place, QString why);
+    void record(const ImportLocation &place, const UserText &text);
+    void skip(const ImportLocation &place, UserText reason);
 };
 
-[[nodiscard]] QStringList namesDefinedIn(const MessageTemplate &text);
+[[nodiscard]] QStringList namesDefinedIn(const NotificationTemplate &text);
 
-/// One document of a file while it is read.
-struct ImportReading
+/// The state of reading one document of a file.
+struct ImportReader
 {
     ImportedAlerting &all;
     std::size_t file = 0;
-    QString prefix; // of places: "document 2: "
+    QString prefix; // prefix of locations: "document 2: "
 
-    [[nodiscard]] ImportPlace place(const YamlValue &yaml) const { return {file, prefix + yaml.field()}; }
-    void note(const YamlValue &yaml, const QString &text) const { all.note(place(yaml), text); }
-    void leaveOut(const YamlValue &yaml, const QString &why) const { all.leaveOut(place(yaml), why); }
-    void leaveOutUnlessMapping(const YamlValue &yaml) const;
-    /// Notes the members of @p yaml that are not among the words of @p known.
-    void leaveOutOthers(const YamlValue &yaml, const QString &known) const;
-    /// Notes `${NAME}` in the texts of @p yaml, which a script was meant to fill in.
-    void noteVariables(const YamlValue &yaml) const;
+    [[nodiscard]] ImportLocation place(const YamlValue &yaml) const { return {file, prefix + yaml.field()}; }
+    void record(const YamlValue &yaml, const UserText &text) const { all.record(place(yaml), text); }
+    void skip(const YamlValue &yaml, const UserText &reason) const { all.skip(place(yaml), reason); }
+    void skipUnlessMapping(const YamlValue &yaml) const;
+    /// Reports the fields of @p yaml that are not among the words in @p known.
+    void skipOthers(const YamlValue &yaml, const QString &known) const;
+    /// Reports `${NAME}` placeholders in the strings of @p yaml, which a script was meant to substitute.
+    void recordVariables(const YamlValue &yaml) const;
 
-    // What is of the wrong kind is noted and counts as empty.
+    // A value of the wrong type is reported and treated as empty.
     [[nodiscard]] std::vector<YamlValue> list(const YamlValue &yaml) const;
     [[nodiscard]] QString text(const YamlValue &yaml) const;
     [[nodiscard]] Millis duration(const YamlValue &yaml) const;
@@ -96,7 +96,7 @@ struct ImportReading
         if (read)
             into.push_back({place(yaml), *std::move(read)});
         else
-            leaveOut(yaml, read.error().detail);
+            skip(yaml, read.error().detail);
     }
 };
 

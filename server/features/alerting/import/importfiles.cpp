@@ -1,6 +1,7 @@
 #include "features/alerting/import/importfiles.h"
 
 #include "base/textfile.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/import/alertmanagerfile.h"
 #include "features/alerting/import/alertmanagerreceivers.h"
@@ -14,116 +15,116 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-// Readers answer the kind of what they read.
-Result<QString> readImportBytes(const ImportReading &reading, const QString &name, const std::string &bytes, bool isPacked);
+// The readers return the kind of document that they read.
+Result<QString> readImportBytes(const ImportReader &reader, const QString &name, const std::string &bytes, bool isPacked);
 
 Result<std::string> importedBase64(const std::string &text)
 {
     const QByteArray digits = QByteArray::fromStdString(text).simplified().replace(' ', "");
     const auto bytes = QByteArray::fromBase64Encoding(digits, QByteArray::AbortOnBase64DecodingErrors);
     if (!bytes)
-        return fail(ErrorCode::InvalidInput, u"expected base64, got other characters"_s);
+        return fail(ErrorCode::InvalidInput, userText("import.invalidBase64", u"expected base64, got other characters"_s));
     return bytes.decoded.toStdString();
 }
 
-/// The files in a ConfigMap or a Secret of Kubernetes.
-QString readPackedFiles(const ImportReading &reading, const YamlValue &resource, bool isSecret)
+/// Reads the files in a Kubernetes ConfigMap or Secret.
+QString readPackedFiles(const ImportReader &reader, const YamlValue &resource, bool isSecret)
 {
     QString kind = u"unknown"_s;
     for (const auto &[member, isEncoded] : {std::pair("data", isSecret), std::pair("stringData", false), std::pair("binaryData", true)}) {
         for (const auto &[name, value] : resource[member].members()) {
-            const std::string text = reading.text(value).toStdString();
+            const std::string text = reader.text(value).toStdString();
             const auto bytes = isEncoded ? importedBase64(text) : text;
-            const ImportReading inner{reading.all, reading.file, reading.place(value).field + u": "_s};
+            const ImportReader inner{reader.all, reader.file, reader.place(value).field + u": "_s};
             if (const auto read = bytes ? readImportBytes(inner, name, *bytes, true) : tl::unexpected(bytes.error()); read)
                 kind = *read;
             else
-                reading.leaveOut(value, read.error().detail);
+                reader.skip(value, read.error().detail);
         }
     }
     return kind;
 }
 
-Result<QString> readImportDocument(const ImportReading &reading, const YamlValue &root, bool isPacked)
+Result<QString> readImportDocument(const ImportReader &reader, const YamlValue &root, bool isPacked)
 {
     const QString resource = root["kind"].text().value_or(QString());
     if (!isPacked && (resource == "ConfigMap"_L1 || resource == "Secret"_L1))
-        return readPackedFiles(reading, root, resource == "Secret"_L1);
+        return readPackedFiles(reader, root, resource == "Secret"_L1);
     if (root.isList() || resource.endsWith("List"_L1)) {
-        Result<QString> kind = fail(ErrorCode::InvalidInput, u"expected a list of things about alerting, got none of them"_s);
-        if (root.isList() && root.elements().empty()) // as an API lists nothing
+        Result<QString> kind = fail(ErrorCode::InvalidInput, userText("import.emptyList", u"the list contains no alerting resources"_s));
+        if (root.isList() && root.elements().empty()) // an empty list from an API
             return u"grafana"_s;
-        for (const YamlValue &item : reading.list(root.isList() ? root : root["items"])) {
-            if (const auto read = readImportDocument(reading, item, isPacked); read)
+        for (const YamlValue &item : reader.list(root.isList() ? root : root["items"])) {
+            if (const auto read = readImportDocument(reader, item, isPacked); read)
                 kind = *read;
             else
-                reading.leaveOut(item, read.error().detail);
+                reader.skip(item, read.error().detail);
         }
         return kind;
     }
-    if (readGrafanaDocument(reading, root))
+    if (readGrafanaDocument(reader, root))
         return u"grafana"_s;
-    if (readPrometheusDocument(reading, resource == "PrometheusRule"_L1 || resource == "VMRule"_L1 ? root["spec"] : root))
+    if (readPrometheusDocument(reader, resource == "PrometheusRule"_L1 || resource == "VMRule"_L1 ? root["spec"] : root))
         return u"prometheus"_s;
-    if (readAlertmanagerDocument(reading, root))
+    if (readAlertmanagerDocument(reader, root))
         return u"alertmanager"_s;
     return fail(
         ErrorCode::InvalidInput,
-        u"expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got %1"_s.arg(
-            resource.isEmpty() ? u"none of them"_s : u"a resource of kind "_s + resource.left(100)));
+        resource.isEmpty()
+            ? userText(
+                  "import.unknownFormat",
+                  u"unknown format: expected Prometheus rules (groups), an Alertmanager configuration (route), templates or a Grafana export"_s)
+            : userText(
+                  "import.unsupportedKind",
+                  u"expected Prometheus rules (groups), an Alertmanager configuration (route), templates or a Grafana export, got a resource of kind %1"_s,
+                  resource.left(100)));
 }
 
-/// Charges what will be created from @p yaml, with its aliases written out: a mapping in a list becomes a rule or a receiver.
+/// Charges the memory for the objects created from @p yaml, with aliases expanded. Each mapping in a list becomes a rule or a receiver.
 Result<void> chargeImported(const MemoryCharge &memory, const YamlValue &yaml)
 {
     constexpr std::size_t bytesOfObject = 3'000, bytesOfValue = 100;
     for (const YamlValue &element : yaml.elements()) {
-        const auto room = memory.add(element.isMapping() ? bytesOfObject : 3 * bytesOfValue);
-        if (auto done = room ? chargeImported(memory, element) : room; !done)
-            return done;
+        TRY(memory.add(element.isMapping() ? bytesOfObject : 3 * bytesOfValue));
+        TRY(chargeImported(memory, element));
     }
-    for (const auto &[name, value] : yaml.members()) {
-        if (auto done = chargeImported(memory, value); !done)
-            return done;
-    }
+    for (const auto &[name, value] : yaml.members())
+        TRY(chargeImported(memory, value));
     const bool isText = yaml.exists() && !yaml.isList() && !yaml.isMapping();
     return memory.add(bytesOfValue + (isText ? 2 * static_cast<std::size_t>(yaml.text().value_or(QString()).size()) : 0));
 }
 
-Result<QString> readImportDocuments(const ImportReading &reading, const std::vector<YamlValue> &documents, bool isPacked)
+Result<QString> readImportDocuments(const ImportReader &reader, const std::vector<YamlValue> &documents, bool isPacked)
 {
-    for (const YamlValue &document : documents) {
-        if (const auto room = chargeImported(reading.all.memory, document); !room)
-            return tl::unexpected(room.error());
-    }
+    for (const YamlValue &document : documents)
+        TRY(chargeImported(reader.all.memory, document));
     if (documents.size() == 1)
-        return readImportDocument(reading, documents.front(), isPacked);
-    Result<QString> kind = fail(ErrorCode::InvalidInput, u"expected a document about alerting, got none"_s);
+        return readImportDocument(reader, documents.front(), isPacked);
+    Result<QString> kind = fail(ErrorCode::InvalidInput, userText("import.emptyFile", u"the file contains no alerting configuration"_s));
     for (int number = 0; const YamlValue &document : documents) {
-        const QString place = reading.prefix + u"document %1"_s.arg(++number);
-        if (const auto read = readImportDocument({reading.all, reading.file, place + u": "_s}, document, isPacked); read)
+        const QString place = reader.prefix + u"document %1"_s.arg(++number);
+        if (const auto read = readImportDocument({reader.all, reader.file, place + u": "_s}, document, isPacked); read)
             kind = read;
         else
-            reading.all.leaveOut({reading.file, place}, read.error().detail);
+            reader.all.skip({reader.file, place}, read.error().detail);
     }
     return kind;
 }
 
-Result<QString> readImportBytes(const ImportReading &reading, const QString &name, const std::string &bytes, bool isPacked)
+Result<QString> readImportBytes(const ImportReader &reader, const QString &name, const std::string &bytes, bool isPacked)
 {
     static const QRegularExpression definition(uR"(^(\A\s*)?\{\{-?\s*define\s)"_s, QRegularExpression::MultilineOption);
     if (bytes.size() > 8u << 20)
-        return fail(ErrorCode::InvalidInput, u"the file has %1 bytes: at most 8 MiB are accepted"_s.arg(bytes.size()));
-    const auto decoded = decodeText(bytes, "#");
-    if (!decoded)
-        return tl::unexpected(decoded.error());
-    const std::string text = QByteArray::fromStdString(*decoded).replace("\r\n", "\n").replace('\r', '\n').toStdString();
+        return fail(ErrorCode::InvalidInput,
+                    userText("import.fileTooLarge", u"the file has %1 bytes: at most 8 MiB are accepted"_s, bytes.size()));
+    const auto decoded = TRY(decodeText(bytes, "#"));
+    const std::string text = QByteArray::fromStdString(decoded).replace("\r\n", "\n").replace('\r', '\n').toStdString();
     const bool isYaml = name.endsWith(".yml"_L1) || name.endsWith(".yaml"_L1);
     if (!isYaml && definition.match(fromUtf8(text)).hasMatch()) {
-        reading.all.templates.push_back({{reading.file, reading.prefix}, {name.section(u'/', -1), text, {}}});
+        reader.all.templates.push_back({{reader.file, reader.prefix}, {name.section(u'/', -1), text, {}}});
         return u"template"_s;
     }
-    return YamlValue::parseSent(text).and_then([&](const auto &documents) { return readImportDocuments(reading, documents, isPacked); });
+    return YamlValue::parseSent(text).and_then([&](const auto &documents) { return readImportDocuments(reader, documents, isPacked); });
 }
 
 } // namespace
@@ -133,16 +134,16 @@ ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files, Beha
     ImportedAlerting all;
     all.behaviour = behaviour;
     for (const AlertImportFile &file : files) {
-        const ImportReading reading{all, all.report.files.size(), {}};
+        const ImportReader reader{all, all.report.files.size(), {}};
         AlertImportFileReport &report = all.report.files.emplace_back(AlertImportFileReport{file.name, {}, {}, {}});
         const auto bytes = file.contentBase64.empty() ? file.content : importedBase64(file.contentBase64);
-        const auto kind = bytes.and_then([&](const std::string &content) { return readImportBytes(reading, file.name, content, false); });
+        const auto kind = bytes.and_then([&](const std::string &content) { return readImportBytes(reader, file.name, content, false); });
         report.kind = kind.value_or(u"unknown"_s);
-        report.error = kind ? QString() : kind.error().detail;
+        report.error = kind ? UserText() : kind.error().detail;
     }
     for (const auto &[place, pattern] : all.templatePatterns) {
         if (all.templates.empty())
-            all.leaveOut(place, u"expected the files %1 among those of the import"_s.arg(pattern));
+            all.skip(place, userText("import.filesMissing", u"add the files %1 to the import"_s, pattern));
     }
     addExternalLabels(all);
     useRedefinedDefaults(all);

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// Reads each file as what its content shows it to be. What cannot be read is in the report. Touches nothing but its argument.
+/// Reads each file, detecting its format from its content. Unreadable parts are listed in the report. Has no side effects.
 [[nodiscard]] ImportedAlerting readImportFiles(const std::vector<AlertImportFile> &files, Behaviour behaviour);
 
 } // namespace mdash

@@ -13,7 +13,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// As parseMatchers() reads it back.
+/// In the format that parseMatchers() reads.
 std::string inhibitMatcherText(const LabelMatcher &matcher)
 {
     const auto inQuotes = [](const std::string &text) {
@@ -33,7 +33,8 @@ std::string inhibitRuleJson(const InhibitRule &rule)
     return jsonOf(members);
 }
 
-/// Calls @p edit with each stored rule and its JSON, which it may change or clear; then @p added follow, unless they are there.
+/// Calls @p edit with each stored rule and its JSON, which it may change or clear. Then appends the @p added rules that are not present
+/// yet.
 void editInhibitRules(NotificationDocument &document, const std::function<void(InhibitRule, std::string &)> &edit,
                       const std::set<std::string> &added)
 {
@@ -70,25 +71,25 @@ void mergeInhibitRules(NotificationDocument &document, ImportOrigin &origin, std
         wanted.insert(inhibitRuleJson(rule));
     }
     std::set<std::string> written = wanted;
-    const auto dropFormer = [&](const InhibitRule &rule, std::string &json) {
+    const auto dropPrevious = [&](const InhibitRule &rule, std::string &json) {
         const std::string content = inhibitRuleJson(rule);
         written.erase(content);
         if (!wanted.contains(content) && origin.wrote({u"inhibit"_s, fromUtf8(content)}))
             json.clear();
     };
-    editInhibitRules(document, dropFormer, wanted);
+    editInhibitRules(document, dropPrevious, wanted);
     for (const std::string &content : written)
         origin.writes({u"inhibit"_s, fromUtf8(content)});
 }
 
-void shieldInhibitRules(NotificationDocument &document, const QString &origin, bool isShielded)
+void isolateInhibitRules(NotificationDocument &document, const QString &origin, bool isIsolated)
 {
-    const LabelMatcher shield{originLabel, LabelMatcher::Operator::NotEqual, origin.toStdString()};
+    const LabelMatcher isolate{originLabel, LabelMatcher::Operator::NotEqual, origin.toStdString()};
     const auto edit = [&](InhibitRule rule, std::string &json) {
-        const bool isNew = isShielded && std::ranges::count(rule.source, shield.label, &LabelMatcher::label) == 0;
+        const bool isNew = isIsolated && std::ranges::count(rule.source, isolate.label, &LabelMatcher::label) == 0;
         if (isNew)
-            rule.source.push_back(shield);
-        if (isNew || (!isShielded && std::erase(rule.source, shield) > 0))
+            rule.source.push_back(isolate);
+        if (isNew || (!isIsolated && std::erase(rule.source, isolate) > 0))
             json = inhibitRuleJson(rule);
     };
     editInhibitRules(document, edit, {});

@@ -4,9 +4,9 @@
 
 namespace mdash {
 
-/// @p rules take the place of those that @p origin wrote before. With @p isScoped they concern its alerts alone.
+/// Replaces the rules that @p origin wrote earlier with @p rules. If @p isScoped, they apply only to the origin's alerts.
 void mergeInhibitRules(NotificationDocument &document, ImportOrigin &origin, std::vector<InhibitRule> rules, bool isScoped);
-/// While @p isShielded, alerts of @p origin are no source for any inhibit rule but its own.
-void shieldInhibitRules(NotificationDocument &document, const QString &origin, bool isShielded);
+/// While isolated, alerts of @p origin act as a source only for the origin's own inhibit rules.
+void isolateInhibitRules(NotificationDocument &document, const QString &origin, bool isIsolated);
 
 } // namespace mdash

@@ -1,7 +1,9 @@
 #include "features/alerting/import/notificationsmerge.h"
 
 #include "api/describedjson.h"
+#include "base/commontexts.h"
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/import/inhibitionmerge.h"
 #include "features/alerting/routing/integrationview.h"
@@ -17,40 +19,40 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString changedSinceImport = u"it was changed here since it was imported"_s;
+const UserText changedSinceImport = userText("import.modifiedSinceImport", u"it has been edited since it was imported"_s);
 
 // Kind, name and content, for ImportOrigin.
-QStringList importedThing(const MuteTiming &timing)
+QStringList importedObject(const MuteTiming &muteTiming)
 {
-    return {u"timing"_s, timing.name, fromUtf8(timing.intervals), timing.provenance};
+    return {u"timing"_s, muteTiming.name, fromUtf8(muteTiming.intervals), muteTiming.provenance};
 }
 
-QStringList importedThing(const MessageTemplate &text)
+QStringList importedObject(const NotificationTemplate &text)
 {
     return {u"template"_s, text.name, fromUtf8(text.text), text.provenance};
 }
 
-QStringList importedThing(const StoredContactPoint &point)
+QStringList importedObject(const StoredContactPoint &point)
 {
-    QStringList thing{u"contact point"_s, point.name};
+    QStringList object{userText("import.contactPoint", u"contact point"_s), point.name};
     for (const StoredIntegration &each : point.integrations) {
-        thing << each.uid << fromUtf8(each.type) << fromUtf8(each.settings) << QString::number(each.tellsResolved) << each.provenance;
-        for (const auto &[name, sealed] : each.secrets)
-            thing << fromUtf8(name) << QString::fromLatin1(sealed.toBase64());
+        object << each.uid << fromUtf8(each.type) << fromUtf8(each.settings) << QString::number(each.sendResolved) << each.provenance;
+        for (const auto &[name, encrypted] : each.secrets)
+            object << fromUtf8(name) << QString::fromLatin1(encrypted.toBase64());
     }
-    return thing;
+    return object;
 }
 
-QStringList importedThing(NotificationPolicy tree)
+QStringList importedObject(NotificationPolicy tree)
 {
     std::erase_if(tree.routes, [](const NotificationPolicy &each) { return !originOfBranch(each).isEmpty(); });
     return {u"tree"_s, originOfBranch(tree), fromUtf8(policyText(tree))};
 }
 
-bool isUntouchedDefault(const QStringList &thing)
+bool isUntouchedDefault(const QStringList &object)
 {
     const NotificationDocument standard = defaultNotifications();
-    return thing == importedThing(standard.policies) || thing == importedThing(standard.contactPoints.at(0));
+    return object == importedObject(standard.policies) || object == importedObject(standard.contactPoints.at(0));
 }
 
 qint64 policiesInTree(const NotificationPolicy &policy)
@@ -61,8 +63,8 @@ qint64 policiesInTree(const NotificationPolicy &policy)
     return count;
 }
 
-/// Whether messages without a text of their own are made with the definition of that name.
-bool shapesDefaultMessages(const QString &name)
+/// Whether notifications without a custom text use the template definition with this name.
+bool affectsDefaultTemplates(const QString &name)
 {
     return name == "default.title"_L1 || name == "default.message"_L1 || name == "__subject"_L1 || name.startsWith("__text_"_L1);
 }
@@ -70,52 +72,53 @@ bool shapesDefaultMessages(const QString &name)
 } // namespace
 
 template<class Named>
-bool NotificationsMerge::isOurs(const Named &present) const
+bool NotificationsMerge::isOwned(const Named &present) const
 {
-    const QStringList thing = importedThing(present);
-    return m_origin.wrote(thing) || (!m_origin.isTrial() && isUntouchedDefault(thing));
+    const QStringList object = importedObject(present);
+    return m_origin.wrote(object) || (!m_origin.isShadow() && isUntouchedDefault(object));
 }
 
-/// What the thing that the files call @p name is called here.
+/// The local name of the object that the files call @p name.
 template<class Named>
 QString NotificationsMerge::nameFor(const std::vector<Named> &present, const QString &name) const
 {
     const auto known = std::ranges::find(present, name, &Named::name);
-    const bool isPeoples = known != present.end() && !isOurs(*known) && !m_origin.wrote(importedThing(*known).first(2));
+    const bool isUserManaged = known != present.end() && !isOwned(*known) && !m_origin.wrote(importedObject(*known).first(2));
     const QString other = name + m_origin.suffix();
-    return isPeoples || std::ranges::count(present, other, &Named::name) > 0 ? other : name;
+    return isUserManaged || std::ranges::count(present, other, &Named::name) > 0 ? other : name;
 }
 
-/// True if @p wanted is there afterwards.
+/// Returns true if @p wanted exists afterwards.
 template<class Named>
-bool NotificationsMerge::put(std::vector<Named> &present, Named wanted, const ImportPlace &place)
+bool NotificationsMerge::put(std::vector<Named> &present, Named wanted, const ImportLocation &place)
 {
-    constexpr qsizetype longestName = 170; // leaves room for a suffix
+    constexpr qsizetype maxNameLength = 170; // leaves room for a suffix
     const QString name = wanted.name;
-    if (name.isEmpty() || name.size() > longestName || name.contains(QChar(0)) || !m_put.insert(importedThing(wanted).first(2)).second) {
-        m_all.leaveOut(place,
-                       u"name: expected 1 to %1 characters that the files give to no other, got \"%2\""_s.arg(longestName).arg(name));
+    if (name.isEmpty() || name.size() > maxNameLength || name.contains(QChar(0)) || !m_put.insert(importedObject(wanted).first(2)).second) {
+        m_all.skip(place, withLabel(u"name"_s, userText("import.invalidName",
+                                                        u"expected a name of 1 to %1 characters that is unique in the files, got \"%2\""_s,
+                                                        maxNameLength, name)));
         return false;
     }
     wanted.name = nameFor(present, name);
-    const QStringList thing = importedThing(wanted);
+    const QStringList object = importedObject(wanted);
     if (wanted.name != name)
-        m_all.note(place, u"is called \"%1\" here, since its name is taken"_s.arg(wanted.name));
+        m_all.record(place, userText("import.renamed", u"renamed to \"%1\", because its name is already in use"_s, wanted.name));
     const auto known = std::ranges::find(present, wanted.name, &Named::name);
     if (known == present.end()) {
         present.push_back(std::move(wanted));
-    } else if (isOurs(*known) || importedThing(*known) == thing) {
+    } else if (isOwned(*known) || importedObject(*known) == object) {
         *known = std::move(wanted);
     } else {
-        m_all.leaveOut(place, changedSinceImport);
+        m_all.skip(place, changedSinceImport);
         return false;
     }
-    m_origin.writes(thing);
-    m_origin.writes(thing.first(2));
+    m_origin.writes(object);
+    m_origin.writes(object.first(2));
     return true;
 }
 
-/// @p number counts those of its type in the contact point.
+/// @p number counts the integrations of the same type in the contact point.
 Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const Imported<IntegrationDraft> &from, int number)
 {
     IntegrationDraft draft = from.value;
@@ -125,21 +128,20 @@ Result<void> NotificationsMerge::addIntegration(StoredContactPoint &point, const
         const StoredContactPoint *owner = m_document.integration(uid).first;
         return (owner && owner->name != name) || std::ranges::count(point.integrations, uid, &StoredIntegration::uid) > 0;
     };
-    if (uid.isEmpty() || m_origin.isTrial())
+    if (uid.isEmpty() || m_origin.isShadow())
         uid = m_origin.uidOf({point.name, type, QString::number(number)});
     while (isTaken())
         uid = m_origin.uidOf({point.name, uid, QString::number(number)});
-    draft.integration.isWithheld = m_isWithheld;
+    draft.integration.isShadowed = m_isShadowed;
     draft.integration.origin = IntegrationOrigin::Imported;
     const StoredIntegration *stored = m_document.integration(uid).second;
-    if (auto sealed = m_seal(draft, stored); !sealed)
-        return sealed;
+    TRY(m_encrypt(draft, stored));
     if (auto integration = completed(draft, stored, {.isAdministrator = true}))
         point.integrations.push_back(*std::move(integration));
     else
-        m_all.leaveOut(from.place, integration.error().detail);
-    for (const QString &warning : integrationWarnings(draft.integration))
-        m_all.note(from.place, warning);
+        m_all.skip(from.place, integration.error().detail);
+    for (const UserText &warning : integrationWarnings(draft.integration))
+        m_all.record(from.place, warning);
     return {};
 }
 
@@ -147,36 +149,35 @@ Result<void> NotificationsMerge::addContactPoint(const Imported<ImportedContactP
 {
     StoredContactPoint wanted{point.value.name, {}};
     std::map<std::string, int> byType;
-    for (const auto &each : point.value.integrations) {
-        if (auto added = addIntegration(wanted, each, byType[each.value.integration.type]++); !added)
-            return added;
-    }
+    for (const auto &each : point.value.integrations)
+        TRY(addIntegration(wanted, each, byType[each.value.integration.type]++));
     m_all.report.contactPoints += put(m_document.contactPoints, std::move(wanted), point.place) ? 1 : 0;
     return {};
 }
 
-/// All templates of an organisation share their definitions, so one that is imported could change people's messages.
+/// All templates of an organisation share their definitions, so an imported template could change existing notifications.
 void NotificationsMerge::addTemplates()
 {
-    std::map<QString, QString> peoples; // definition, template
-    for (const MessageTemplate &each : m_document.templates) {
-        for (const QString &name : isOurs(each) ? QStringList() : namesDefinedIn(each))
+    std::map<QString, QString> peoples; // template name by definition
+    for (const NotificationTemplate &each : m_document.templates) {
+        for (const QString &name : isOwned(each) ? QStringList() : namesDefinedIn(each))
             peoples.emplace(name, each.name);
     }
-    const bool tellsOthers = std::ranges::any_of(m_document.contactPoints, [&](const StoredContactPoint &each) {
-        return !isOurs(each) && !isUntouchedDefault(importedThing(each));
+    const bool notifiesOthers = std::ranges::any_of(m_document.contactPoints, [&](const StoredContactPoint &each) {
+        return !isOwned(each) && !isUntouchedDefault(importedObject(each));
     });
     for (const auto &[place, text] : m_all.templates) {
         const QStringList names = namesDefinedIn(text);
         const auto taken = std::ranges::find_if(names, [&](const QString &name) { return peoples.contains(name); });
-        if (std::ranges::count(m_document.templates, text.text, &MessageTemplate::text) > 0)
+        if (std::ranges::count(m_document.templates, text.text, &NotificationTemplate::text) > 0)
             ++m_all.report.templates;
         else if (const auto readable = checkTemplate({}, text.text); !readable)
-            m_all.leaveOut(place, readable.error().detail);
+            m_all.skip(place, readable.error().detail);
         else if (taken != names.end())
-            m_all.leaveOut(place, u"\"%1\" is defined by the template \"%2\" already"_s.arg(*taken, peoples[*taken]));
-        else if (m_isWithheld && tellsOthers && std::ranges::any_of(names, shapesDefaultMessages))
-            m_all.leaveOut(place, u"it would change the notifications of all contact points: import it again after promotion"_s);
+            m_all.skip(place, userText("import.templateDefinedTwice", uR"("%1" is already defined by the template "%2")"_s, *taken,
+                                       peoples[*taken]));
+        else if (m_isShadowed && notifiesOthers && std::ranges::any_of(names, affectsDefaultTemplates))
+            m_all.skip(place, userText("import.skippedInShadowMode", u"it affects all contact points: import it again after promotion"_s));
         else if (put(m_document.templates, text, place))
             ++m_all.report.templates;
     }
@@ -192,33 +193,40 @@ void NotificationsMerge::addResolveTimeout()
     if (present == wanted)
         return;
     if (!present.isEmpty() && !m_origin.wrote({u"timeout"_s, present}))
-        return m_all.leaveOut(m_all.resolveTimeout->place, u"it is set to %1 here"_s.arg(present));
+        return m_all.skip(m_all.resolveTimeout->place, userText("import.settingKept", u"the current value, %1, is kept"_s, present));
     const std::string changed = withMembersOfObject(global.isObject() ? global.json() : "{}", {{"resolve_timeout", jsonOf(wanted)}});
     m_document.otherSettings = withMembersOfObject(m_document.otherSettings, {{"global", changed}});
     m_origin.writes({u"timeout"_s, wanted});
 }
 
-/// Has @p policy and those below it name what is there.
-void NotificationsMerge::link(NotificationPolicy &policy, const ImportPlace &place)
+/// Makes @p policy and its descendants refer to existing objects.
+void NotificationsMerge::link(NotificationPolicy &policy, const ImportLocation &place)
 {
     const QString name = nameFor(m_document.contactPoints, policy.receiver);
     if (m_document.contactPoint(name)) {
         policy.receiver = name;
-    } else if (!name.isEmpty() && (m_isWithheld || !m_document.contactPoint(policy.receiver))) { // a trial uses nobody else's
-        m_all.note(place, u"the files have no receiver \"%1\": it sends no notifications until it is imported or filled in"_s.arg(
-                              policy.receiver));
-        if (m_document.contactPoints.size() < 2 * mostImportedNames)
+        // shadow mode never uses existing contact points
+    } else if (!name.isEmpty() && (m_isShadowed || !m_document.contactPoint(policy.receiver))) {
+        m_all.record(place, userText("import.receiverMissing",
+                                     u"the files have no receiver \"%1\": it sends no notifications until you import or configure it"_s,
+                                     policy.receiver));
+        if (m_document.contactPoints.size() < 2 * maxImportedNames)
             put(m_document.contactPoints, {policy.receiver, {}}, place);
         policy.receiver = name;
     }
-    const auto exists = [&](const QString &timing) { return std::ranges::count(m_document.muteTimings, timing, &MuteTiming::name) > 0; };
-    for (std::vector<std::string> *timings : {&policy.muteTimings, &policy.activeTimings}) {
-        for (const std::string &each : std::exchange(*timings, {})) {
-            const QString timing = fromUtf8(each), renamed = timing + m_origin.suffix();
-            if (exists(renamed) || exists(timing))
-                timings->push_back(exists(renamed) ? renamed.toStdString() : each);
+    const auto exists = [&](const QString &muteTiming) {
+        return std::ranges::count(m_document.muteTimings, muteTiming, &MuteTiming::name) > 0;
+    };
+    for (std::vector<std::string> *muteTimings : {&policy.muteTimings, &policy.activeTimings}) {
+        for (const std::string &each : std::exchange(*muteTimings, {})) {
+            const QString muteTiming = fromUtf8(each), renamed = muteTiming + m_origin.suffix();
+            if (exists(renamed) || exists(muteTiming))
+                muteTimings->push_back(exists(renamed) ? renamed.toStdString() : each);
             else
-                m_all.leaveOut(place, u"the timing \"%1\" is missing or was refused, so this route notifies without it"_s.arg(timing));
+                m_all.skip(place,
+                           userText("import.timeIntervalMissing",
+                                    u"the time interval \"%1\" is missing or invalid, so this route sends notifications without it"_s,
+                                    muteTiming));
         }
     }
     for (int i = 0; NotificationPolicy & each : policy.routes)
@@ -236,7 +244,7 @@ void NotificationsMerge::linkRule(Imported<AlertRule> &rule)
         routes.push_back({policyText(route)});
     }
     std::string &others = rule.value.otherSettings;
-    if (!rawMember(others, "notification_settings").empty() && !routes.empty()) { // settingsOf() has it last
+    if (!rawMember(others, "notification_settings").empty() && !routes.empty()) { // settingsOf() lists it last
         others = withMembersOfObject(others, {{"notification_settings", routes.back().text}});
         routes.pop_back();
     }
@@ -244,23 +252,23 @@ void NotificationsMerge::linkRule(Imported<AlertRule> &rule)
         others = withMembersOfObject(others, {{"notification_routes", jsonOf(routes)}});
 }
 
-bool NotificationsMerge::replaceRoot(const NotificationPolicy &tree, const ImportPlace &place)
+bool NotificationsMerge::replaceRoot(const NotificationPolicy &tree, const ImportLocation &place)
 {
-    const QStringList before = importedThing(m_document.policies), after = importedThing(tree);
-    if (before != after && (!isOurs(m_document.policies) || !m_document.policiesProvenance.isEmpty())) {
-        m_all.leaveOut(place, changedSinceImport);
+    const QStringList before = importedObject(m_document.policies), after = importedObject(tree);
+    if (before != after && (!isOwned(m_document.policies) || !m_document.policiesProvenance.isEmpty())) {
+        m_all.skip(place, changedSinceImport);
         return false;
     }
     if (before != after && !isUntouchedDefault(before))
-        m_all.note(place, u"replaces the tree of an earlier import"_s);
+        m_all.record(place, userText("import.replacesEarlierTree", u"replaces the policy tree of an earlier import"_s));
     m_document.policies = withBranchesOf(m_document.policies, tree);
     m_origin.writes(after);
     return true;
 }
 
-bool NotificationsMerge::putBranch(NotificationPolicy tree, const ImportPlace &place)
+bool NotificationsMerge::putBranch(NotificationPolicy tree, const ImportLocation &place)
 {
-    const NotificationRoute standard; // it inherits nothing from people's root
+    const NotificationRoute standard; // it inherits nothing from the user's root policy
     tree.matchers = {{originLabel, LabelMatcher::Operator::Equal, m_origin.name().toStdString()}};
     tree.groupWait = tree.groupWait.value_or(standard.groupWait);
     tree.groupInterval = tree.groupInterval.value_or(standard.groupInterval);
@@ -269,24 +277,30 @@ bool NotificationsMerge::putBranch(NotificationPolicy tree, const ImportPlace &p
         tree.groupBy = {originLabel};
     auto &routes = m_document.policies.routes;
     const auto known = std::ranges::find(routes, m_origin.name(), originOfBranch);
-    const QStringList thing = importedThing(tree);
-    if (known != routes.end() && !isOurs(*known) && importedThing(*known) != thing) {
-        m_all.leaveOut(place, changedSinceImport);
+    const QStringList object = importedObject(tree);
+    if (known != routes.end() && !isOwned(*known) && importedObject(*known) != object) {
+        m_all.skip(place, changedSinceImport);
         return false;
     }
     routes.insert(known == routes.end() ? routes.begin() : routes.erase(known), std::move(tree));
-    m_origin.writes(thing);
-    if (!m_origin.isTrial())
-        m_all.note(place,
-                   u"these routes apply only to imported rules and received alerts; for other rules too, import them with \"merge\""_s);
+    m_origin.writes(object);
+    if (!m_origin.isShadow())
+        m_all.record(
+            place,
+            userText(
+                "import.routesAreSeparate",
+                u"these routes apply only to imported rules and received alerts; to apply them to all rules, import them with \"merge\""_s));
     if (m_document.policiesProvenance == "api"_L1)
-        m_all.note(place,
-                   u"a tool writes the policies by the provisioning API: it has to keep the route with %1"_s.arg(fromUtf8(originLabel)));
+        m_all.record(
+            place,
+            userText("import.policiesManagedByApi",
+                     u"the policies are managed through the provisioning API: the tool that writes them must keep the route with %1"_s,
+                     originLabel));
     return true;
 }
 
-/// Appends the children of @p tree to the root, in place of those of an earlier merge. They keep what they inherited.
-void NotificationsMerge::mergeRoutes(const NotificationPolicy &tree, const ImportPlace &place)
+/// Appends the children of @p tree to the root, replacing those of an earlier merge. They keep the settings they inherited.
+void NotificationsMerge::mergeRoutes(const NotificationPolicy &tree, const ImportLocation &place)
 {
     const auto markOf = [](const NotificationPolicy &route) { return QStringList{u"route"_s, fromUtf8(policyText(route))}; };
     const NotificationRoute standard;
@@ -302,80 +316,82 @@ void NotificationsMerge::mergeRoutes(const NotificationPolicy &tree, const Impor
         root.routes.push_back(std::move(route));
     }
     const StoredContactPoint *present = m_document.contactPoint(root.receiver);
-    if (present && isUntouchedDefault(importedThing(*present))) {
+    if (present && isUntouchedDefault(importedObject(*present))) {
         root.receiver = tree.receiver;
-        m_all.note(place, u"the default policy had a placeholder address and now notifies \"%1\""_s.arg(tree.receiver));
+        m_all.record(place, userText("import.placeholderReplaced",
+                                     u"the default policy had a placeholder address and now notifies \"%1\""_s, tree.receiver));
     } else if (root.receiver != tree.receiver) {
-        m_all.note(place, u"alerts that match no policy go to \"%1\", not to \"%2\""_s.arg(root.receiver, tree.receiver));
+        m_all.record(place, userText("import.defaultReceiverKept", uR"(alerts that match no policy go to "%1", not to "%2")"_s,
+                                     root.receiver, tree.receiver));
     }
 }
 
-/// For RouteJoin::Merge and Replace. The separate branch of an earlier import would take the alerts first, so it is removed.
-bool NotificationsMerge::joinTree(NotificationPolicy tree, const ImportPlace &place)
+/// For RouteJoin::Merge and Replace. Removes the separate branch of an earlier import, which would match the alerts first.
+bool NotificationsMerge::joinTree(NotificationPolicy tree, const ImportLocation &place)
 {
     NotificationPolicy &root = m_document.policies;
     const bool isMerge = m_all.routeJoin == RouteJoin::Merge;
     const auto branch = std::ranges::find(root.routes, m_origin.name(), originOfBranch);
     if (!m_document.policiesProvenance.isEmpty()) {
-        m_all.leaveOut(place, u"the policy tree is provisioned, so routes can only be imported with \"separate\""_s);
+        m_all.skip(place, userText("import.treeProvisioned",
+                                   u"the policy tree is provisioned, so routes can only be imported with \"separate\""_s));
         return false;
     }
     if (branch != root.routes.end()) {
-        if (isMerge && !isOurs(*branch)) {
-            m_all.leaveOut(place, changedSinceImport);
+        if (isMerge && !isOwned(*branch)) {
+            m_all.skip(place, changedSinceImport);
             return false;
         }
         root.routes.erase(branch);
     }
-    if (isOurs(root))
+    if (isOwned(root))
         return replaceRoot(tree, place);
     if (isMerge) {
         mergeRoutes(tree, place);
         return true;
     }
-    m_all.note(place, u"replaces the present policy tree (policies: %1)"_s.arg(policiesInTree(root)));
-    m_origin.writes(importedThing(tree));
+    m_all.record(place, userText("import.replacesTree", u"replaces the current policy tree (policies: %1)"_s, policiesInTree(root)));
+    m_origin.writes(importedObject(tree));
     root = withBranchesOf(root, std::move(tree));
     return true;
 }
 
-void NotificationsMerge::addTree(NotificationPolicy tree, const ImportPlace &place)
+void NotificationsMerge::addTree(NotificationPolicy tree, const ImportLocation &place)
 {
     link(tree, place);
     NotificationDocument probe = m_document;
     probe.policies = tree;
     if (const auto good = checkNotifications(probe); !good)
-        return m_all.leaveOut(place, good.error().detail);
+        return m_all.skip(place, good.error().detail);
     const bool hasBranch = std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) > 0;
-    const bool isRootFree = m_document.policiesProvenance.isEmpty() && isOurs(m_document.policies);
-    const bool isBeside = hasBranch || !(isRootFree || m_origin.wrote(importedThing(tree)));
-    const bool isJoined = m_all.routeJoin != RouteJoin::Separate && !m_origin.isTrial();
+    const bool isRootFree = m_document.policiesProvenance.isEmpty() && isOwned(m_document.policies);
+    const bool isBeside = hasBranch || !(isRootFree || m_origin.wrote(importedObject(tree)));
+    const bool isJoined = m_all.routeJoin != RouteJoin::Separate && !m_origin.isShadow();
     if (m_all.routeJoin != RouteJoin::Separate && !isJoined)
-        m_all.note(place, u"routes of shadow mode always stay separate from the other policies"_s);
+        m_all.record(place,
+                     userText("import.shadowRoutesSeparate", u"in shadow mode, routes always stay separate from the other policies"_s));
     if (isJoined ? joinTree(tree, place) : isBeside ? putBranch(tree, place) : replaceRoot(tree, place))
         m_all.report.policies = policiesInTree(tree);
 }
 
 Result<void> NotificationsMerge::run()
 {
-    for (const auto &point : m_all.contactPoints) {
-        if (auto added = addContactPoint(point); !added)
-            return added;
-    }
-    for (const auto &[place, timing] : m_all.timings)
-        m_all.report.timings += put(m_document.muteTimings, timing, place) ? 1 : 0;
+    for (const auto &point : m_all.contactPoints)
+        TRY(addContactPoint(point));
+    for (const auto &[place, muteTiming] : m_all.muteTimings)
+        m_all.report.muteTimings += put(m_document.muteTimings, muteTiming, place) ? 1 : 0;
     addTemplates();
     addResolveTimeout();
     if (m_all.tree)
         addTree(m_all.tree->value, m_all.tree->place);
     if (m_all.report.policies > 0 || !m_all.inhibitRules.empty()) {
         const bool isRoot =
-            !m_origin.isTrial() && m_all.tree && std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) == 0;
+            !m_origin.isShadow() && m_all.tree && std::ranges::count(m_document.policies.routes, m_origin.name(), originOfBranch) == 0;
         mergeInhibitRules(m_document, m_origin, m_all.inhibitRules, !isRoot);
         m_all.report.inhibitRules = std::ssize(m_all.inhibitRules);
     }
-    if (m_isWithheld)
-        shieldInhibitRules(m_document, m_origin.name(), true);
+    if (m_isShadowed)
+        isolateInhibitRules(m_document, m_origin.name(), true);
     for (auto &group : m_all.groups) {
         for (Imported<AlertRule> &rule : group.value.rules)
             linkRule(rule);
@@ -387,15 +403,16 @@ void removeImportedNotifications(NotificationDocument &document, ImportOrigin &o
 {
     std::erase_if(document.policies.routes, [&](const NotificationPolicy &each) { return originOfBranch(each) == origin.name(); });
     for (StoredContactPoint &point : document.contactPoints)
-        std::erase_if(point.integrations, [&](const StoredIntegration &each) { return origin.madeUid(each.uid); });
+        std::erase_if(point.integrations, [&](const StoredIntegration &each) { return origin.isGeneratedUid(each.uid); });
     std::erase_if(document.contactPoints, [&](const StoredContactPoint &each) {
-        return each.integrations.empty() && origin.wrote(importedThing(each)) && !usesContactPoint(document.policies, each.name);
+        return each.integrations.empty() && origin.wrote(importedObject(each)) && !usesContactPoint(document.policies, each.name);
     });
-    std::erase_if(document.muteTimings,
-                  [&](const MuteTiming &each) { return origin.wrote(importedThing(each)) && !usesTiming(document.policies, each.name); });
-    std::erase_if(document.templates, [&](const MessageTemplate &each) { return origin.wrote(importedThing(each)); });
+    std::erase_if(document.muteTimings, [&](const MuteTiming &each) {
+        return origin.wrote(importedObject(each)) && !usesMuteTiming(document.policies, each.name);
+    });
+    std::erase_if(document.templates, [&](const NotificationTemplate &each) { return origin.wrote(importedObject(each)); });
     mergeInhibitRules(document, origin, {}, true);
-    shieldInhibitRules(document, origin.name(), false);
+    isolateInhibitRules(document, origin.name(), false);
 }
 
 } // namespace mdash

@@ -5,49 +5,49 @@
 
 namespace mdash {
 
-/// Brings what an import says about notifications into a document, and the names that things get there into its rules. Replaces only
-/// what the same origin wrote and nobody has changed, and the untouched default.
+/// Merges the notification settings of an import into a document, and updates the imported rules with the resulting names. Replaces only
+/// unmodified objects that the same origin wrote, and the unmodified default.
 class NotificationsMerge
 {
 public:
-    /// Fills in the sealed secrets of a draft, which takes the place of a stored integration or of none.
-    using Seal = std::function<Result<void>(IntegrationDraft &, const StoredIntegration *)>;
+    /// Fills in the encrypted secrets of a draft. The second argument is the stored integration that it replaces, or null.
+    using Encrypt = std::function<Result<void>(IntegrationDraft &, const StoredIntegration *)>;
 
-    NotificationsMerge(NotificationDocument &document, ImportedAlerting &all, ImportOrigin &origin, bool isWithheld, Seal seal)
-        : m_document(document), m_all(all), m_origin(origin), m_isWithheld(isWithheld), m_seal(std::move(seal))
+    NotificationsMerge(NotificationDocument &document, ImportedAlerting &all, ImportOrigin &origin, bool isShadowed, Encrypt encrypt)
+        : m_document(document), m_all(all), m_origin(origin), m_isShadowed(isShadowed), m_encrypt(std::move(encrypt))
     {}
-    /// Fails if secrets cannot be sealed.
+    /// Fails if secrets cannot be encrypted.
     Result<void> run();
 
 private:
     template<class Named>
-    [[nodiscard]] bool isOurs(const Named &present) const;
+    [[nodiscard]] bool isOwned(const Named &present) const;
     template<class Named>
     [[nodiscard]] QString nameFor(const std::vector<Named> &present, const QString &name) const;
     template<class Named>
-    bool put(std::vector<Named> &present, Named wanted, const ImportPlace &place);
+    bool put(std::vector<Named> &present, Named wanted, const ImportLocation &place);
 
     Result<void> addContactPoint(const Imported<ImportedContactPoint> &point);
     Result<void> addIntegration(StoredContactPoint &point, const Imported<IntegrationDraft> &from, int number);
     void addTemplates();
     void addResolveTimeout();
-    void link(NotificationPolicy &policy, const ImportPlace &place);
+    void link(NotificationPolicy &policy, const ImportLocation &place);
     void linkRule(Imported<AlertRule> &rule);
-    void addTree(NotificationPolicy tree, const ImportPlace &place);
-    bool replaceRoot(const NotificationPolicy &tree, const ImportPlace &place);
-    bool joinTree(NotificationPolicy tree, const ImportPlace &place);
-    void mergeRoutes(const NotificationPolicy &tree, const ImportPlace &place);
-    bool putBranch(NotificationPolicy tree, const ImportPlace &place);
+    void addTree(NotificationPolicy tree, const ImportLocation &place);
+    bool replaceRoot(const NotificationPolicy &tree, const ImportLocation &place);
+    bool joinTree(NotificationPolicy tree, const ImportLocation &place);
+    void mergeRoutes(const NotificationPolicy &tree, const ImportLocation &place);
+    bool putBranch(NotificationPolicy tree, const ImportLocation &place);
 
     NotificationDocument &m_document;
     ImportedAlerting &m_all;
     ImportOrigin &m_origin;
-    const bool m_isWithheld;
-    const Seal m_seal;
-    std::set<QStringList> m_put; // kinds and names
+    const bool m_isShadowed;
+    const Encrypt m_encrypt;
+    std::set<QStringList> m_put; // kinds and names of the objects added so far
 };
 
-/// Takes the tree of @p origin out of @p document, and what it wrote that nothing uses any more.
+/// Removes the tree of @p origin from @p document, and the origin's objects that are no longer used.
 void removeImportedNotifications(NotificationDocument &document, ImportOrigin &origin);
 
 } // namespace mdash

@@ -1,8 +1,9 @@
 #include "features/alerting/import/prometheusfile.h"
 
 #include "api/describedjson.h"
+#include "base/commontexts.h"
 #include "base/utf8.h"
-#include "features/provisioning/yamlfields.h"
+#include "features/operations/provisioning/yamlfields.h"
 
 #include <QRegularExpression>
 
@@ -11,22 +12,22 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// What a group says for all its rules.
+/// The settings of a group that apply to all its rules.
 struct PrometheusGroupDefaults
 {
     Labels labels;
     std::chrono::seconds offset;
 };
 
-Labels prometheusLabels(const ImportReading &reading, const YamlValue &yaml)
+Labels prometheusLabels(const ImportReader &reader, const YamlValue &yaml)
 {
     Labels labels;
     if (const auto mapping = yaml.mapping(); !mapping)
-        reading.leaveOut(yaml, mapping.error().detail);
+        reader.skip(yaml, mapping.error().detail);
     for (const auto &[name, value] : yaml.members())
-        labels[name.toStdString()] = reading.text(value).toStdString();
+        labels[name.toStdString()] = reader.text(value).toStdString();
     if (labels.erase(std::string()) > 0)
-        reading.leaveOut(yaml, u"an entry without a name"_s);
+        reader.skip(yaml, userText("import.unnamedEntry", u"an entry without a name"_s));
     return labels;
 }
 
@@ -36,7 +37,7 @@ AlertQuery prometheusStep(const std::string &refId, std::string source, const st
     return {refId, std::move(source), {}, std::chrono::seconds(0), std::chrono::seconds(0), model};
 }
 
-/// Each series that the query gives is an alert, whatever its number.
+/// Every series that the query returns is an alert, whatever its value.
 void addPrometheusCondition(AlertRule &rule)
 {
     rule.data.push_back(prometheusStep("prometheus_math", "__expr__",
@@ -47,16 +48,18 @@ void addPrometheusCondition(AlertRule &rule)
     rule.condition = "threshold";
 }
 
-Result<AlertRule> readPrometheusRule(const ImportReading &reading, const YamlValue &yaml, const PrometheusGroupDefaults &group)
+Result<AlertRule> readPrometheusRule(const ImportReader &reader, const YamlValue &yaml, const PrometheusGroupDefaults &group)
 {
     const bool records = yaml["record"].exists();
     if (records == yaml["alert"].exists())
-        return fail(ErrorCode::InvalidInput, u"expected either alert or record, got %1"_s.arg(records ? "both"_L1 : "neither"_L1));
-    reading.leaveOutOthers(yaml, records ? u"record expr labels"_s : u"alert expr for keep_firing_for labels annotations"_s);
+        return fail(ErrorCode::InvalidInput,
+                    records ? userText("import.alertAndRecord", u"expected either alert or record, got both"_s)
+                            : userText("import.neitherAlertNorRecord", u"expected either alert or record, got neither"_s));
+    reader.skipOthers(yaml, records ? u"record expr labels"_s : u"alert expr for keep_firing_for labels annotations"_s);
     YamlFields fields(yaml);
     AlertRule rule;
     rule.title = fields.required(records ? "record" : "alert");
-    rule.labels = prometheusLabels(reading, yaml["labels"]);
+    rule.labels = prometheusLabels(reader, yaml["labels"]);
     rule.labels.insert(group.labels.begin(), group.labels.end());
     rule.noDataState = NoDataState::Ok;
     rule.execErrState = ExecErrState::KeepLast;
@@ -70,56 +73,58 @@ Result<AlertRule> readPrometheusRule(const ImportReading &reading, const YamlVal
         return fields.finish(std::move(rule));
     }
     addPrometheusCondition(rule);
-    rule.annotations = prometheusLabels(reading, yaml["annotations"]);
+    rule.annotations = prometheusLabels(reader, yaml["annotations"]);
     rule.pendingFor = fields.take(readYamlDuration(yaml["for"], Millis(0)), Millis(0));
     rule.keepFiringFor = fields.take(readYamlDuration(yaml["keep_firing_for"], Millis(0)), Millis(0));
     rule.otherSettings = R"({"missing_series_evals_to_resolve":1})";
     return fields.finish(std::move(rule));
 }
 
-void readPrometheusGroup(const ImportReading &reading, const YamlValue &yaml)
+void readPrometheusGroup(const ImportReader &reader, const YamlValue &yaml)
 {
-    constexpr std::size_t mostGroupLabels = 16u << 10; // bytes; each rule gets a copy
-    reading.leaveOutOthers(yaml, u"name interval query_offset labels rules"_s);
-    const PrometheusGroupDefaults defaults{prometheusLabels(reading, yaml["labels"]),
-                                           std::chrono::duration_cast<std::chrono::seconds>(reading.duration(yaml["query_offset"]))};
-    ImportedGroup group{{}, reading.text(yaml["name"]), reading.duration(yaml["interval"]), true};
+    constexpr std::size_t maxGroupLabels = 16u << 10; // bytes; each rule gets a copy
+    reader.skipOthers(yaml, u"name interval query_offset labels rules"_s);
+    const PrometheusGroupDefaults defaults{prometheusLabels(reader, yaml["labels"]),
+                                           std::chrono::duration_cast<std::chrono::seconds>(reader.duration(yaml["query_offset"]))};
+    ImportedGroup group{{}, reader.text(yaml["name"]), reader.duration(yaml["interval"]), true};
     if (group.name.isEmpty())
-        return reading.leaveOut(yaml, u"name: expected the name of the group, got none"_s);
-    if (defaults.labels.size() > 100 || jsonOf(defaults.labels).size() > mostGroupLabels)
-        return reading.leaveOut(yaml, u"labels: expected at most 100, of 16 KiB together"_s);
-    for (const YamlValue &rule : reading.list(yaml["rules"]))
-        reading.add(group.rules, rule, readPrometheusRule(reading, rule, defaults));
-    reading.all.groups.push_back({reading.place(yaml), std::move(group)});
+        return reader.skip(yaml, withLabel(u"name"_s, userText("import.groupNameMissing", u"expected the name of the group, got none"_s)));
+    if (defaults.labels.size() > 100 || jsonOf(defaults.labels).size() > maxGroupLabels)
+        return reader.skip(
+            yaml, withLabel(u"labels"_s, userText("import.tooManyLabels", u"expected at most 100, with a total size of at most 16 KiB"_s)));
+    for (const YamlValue &rule : reader.list(yaml["rules"]))
+        reader.add(group.rules, rule, readPrometheusRule(reader, rule, defaults));
+    reader.all.groups.push_back({reader.place(yaml), std::move(group)});
 }
 
-void readPrometheusSettings(const ImportReading &reading, const YamlValue &root)
+void readPrometheusSettings(const ImportReader &reader, const YamlValue &root)
 {
-    reading.leaveOutUnlessMapping(root["global"]);
-    if (const Millis interval = reading.duration(root["global"]["evaluation_interval"]); interval > Millis(0))
-        reading.all.evaluationInterval = interval;
+    reader.skipUnlessMapping(root["global"]);
+    if (const Millis interval = reader.duration(root["global"]["evaluation_interval"]); interval > Millis(0))
+        reader.all.evaluationInterval = interval;
     const YamlValue external = root["global"]["external_labels"], relabelling = root["alerting"]["alert_relabel_configs"];
-    const Labels labels = prometheusLabels(reading, external);
-    reading.noteVariables(external);
+    const Labels labels = prometheusLabels(reader, external);
+    reader.recordVariables(external);
     if (!relabelling.elements().empty())
-        reading.leaveOut(relabelling, u"alerts are not relabelled here, so external_labels are left out too"_s);
+        reader.skip(relabelling,
+                    userText("import.relabellingUnsupported", u"alert relabelling is not supported, so external_labels are skipped too"_s));
     else if (jsonOf(labels).size() > 1u << 10)
-        reading.leaveOut(external, u"expected at most 1 KiB"_s);
+        reader.skip(external, userText("validation.max1KiB", u"expected at most 1 KiB"_s));
     else
-        reading.all.externalLabels = labels;
+        reader.all.externalLabels = labels;
 }
 
-/// `$externalLabels.name` becomes the text that it stands for. False if @p external lacks one.
+/// Replaces `$externalLabels.name` with its value. Returns false if a label is missing from @p external.
 bool fillInExternalLabels(std::string &text, const Labels &external)
 {
     static const QRegularExpression reference(uR"((?:\$e|\$?\.E)xternalLabels\.(\w+))"_s);
-    constexpr qsizetype longest = 1 << 20;
+    constexpr qsizetype maxLength = 1 << 20;
     const QString before = fromUtf8(text);
     QString after;
     qsizetype copied = 0;
     for (const QRegularExpressionMatch &match : reference.globalMatch(before)) {
         const auto found = external.find(match.captured(1).toStdString());
-        if (found == external.end() || after.size() > longest)
+        if (found == external.end() || after.size() > maxLength)
             continue;
         after += before.mid(copied, match.capturedStart() - copied) + fromUtf8(jsonOf(found->second));
         copied = match.capturedEnd();
@@ -130,16 +135,16 @@ bool fillInExternalLabels(std::string &text, const Labels &external)
 
 } // namespace
 
-bool readPrometheusDocument(const ImportReading &reading, const YamlValue &root)
+bool readPrometheusDocument(const ImportReader &reader, const YamlValue &root)
 {
     if (root["groups"].exists()) {
-        reading.leaveOutOthers(root, u"groups"_s);
-        for (const YamlValue &group : reading.list(root["groups"]))
-            readPrometheusGroup(reading, group);
+        reader.skipOthers(root, u"groups"_s);
+        for (const YamlValue &group : reader.list(root["groups"]))
+            readPrometheusGroup(reader, group);
     } else if (root["rules"].isList() && root["name"].exists()) {
-        readPrometheusGroup(reading, root);
+        readPrometheusGroup(reader, root);
     } else if (root["scrape_configs"].exists() || root["rule_files"].exists()) {
-        readPrometheusSettings(reading, root);
+        readPrometheusSettings(reader, root);
     } else {
         return false;
     }
@@ -158,8 +163,9 @@ void addExternalLabels(ImportedAlerting &all)
                     isKnown &= fillInExternalLabels(text, all.externalLabels);
             }
             if (!isKnown)
-                all.note(place, u"$externalLabels stay empty: expected the prometheus.yml that has them among the files"_s);
-            for (const auto &[name, value] : all.externalLabels) // the label of a series comes first
+                all.record(place, userText("import.externalLabelsEmpty",
+                                           u"$externalLabels will be empty: add the prometheus.yml that defines them to the import"_s));
+            for (const auto &[name, value] : all.externalLabels) // a label of the series takes precedence
                 rule.labels.emplace(name, "{{ or (index $labels " + jsonOf(name) + ") " + jsonOf(value) + " }}");
         }
     }

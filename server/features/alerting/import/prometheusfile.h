@@ -4,9 +4,9 @@
 
 namespace mdash {
 
-/// Reads a rule file, one of its groups, or what prometheus.yml says about rules. False if @p root is none of them.
-[[nodiscard]] bool readPrometheusDocument(const ImportReading &reading, const YamlValue &root);
-/// When all files are read: gives alerts the labels that Prometheus adds on sending.
+/// Reads a rule file, a single rule group, or the rule settings of prometheus.yml. Returns false if @p root is none of these.
+[[nodiscard]] bool readPrometheusDocument(const ImportReader &reader, const YamlValue &root);
+/// Call after all files are read. Adds the external labels that Prometheus adds when it sends alerts.
 void addExternalLabels(ImportedAlerting &all);
 
 } // namespace mdash

@@ -1,15 +1,17 @@
 #include "features/alerting/import/rulesmerge.h"
 
 #include "api/describedjson.h"
+#include "base/commontexts.h"
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/import/alertoriginstore.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulesettings.h"
 #include "features/alerting/templates/alerttemplate.h"
-#include "features/datasources/datasourcesservice.h"
-#include "features/folders/foldersservice.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/datasources/datasources/datasourcesservice.h"
 
 #include <QRegularExpression>
 
@@ -20,7 +22,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-QStringList importedRuleThing(const AlertRule &rule)
+QStringList importedRuleObject(const AlertRule &rule)
 {
     return {u"rule"_s,
             rule.uid,
@@ -39,20 +41,21 @@ bool importedRuleRecords(const AlertRule &rule)
 
 QString numberedImportName(const QString &name, int number)
 {
-    constexpr qsizetype longest = 180;
-    return name.left(longest) + (number > 1 ? u" (%1)"_s.arg(number) : QString());
+    constexpr qsizetype maxLength = 180;
+    return name.left(maxLength) + (number > 1 ? u" (%1)"_s.arg(number) : QString());
 }
 
-void noteRuleTemplates(ImportedAlerting &all, const Imported<AlertRule> &rule)
+void recordRuleTemplates(ImportedAlerting &all, const Imported<AlertRule> &rule)
 {
-    static const QRegularExpression asking(uR"(\{\{([^{}"]*[\s(])?query\s+["`($]|\|\s*query\s*[|}-])"_s);
+    static const QRegularExpression querying(uR"(\{\{([^{}"]*[\s(])?query\s+["`($]|\|\s*query\s*[|}-])"_s);
     for (const auto &[member, texts] : {std::pair(".labels.", &rule.value.labels), std::pair(".annotations.", &rule.value.annotations)}) {
         for (const auto &[name, text] : *texts) {
-            const ImportPlace place{rule.place.file, rule.place.field + fromUtf8(member + name)};
+            const ImportLocation place{rule.place.file, rule.place.field + fromUtf8(member + name)};
             if (const std::string part = AlertTemplate(text).unreadable(); !part.empty())
-                all.note(place, u"stays as it is written: "_s + fromUtf8(part));
-            else if (asking.match(fromUtf8(text)).hasMatch())
-                all.note(place, u"the function query returns nothing here: templates cannot query data sources"_s);
+                all.record(place, userText("import.templateUnexpanded", u"cannot be parsed and is left unexpanded: %1"_s, part));
+            else if (querying.match(fromUtf8(text)).hasMatch())
+                all.record(place, userText("import.queryFunctionUnsupported",
+                                           u"the function query returns nothing, because templates cannot query data sources"_s));
         }
     }
 }
@@ -81,24 +84,31 @@ Result<void> RulesMerge::chooseSource()
     const bool isNeeded = std::ranges::any_of(m_all.groups, [](const auto &group) { return group.value.isOfPrometheus; });
     if (!m_sourceUid.isEmpty() || (wanted.isEmpty() && (!isNeeded || m_request.dryRun)))
         return {};
-    return fail(ErrorCode::InvalidInput,
-                u"datasourceUid: expected the data source that the rules ask (of type prometheus: %1), got \"%2\""_s.arg(
-                    fitting.isEmpty() ? u"none yet"_s : fitting.join(", "_L1), wanted));
+    return fail(
+        ErrorCode::InvalidInput,
+        fitting.isEmpty()
+            ? withLabel(u"datasourceUid"_s,
+                        userText("import.noPrometheusSource",
+                                 u"expected the Prometheus data source that the rules query (none exists yet), got \"%1\""_s, wanted))
+            : withLabel(u"datasourceUid"_s,
+                        userText("import.invalidDataSource",
+                                 u"expected the Prometheus data source that the rules query (available: %1), got \"%2\""_s,
+                                 fitting.join(", "_L1), wanted)));
 }
 
 Result<void> RulesMerge::prepare()
 {
     if (!m_request.folderUid.isEmpty()) {
-        const auto folder = m_means.groups.folder(m_caller, m_request.folderUid, Right::Edit);
+        const auto folder = m_deps.groups.folder(m_caller, m_request.folderUid, Right::Edit);
         if (!folder && folder.error().code == ErrorCode::NotFound)
-            return fail(ErrorCode::InvalidInput, u"folderUid: expected a folder that exists, got \"%1\""_s.arg(m_request.folderUid));
+            return fail(ErrorCode::InvalidInput,
+                        withLabel(u"folderUid"_s,
+                                  userText("import.folderNotFound", u"expected an existing folder, got \"%1\""_s, m_request.folderUid)));
     }
-    auto sources = m_means.sources.list(m_caller.orgId);
-    auto rules = sources ? m_means.rules.list(m_caller, {}) : tl::unexpected(sources.error());
-    if (!rules)
-        return tl::unexpected(rules.error());
-    m_sources = *std::move(sources);
-    for (AlertRule &rule : *rules)
+    auto sources = TRY(m_deps.sources.list(m_caller.orgId));
+    auto rules = TRY(m_deps.rules.list(m_caller, {}));
+    m_sources = std::move(sources);
+    for (AlertRule &rule : rules)
         m_present.emplace(QString(rule.uid), std::move(rule));
     return chooseSource();
 }
@@ -106,33 +116,28 @@ Result<void> RulesMerge::prepare()
 Result<RuleFolders::Folder> RulesMerge::folderOf(const ImportedGroup &group)
 {
     const QString name = !m_request.folderUid.isEmpty() ? m_request.folderUid : group.folder.isEmpty() ? u"Imported"_s : group.folder;
-    const QString madeUid = uidMadeOf({u"folder"_s, name});
-    const auto place = m_means.groups.placeOf(m_caller.orgId, name);
-    if (!place)
-        return tl::unexpected(place.error());
+    const QString isGeneratedUid = derivedUid({u"folder"_s, name});
+    const auto place = TRY(m_deps.groups.placeOf(m_caller.orgId, name));
     const QString givenUid = m_request.folderUid.isEmpty() ? group.folderUid : m_request.folderUid;
-    for (const QString &each : {givenUid, madeUid, place->missing.isEmpty() ? place->uid : QString()}) {
+    for (const QString &each : {givenUid, isGeneratedUid, place.missing.isEmpty() ? place.uid : QString()}) {
         if (each.isEmpty())
             continue;
-        if (auto found = m_means.groups.folder(m_caller, each, Right::Edit); found || found.error().code != ErrorCode::NotFound)
+        if (auto found = m_deps.groups.folder(m_caller, each, Right::Edit); found || found.error().code != ErrorCode::NotFound)
             return found;
     }
-    m_newFolders.insert(name, madeUid);
-    return RuleFolders::Folder{madeUid, name};
+    m_newFolders.insert(name, isGeneratedUid);
+    return RuleFolders::Folder{isGeneratedUid, name};
 }
 
-/// Does nothing for a folder that exists. New folders above it come first, since rules already name them by their uids.
+/// Does nothing if the folder exists. Creates new parent folders first, because rules already refer to them by UID.
 Result<void> RulesMerge::createFolder(const QString &uid)
 {
     const QString wanted = m_newFolders.key(uid);
     for (const QString &name : wanted.isEmpty() ? QStringList() : m_newFolders.keys()) {
         if (name != wanted && (m_all.behaviour == Behaviour::Legacy || !wanted.startsWith(name + u'/')))
             continue;
-        const auto created = m_means.groups.placeOf(m_caller.orgId, name).and_then([&](const FolderPlace &place) {
-            return createMissingFolders(m_means.folders, m_caller, place, m_newFolders.take(name));
-        });
-        if (!created)
-            return tl::unexpected(created.error());
+        const FolderPlace place = TRY(m_deps.groups.placeOf(m_caller.orgId, name));
+        TRY(createMissingFolders(m_deps.folders, m_caller, place, m_newFolders.take(name)));
     }
     return {};
 }
@@ -142,28 +147,30 @@ std::chrono::seconds RulesMerge::intervalOf(const Imported<ImportedGroup> &group
     constexpr Millis step{10'000};
     const Millis standard = group.value.isOfPrometheus ? m_all.evaluationInterval : Millis(60'000);
     const Millis wanted = group.value.interval > Millis(0) ? group.value.interval : standard;
-    const Millis possible = std::max<Millis>(wanted / step * step, m_means.shortestInterval);
+    const Millis possible = std::max<Millis>(wanted / step * step, m_deps.minInterval);
     if (possible != wanted) {
-        m_all.note(group.place, u"is evaluated each %1 instead of %2: intervals are multiples of 10s, from min_interval on"_s.arg(
-                                    fromUtf8(formatDuration(possible)), fromUtf8(formatDuration(wanted))));
+        m_all.record(group.place,
+                     userText("import.intervalAdjusted",
+                              u"evaluated every %1 instead of %2: an interval must be a multiple of 10s and at least min_interval"_s,
+                              formatDuration(possible), formatDuration(wanted)));
     }
     return std::chrono::duration_cast<std::chrono::seconds>(possible);
 }
 
-/// Groups of one name become one, as far as they have the same interval and it has room.
+/// Merges groups with the same name, provided that they have the same interval and the merged group is not full.
 AlertRuleGroup &RulesMerge::groupFor(const RuleFolders::Folder &folder, const Imported<ImportedGroup> &from, std::chrono::seconds interval)
 {
-    constexpr std::size_t mostRules = 500; // leaves room for people's
+    constexpr std::size_t maxRules = 500; // leaves room for rules that users add
     for (int &number = m_counts[{u"group"_s, folder.uid, from.value.name}];; ++number) {
         const QString name = numberedImportName(from.value.name, number + 1);
         const Target fresh{from.place, {folder.uid, folder.title, name, interval, {}}};
         AlertRuleGroup &group = m_targets.try_emplace({folder.uid, name}, fresh).first->second.group;
-        if (group.interval == interval && group.rules.size() < mostRules)
+        if (group.interval == interval && group.rules.size() < maxRules)
             return group;
     }
 }
 
-void RulesMerge::setSources(AlertRule &rule, const ImportPlace &place)
+void RulesMerge::setSources(AlertRule &rule, const ImportLocation &place)
 {
     const auto chosen = std::ranges::find(m_sources, m_request.datasourceUid.isEmpty() ? QString() : m_sourceUid, &DataSource::uid);
     for (AlertQuery &query : rule.data) {
@@ -181,8 +188,10 @@ void RulesMerge::setSources(AlertRule &rule, const ImportPlace &place)
             query.model = withMembersOfObject(query.model, {{"datasource", jsonOf(reference)}});
         }
         if (m_counts[{u"source"_s, QString::number(place.file), uid}]++ == 0) {
-            const QString result = fits ? u"ask \"%1\" instead"_s.arg(chosen->name) : u"fail until there is"_s;
-            m_all.note(place, u"there is no data source with the uid \"%1\": its rules %2"_s.arg(uid, result));
+            const UserText result = fits ? userText("import.rulesUseSubstitute", u"query \"%1\" instead"_s, chosen->name)
+                                         : userText("import.rulesFailUntilCreated", u"fail until you create it"_s);
+            m_all.record(
+                place, userText("import.dataSourceNotFound", u"there is no data source with the uid \"%1\": its rules %2"_s, uid, result));
         }
     }
 }
@@ -191,10 +200,10 @@ void RulesMerge::setUidAndTitle(AlertRule &rule, const ImportedGroup &from)
 {
     const QString name = rule.title;
     const QStringList identity = rule.uid.isEmpty() ? QStringList{u"uid"_s, rule.folderUid, from.name, name} : QStringList{rule.uid};
-    if (const int before = m_counts[identity]++; before > 0 || rule.uid.isEmpty() || m_origin.isTrial())
+    if (const int before = m_counts[identity]++; before > 0 || rule.uid.isEmpty() || m_origin.isShadow())
         rule.uid = m_origin.uidOf(identity + QStringList(QString::number(before)));
     const std::string alertName = importedAlertName(rule);
-    // Release 2 numbered rules of one title. They keep their titles, which are in the label `rulename`.
+    // Release 2 numbered rules with the same title. They keep these titles, which appear in the label `rulename`.
     if (const auto present = m_present.find(rule.uid);
         present != m_present.end() &&
         (from.isOfPrometheus || (present->second.title.startsWith(name + " ("_L1) && importedAlertName(present->second) == alertName)))
@@ -212,62 +221,58 @@ void RulesMerge::add(AlertRuleGroup &group, const ImportedGroup &from, const Imp
     setUidAndTitle(rule, from);
     if (!importedRuleRecords(rule)) {
         rule.labels[originLabel] = m_origin.name().toStdString();
-    } else if (m_isWithheld) {
+    } else if (m_isShadowed) {
         rule.isPaused = true;
         if (m_counts[{u"paused"_s, QString::number(imported.place.file)}]++ == 0)
-            m_all.note(imported.place, u"recording rules are paused: resume them when the old system has ceased to record"_s);
+            m_all.record(imported.place, userText("import.recordingRulesPaused",
+                                                  u"recording rules are paused: resume them when the old system has stopped recording"_s));
     }
-    if (const auto good = checkAlertRule(rule).and_then([&] { return m_means.groups.checkAlone(m_caller, rule); }); !good)
-        return m_all.leaveOut(imported.place, good.error().detail);
-    if (const auto present = m_present.find(rule.uid); present != m_present.end() && !m_origin.wrote(importedRuleThing(present->second)))
-        return m_all.leaveOut(imported.place, u"the rule \"%1\" was made or changed here"_s.arg(present->second.title));
-    noteRuleTemplates(m_all, imported);
-    m_origin.writes(importedRuleThing(rule));
+    if (const auto good = checkAlertRule(rule).and_then([&] { return m_deps.groups.checkAlone(m_caller, rule); }); !good)
+        return m_all.skip(imported.place, good.error().detail);
+    if (const auto present = m_present.find(rule.uid); present != m_present.end() && !m_origin.wrote(importedRuleObject(present->second)))
+        return m_all.skip(imported.place,
+                          userText("import.ruleModified", u"the rule \"%1\" was created or edited here"_s, present->second.title));
+    recordRuleTemplates(m_all, imported);
+    m_origin.writes(importedRuleObject(rule));
     group.rules.push_back(std::move(rule));
 }
 
 Result<void> RulesMerge::write(AlertRuleGroup group)
 {
-    if (const auto created = createFolder(group.folderUid); !created)
-        return created;
-    auto rules = m_means.rules.list(m_caller, {.folderUid = group.folderUid, .group = group.name});
-    if (!rules)
-        return tl::unexpected(rules.error());
+    TRY(createFolder(group.folderUid));
+    auto rules = TRY(m_deps.rules.list(m_caller, {.folderUid = group.folderUid, .group = group.name}));
     for (AlertRule &rule : group.rules) {
-        if (const auto known = std::ranges::find(*rules, rule.uid, &AlertRule::uid); known != rules->end())
+        if (const auto known = std::ranges::find(rules, rule.uid, &AlertRule::uid); known != rules.end())
             *known = std::move(rule);
         else
-            rules->push_back(std::move(rule));
+            rules.push_back(std::move(rule));
     }
-    const auto intervalThing = [&](std::chrono::seconds interval) {
+    const auto intervalObject = [&](std::chrono::seconds interval) {
         return QStringList{u"interval"_s, group.folderUid, group.name, QString::number(interval.count())};
     };
-    if (const auto first = m_present.find(rules->at(0).uid); first != m_present.end() && first->second.group == group.name &&
-                                                             first->second.folderUid == group.folderUid &&
-                                                             !m_origin.wrote(intervalThing(first->second.interval)))
-        group.interval = first->second.interval; // people chose it
+    if (const auto first = m_present.find(rules.at(0).uid); first != m_present.end() && first->second.group == group.name &&
+                                                            first->second.folderUid == group.folderUid &&
+                                                            !m_origin.wrote(intervalObject(first->second.interval)))
+        group.interval = first->second.interval; // a user chose it
     else
-        m_origin.writes(intervalThing(group.interval));
-    group.rules = *std::move(rules);
-    return AlertOriginStore(m_means.database)
-        .addMarks(m_caller.orgId, m_origin.takeNewMarks())
-        .and_then(
-            [&] { return m_means.groups.replace(m_caller, std::move(group), ChangedBy::People, AlertGroupsService::UnknownUids::Create); })
+        m_origin.writes(intervalObject(group.interval));
+    group.rules = std::move(rules);
+    TRY(AlertOriginStore(m_deps.database).addMarks(m_caller.orgId, m_origin.takeNewMarks()));
+    return m_deps.groups.replace(m_caller, std::move(group), ChangedBy::User, AlertGroupsService::UnknownUids::Create)
         .map([](const AlertGroupChange &) {});
 }
 
-Result<void> RulesMerge::run(bool isWithheld)
+Result<void> RulesMerge::run(bool isShadowed)
 {
-    m_isWithheld = isWithheld;
+    m_isShadowed = isShadowed;
     for (const auto &from : m_all.groups) {
-        const auto folder = folderOf(from.value);
-        if (!folder)
-            return tl::unexpected(folder.error());
+        const auto folder = TRY(folderOf(from.value));
         if (from.value.isOfPrometheus && m_sourceUid.isEmpty() && m_counts[{u"source"_s, {}}]++ == 0)
-            m_all.note(from.place, u"the import itself will need the data source that these rules query"_s);
+            m_all.record(from.place, userText("import.dataSourceNeeded",
+                                              u"to import these rules, you will need to choose the data source that they query"_s));
         const std::chrono::seconds interval = intervalOf(from);
         for (const Imported<AlertRule> &rule : from.value.rules)
-            add(groupFor(*folder, from, interval), from.value, rule);
+            add(groupFor(folder, from, interval), from.value, rule);
     }
     for (auto &[name, target] : m_targets) {
         const qint64 all = std::ssize(target.group.rules), recording = std::ranges::count_if(target.group.rules, importedRuleRecords);
@@ -278,7 +283,7 @@ Result<void> RulesMerge::run(bool isWithheld)
         } else if (done.error().code == ErrorCode::Internal || done.error().code == ErrorCode::Unavailable) {
             return done;
         } else {
-            m_all.leaveOut(target.place, done.error().detail);
+            m_all.skip(target.place, done.error().detail);
         }
     }
     return {};

@@ -1,11 +1,12 @@
 #include "features/alerting/integrations/alertforwarder.h"
 
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/alertmanagerpost.h"
-#include "features/alerting/integrations/messagedata.h"
+#include "features/alerting/integrations/notificationdata.h"
 #include "features/alerting/routing/policyroutes.h"
-#include "features/queries/datasourcehttp.h"
+#include "features/datasources/queries/datasourcehttp.h"
 #include "platform/work/continuation.h"
 
 #include <QLoggingCategory>
@@ -19,16 +20,17 @@ namespace mdash {
 
 namespace {
 
-constexpr Millis forwardsEach{1'500}, postsAllEach{30'000}, forwardsAgainAfter{5'000}, forwardingRests{300'000}, forwardingLease{15'000};
-constexpr Millis postingTime{10'000};
-constexpr qint64 latestRecording = 60'000; // ms after its tick; a change that is written later is posted with all others
+constexpr Millis forwardInterval{1'500}, resendInterval{30'000}, forwardRetryDelay{5'000}, forwardingPause{300'000},
+    forwardingLease{15'000};
+constexpr Millis postTimeout{10'000};
+constexpr qint64 latestRecording = 60'000; // ms after its tick; a change written later waits for the next full resend
 
-/// Whether all who would be told of @p instance are on trial; also if nobody would, as of a blind rule.
-bool isOnlyOnTrial(const NotificationConfig &config, const AlertInstance &instance)
+/// Whether all recipients of @p instance are in shadow mode. Also true if it has none, as when its data source is unreachable.
+bool isOnlyInShadowMode(const NotificationConfig &config, const AlertInstance &instance)
 {
     return std::ranges::all_of(groupsOf(config, instance.labels, std::nullopt, instance.ruleUid), [&](const AlertGroupKey &group) {
         const ContactPoint *point = config.find(group.route->receiver);
-        return point && !point->integrations.empty() && std::ranges::all_of(point->integrations, &Integration::isWithheld);
+        return point && !point->integrations.empty() && std::ranges::all_of(point->integrations, &Integration::isShadowed);
     });
 }
 
@@ -39,113 +41,104 @@ qint64 AlertForwarder::databaseTime() const
     return (m_node.clock.now() + m_node.clockOffset()).time_since_epoch().count();
 }
 
-void AlertForwarder::run(const ForwardingMeans &means)
+void AlertForwarder::run(const ForwardingDependencies &deps)
 {
     const std::unique_lock lock(m_running, std::try_to_lock);
     if (!lock)
         return;
-    const auto pause = round(means);
+    const auto pause = round(deps);
     if (!pause && pause.error().code != ErrorCode::Unavailable)
-        qCWarning(lcNotify).noquote() << "alerts are not handed to Alertmanagers:" << pause.error().detail;
-    m_dueAt = m_node.boot.now() + pause.value_or(forwardsAgainAfter);
+        qCWarning(lcNotify).noquote() << "failed to forward alerts to external Alertmanagers:" << pause.error().detail;
+    m_dueAt = m_node.boot.now() + pause.value_or(forwardRetryDelay);
 }
 
-/// Answers how long it is until the next one.
-Result<Millis> AlertForwarder::round(const ForwardingMeans &means)
+/// Returns the delay until the next round.
+Result<Millis> AlertForwarder::round(const ForwardingDependencies &deps)
 {
-    ForwardingStore store(means.database);
+    ForwardingStore store(deps.database);
     if (m_isWoken.exchange(false))
         m_keepsAliveAt = Millis(0);
     const bool keepsAlive = m_node.boot.now() >= m_keepsAliveAt;
-    const auto organisations = keepsAlive ? store.organisationsWithIntegration() : m_withIntegration;
-    const auto sources = organisations ? store.sources() : tl::unexpected(organisations.error());
-    if (!sources)
-        return tl::unexpected(sources.error());
-    m_withIntegration = *organisations;
+    const auto organisations = TRY(keepsAlive ? store.organisationsWithIntegration() : m_withIntegration);
+    const auto sources = TRY(store.sources());
+    m_withIntegration = organisations;
     if (keepsAlive)
-        m_keepsAliveAt = m_node.boot.now() + postsAllEach;
-    if (sources->empty() && organisations->empty()) {
+        m_keepsAliveAt = m_node.boot.now() + resendInterval;
+    if (sources.empty() && organisations.empty()) {
         const auto lease = std::exchange(m_lease, std::nullopt);
-        return (lease ? m_node.leases->release(means.database, *lease) : Result<void>()).map([] { return forwardingRests; });
+        return (lease ? m_node.leases->release(deps.database, *lease) : Result<void>()).map([] { return forwardingPause; });
     }
     if (!m_lease || !m_node.leases->isHeld(*m_lease)) {
         m_feeds.clear();
-        m_lease = m_node.leases->take(means.database, u"alert-forwarding"_s, forwardingLease).value_or(std::nullopt);
+        m_lease = m_node.leases->take(deps.database, u"alert-forwarding"_s, forwardingLease).value_or(std::nullopt);
         if (!m_lease)
-            return forwardsAgainAfter;
+            return forwardRetryDelay;
     }
 
-    Result<Millis> pause = sources->empty() ? forwardsAgainAfter : forwardsEach;
-    const auto note = [&](const Error &error) { pause = tl::unexpected(error); }; // and go on with the others
-    auto former = std::exchange(m_feeds, {});
-    for (const AlertmanagerSource &source : *sources) {
+    Result<Millis> pause = sources.empty() ? forwardRetryDelay : forwardInterval;
+    const auto note = [&](const Error &error) { pause = tl::unexpected(error); }; // continues with the other targets
+    auto previous = std::exchange(m_feeds, {});
+    for (const AlertmanagerSource &source : sources) {
         const std::pair key(source.orgId, source.uid);
-        if (source.getsAlerts())
-            feed(means, source, m_feeds[key] = std::move(former[key])).map_error(note);
+        if (source.receivesAlerts())
+            feed(deps, source, m_feeds[key] = std::move(previous[key])).map_error(note);
     }
-    for (const OrgId orgId : keepsAlive ? *organisations : std::vector<OrgId>()) {
-        if (std::ranges::none_of(*sources, [&](const AlertmanagerSource &each) { return each.orgId == orgId && each.getsThemAlone(); }))
-            keepAlive(means, orgId).map_error(note);
+    for (const OrgId orgId : keepsAlive ? organisations : std::vector<OrgId>()) {
+        if (std::ranges::none_of(sources,
+                                 [&](const AlertmanagerSource &each) { return each.orgId == orgId && each.receivesAlertsExclusively(); }))
+            keepAlive(deps, orgId).map_error(note);
     }
     return pause;
 }
 
-Result<void> AlertForwarder::feed(const ForwardingMeans &means, const AlertmanagerSource &source, Feed &state)
+Result<void> AlertForwarder::feed(const ForwardingDependencies &deps, const AlertmanagerSource &source, Feed &state)
 {
-    if (state.line->open > 0) // else an older state could arrive after a newer one
+    if (state.line->open > 0) // otherwise an older state could arrive after a newer one
         return {};
     const Millis now = m_node.boot.now();
     if (state.line->hasFailed.exchange(false)) {
         state.posted.clear();
-        state.wholeAt = std::min(state.wholeAt, now + forwardsAgainAfter);
+        state.fullSyncAt = std::min(state.fullSyncAt, now + forwardRetryDelay);
     }
-    const bool isWhole = now >= state.wholeAt;
-    auto alerts = ForwardingStore(means.database).instances(source.orgId, isWhole ? 0 : databaseTime() - latestRecording);
-    if (!alerts)
-        return tl::unexpected(alerts.error());
-    auto posted = isWhole ? std::map<quint64, qint64>() : state.posted;
-    std::erase_if(*alerts, [&](const AlertInstance &each) {
-        const auto known = state.posted.find(toldHashOf(each));
-        posted[toldHashOf(each)] = each.since;
-        const bool isKnown = known != state.posted.end() && known->second == each.since;
-        return (isKnown && !(isWhole && each.isFiring())) || (each.ruleUid == receivedRuleUid && !source.getsThemAlone());
+    const bool isFullSync = now >= state.fullSyncAt;
+    auto alerts = TRY(ForwardingStore(deps.database).instances(source.orgId, isFullSync ? 0 : databaseTime() - latestRecording));
+    auto posted = isFullSync ? std::map<quint64, qint64>() : state.posted;
+    std::erase_if(alerts, [&](const AlertInstance &each) {
+        const auto known = state.posted.find(instanceHashOf(each));
+        posted[instanceHashOf(each)] = epochMillisOf(each.since);
+        const bool isKnown = known != state.posted.end() && known->second == epochMillisOf(each.since);
+        return (isKnown && !(isFullSync && each.isFiring())) || (each.ruleUid == receivedRuleUid && !source.receivesAlertsExclusively());
     });
-    if (!alerts->empty()) {
-        const auto config = means.configs.find(source.orgId);
-        const auto settings = config ? means.sources.find(source.orgId, {.uid = source.uid}) : tl::unexpected(config.error());
+    if (!alerts.empty()) {
+        const auto config = deps.configs.find(source.orgId);
+        const auto settings = config ? deps.sources.find(source.orgId, {.uid = source.uid}) : tl::unexpected(config.error());
         if (!settings || !*settings)
             return settings.map([](const auto &) {});
-        auto request = requestTo(**settings, source.path);
-        if (!request)
-            return tl::unexpected(request.error());
-        request->method = "POST";
-        request->headers.emplace_back("Content-Type", "application/json");
-        std::erase_if(*alerts, [&](const AlertInstance &each) { return isOnlyOnTrial(**config, each); });
-        post(m_toSources, *request, *alerts, state.line);
+        auto request = TRY(requestTo(**settings, source.path));
+        request.method = "POST";
+        request.headers.emplace_back("Content-Type", "application/json");
+        std::erase_if(alerts, [&](const AlertInstance &each) { return isOnlyInShadowMode(**config, each); });
+        post(m_toSources, request, alerts, state.line);
     }
     state.posted = std::move(posted);
-    if (isWhole)
-        state.wholeAt = now + postsAllEach;
+    if (isFullSync)
+        state.fullSyncAt = now + resendInterval;
     return {};
 }
 
-Result<void> AlertForwarder::keepAlive(const ForwardingMeans &means, OrgId orgId)
+Result<void> AlertForwarder::keepAlive(const ForwardingDependencies &deps, OrgId orgId)
 {
-    ForwardingStore store(means.database);
-    const auto config = means.configs.find(orgId);
-    const auto instances = config ? store.instances(orgId, 0) : tl::unexpected(config.error());
-    if (!instances)
-        return tl::unexpected(instances.error());
-    for (const ContactPoint &point : (*config)->contactPoints) {
+    ForwardingStore store(deps.database);
+    const auto config = TRY(deps.configs.find(orgId));
+    const auto instances = TRY(store.instances(orgId, 0));
+    for (const ContactPoint &point : config->contactPoints) {
         for (const Integration &integration : point.integrations) {
-            if (integration.type != "prometheus-alertmanager" || integration.isWithheld)
+            if (integration.type != "prometheus-alertmanager" || integration.isShadowed)
                 continue;
-            const auto held = store.held(orgId, integration.uid);
-            if (!held)
-                return tl::unexpected(held.error());
+            const auto held = TRY(store.held(orgId, integration.uid));
             std::vector<AlertInstance> alerts;
-            std::ranges::copy_if(*instances, std::back_inserter(alerts),
-                                 [&](const AlertInstance &each) { return each.isFiring() && held->contains(toldHashOf(each)); });
+            std::ranges::copy_if(instances, std::back_inserter(alerts),
+                                 [&](const AlertInstance &each) { return each.isFiring() && held.contains(instanceHashOf(each)); });
             for (const EgressRequest &request : alertmanagerPosts(IntegrationSettings(integration)))
                 post(m_toIntegrations, request, alerts, std::make_shared<Line>());
         }
@@ -158,25 +151,26 @@ void AlertForwarder::post(Egress &egress, EgressRequest request, const std::vect
 {
     constexpr std::size_t batch = 500;
     const std::string rootUrl = m_node.rootUrl.toString(QUrl::FullyEncoded).toStdString();
-    request.timeout = postingTime;
+    request.timeout = postTimeout;
     for (std::size_t first = 0; first < alerts.size(); first += batch) {
         request.body.clear();
         JsonWriter json(request.body);
         json.beginArray();
         for (std::size_t i = first; i < std::min(alerts.size(), first + batch); ++i) {
-            const ToldAlert alert(alerts[i], alerts[i].isFiring(), alerts[i].orgId, rootUrl);
+            const NotificationAlert alert(alerts[i], alerts[i].isFiring(), alerts[i].orgId, rootUrl);
             const std::string endsAt = alert.isFiring ? std::string() : formatTimestamp(alert.endsAt());
-            writeHandedAlert(json, {alert.labels, alert.annotations, formatTimestamp(alerts[i].startsAt), endsAt, alert.generatorUrl},
-                             databaseTime());
+            writePostableAlert(
+                json, {alert.labels, alert.annotations, formatTimestamp(epochMillisOf(alerts[i].startsAt)), endsAt, alert.generatorUrl},
+                databaseTime());
         }
         json.endArray();
         ++line->open;
-        whenFinished(egress.send(request), [line, host = QUrl(fromUtf8(request.url)).host()](const Result<EgressResponse> &answer) {
-            const bool hasFailed = !answer || answer->status / 100 != 2;
-            if (!line->isTroubled.exchange(hasFailed) && hasFailed)
-                qCWarning(lcNotify).noquote() << "an Alertmanager does not take alerts"
+        whenFinished(egress.send(request), [line, host = QUrl(fromUtf8(request.url)).host()](const Result<EgressResponse> &response) {
+            const bool hasFailed = !response || response->status / 100 != 2;
+            if (!line->isFailing.exchange(hasFailed) && hasFailed)
+                qCWarning(lcNotify).noquote() << "failed to forward alerts to an Alertmanager"
                                               << "host" << host << "reason"
-                                              << (answer ? u"it answered %1"_s.arg(answer->status) : answer.error().detail);
+                                              << (response ? UserText(u"it returned %1"_s.arg(response->status)) : response.error().detail);
             line->hasFailed = line->hasFailed || hasFailed;
             --line->open;
         });

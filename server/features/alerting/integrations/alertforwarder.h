@@ -2,55 +2,56 @@
 
 #include "features/alerting/integrations/forwardingstore.h"
 #include "features/alerting/routing/notificationconfigstore.h"
-#include "features/datasources/datasourceregistry.h"
+#include "features/datasources/datasources/datasourceregistry.h"
 #include "platform/feature/nodebase.h"
 #include "platform/net/egress.h"
 
 namespace mdash {
 
-/// What the worker lends on which a round runs.
-struct ForwardingMeans
+/// The services of the worker on which a round runs.
+struct ForwardingDependencies
 {
     Database &database;
     NotificationConfigStore &configs;
     DataSourceRegistry &sources;
 };
 
-/// Keeps Alertmanagers of other people up to date, on the one node that holds the lease: data sources get each change, and they and
-/// contact points get what fires again and again, since they resolve what they no longer hear of. Nothing of it is recorded: for an
-/// Alertmanager the same alert twice is one. While there is no such receiver it asks the database once in five minutes.
+/// Keeps external Alertmanagers up to date. Runs on the one node that holds the lease. Alertmanager data sources receive each change. They
+/// and Alertmanager contact points also receive all firing alerts periodically, because an Alertmanager resolves alerts that are not
+/// resent. Nothing is recorded, because an Alertmanager deduplicates alerts. Without such a target, the database is queried once every five
+/// minutes.
 class AlertForwarder
 {
 public:
-    /// All outlive it.
+    /// All arguments must outlive this object.
     AlertForwarder(NodeBase &node, Egress &toIntegrations, Egress &toSources)
         : m_node(node), m_toIntegrations(toIntegrations), m_toSources(toSources)
     {}
 
-    // Any thread:
-    /// Data sources or contact points have changed.
+    // Callable from any thread:
+    /// Call when data sources or contact points have changed.
     void wake() { m_isWoken = true; }
     [[nodiscard]] bool isDue() const { return m_isWoken || m_node.boot.now() >= m_dueAt.load(); }
-    /// One round, unless another is under way. It does not wait for the receivers.
-    void run(const ForwardingMeans &means);
+    /// Runs one round, unless another is running. Does not wait for the responses.
+    void run(const ForwardingDependencies &deps);
 
 private:
-    /// Shared with the requests that are under way.
+    /// Shared with the in-flight requests.
     struct Line
     {
         std::atomic<int> open{0};
-        std::atomic<bool> hasFailed{false}, isTroubled{false};
+        std::atomic<bool> hasFailed{false}, isFailing{false};
     };
     struct Feed
     {
         std::shared_ptr<Line> line = std::make_shared<Line>();
-        std::map<quint64, qint64> posted; // AlertInstance::since, by toldHashOf()
-        Millis wholeAt{0}; // when all that fires is posted next
+        std::map<quint64, qint64> posted; // AlertInstance::since, by instanceHashOf()
+        Millis fullSyncAt{0}; // when all firing alerts are next resent
     };
 
-    Result<Millis> round(const ForwardingMeans &means);
-    Result<void> feed(const ForwardingMeans &means, const AlertmanagerSource &source, Feed &state);
-    Result<void> keepAlive(const ForwardingMeans &means, OrgId orgId);
+    Result<Millis> round(const ForwardingDependencies &deps);
+    Result<void> feed(const ForwardingDependencies &deps, const AlertmanagerSource &source, Feed &state);
+    Result<void> keepAlive(const ForwardingDependencies &deps, OrgId orgId);
     void post(Egress &egress, EgressRequest request, const std::vector<AlertInstance> &alerts, const std::shared_ptr<Line> &line) const;
     [[nodiscard]] qint64 databaseTime() const;
 
@@ -59,7 +60,7 @@ private:
     std::atomic<bool> m_isWoken{true};
     std::atomic<Millis> m_dueAt{Millis(0)}; // by the boot clock
 
-    std::mutex m_running; // guards what follows
+    std::mutex m_running; // guards the members below
     std::optional<Lease> m_lease;
     std::map<std::pair<OrgId, std::string>, Feed> m_feeds; // by data source
     std::vector<OrgId> m_withIntegration;

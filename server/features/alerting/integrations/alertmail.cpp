@@ -1,5 +1,6 @@
 #include "features/alerting/integrations/alertmail.h"
 
+#include "base/commontexts.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/alertmailbody.h"
 #include "platform/work/continuation.h"
@@ -17,23 +18,23 @@ bool hasTemplatedAddresses(const IntegrationSettings &settings)
     return settings.text("addresses").find("{{") != std::string::npos;
 }
 
-/// The mails of one attempt. Each is handed to the mailer when the one before has been judged.
+/// The e-mails of one attempt. Each is passed to the mailer after the result of the previous one is known.
 struct MailSeries
 {
     Mailer &mailer;
     Mail mail;
     QStringList waiting, reached; // addresses
-    bool isForAll = true, isSentOnce = false;
-    bool isLastAttempt = false; // for addresses that the server puts off while others have the mail
+    bool isForAll = true, isAtMostOnce = false;
+    bool isLastAttempt = false; // for addresses that the server defers after others received the e-mail
     std::function<bool()> mayBegin;
     std::function<void(SendOutcome)> done;
-    std::optional<bool> permission; // what mayBegin has said
+    std::optional<bool> permission; // the result of mayStart
     bool hasSeveralAddresses = false, hasDeferred = false;
-    std::optional<DeliveryResult> interruption; // the connection failed, so no further mail is tried
-    QStringList problems, reasons;
-    QDeadlineTimer lastStart{std::chrono::seconds(15)}; // so that the series ends within the lease of its message
+    std::optional<DeliveryResult> interruption; // the connection failed, so no further e-mail is attempted
+    UserTextList problems, reasons;
+    QDeadlineTimer lastStart{std::chrono::seconds(15)}; // so that the series ends within the notification's lease
 
-    void note(const QString &address, const Result<void> &sent)
+    void record(const QString &address, const Result<void> &sent)
     {
         if (sent)
             return reached.append(address);
@@ -41,12 +42,13 @@ struct MailSeries
         if (error.messageId == mailDeferredId)
             hasDeferred = true;
         else if (error.code == ErrorCode::Timeout || error.code == ErrorCode::Unavailable)
-            interruption = error.code == ErrorCode::Timeout ? DeliveryResult::Unsure : interruption.value_or(DeliveryResult::NotDelivered);
+            interruption =
+                error.code == ErrorCode::Timeout ? DeliveryResult::Ambiguous : interruption.value_or(DeliveryResult::NotDelivered);
         const bool isOfAddress = hasSeveralAddresses && (error.messageId == mailDeferredId || error.code == ErrorCode::BadGateway);
         const QString lead = isOfAddress ? address + u": "_s : QString();
-        const auto add = [&lead](QStringList &list, const QString &text) {
-            constexpr qsizetype mostNamed = 5;
-            if (!text.isEmpty() && list.size() < mostNamed && !list.contains(lead + text))
+        const auto add = [&lead](UserTextList &list, const UserText &text) {
+            constexpr qsizetype maxNamed = 5;
+            if (!text.isEmpty() && list.size() < maxNamed && !list.contains(lead + text))
                 list.append(lead + text);
         };
         add(problems, error.detail);
@@ -56,17 +58,17 @@ struct MailSeries
     [[nodiscard]] DeliveryResult result() const
     {
         using enum DeliveryResult;
-        const bool mayWorkLater = interruption || (hasDeferred && (reached.isEmpty() || !isLastAttempt));
-        if (!mayWorkLater)
+        const bool isRetryable = interruption || (hasDeferred && (reached.isEmpty() || !isLastAttempt));
+        if (!isRetryable)
             return reached.isEmpty() ? Rejected : Delivered;
-        // Those who have it must hear when it resolves, also if a newer message takes the place of this one.
-        return !reached.isEmpty() && !isSentOnce ? Unsure : interruption.value_or(NotDelivered);
+        // Recipients who got the e-mail must also get the resolved notification, even if a newer notification supersedes this one.
+        return !reached.isEmpty() && !isAtMostOnce ? Ambiguous : interruption.value_or(NotDelivered);
     }
 
     void end() const
     {
-        SendOutcome outcome{{.result = result(), .detail = problems.join("; "_L1)}};
-        outcome.report.reason = reasons.join("; "_L1);
+        SendOutcome outcome{{.result = result(), .detail = joinTexts(problems, u"; "_s)}};
+        outcome.report.reason = joinTexts(reasons, u"; "_s);
         if (outcome.report.result != DeliveryResult::Delivered)
             outcome.receipt = reached.join(u' ').toStdString();
         done(outcome);
@@ -76,7 +78,8 @@ struct MailSeries
 void sendNextMail(const std::shared_ptr<MailSeries> &series)
 {
     if (!series->waiting.isEmpty() && !series->interruption && series->lastStart.hasExpired())
-        series->note({}, fail(ErrorCode::Unavailable, u"the mail server is slow: the other addresses follow"_s));
+        series->record({}, fail(ErrorCode::Unavailable, userText("integrations.mailServerSlow",
+                                                                 u"the mail server is slow: the remaining addresses will be retried"_s)));
     if (series->waiting.isEmpty() || series->interruption)
         return series->end();
     const QStringList addresses = series->isForAll ? std::exchange(series->waiting, {}) : QStringList{series->waiting.takeFirst()};
@@ -91,24 +94,25 @@ void sendNextMail(const std::shared_ptr<MailSeries> &series)
     };
     whenFinished(series->mailer.sendToAll(mail, mayBegin), [series, addresses](const Result<ReceiverResults> &results) {
         for (std::size_t i = 0; const QString &address : addresses)
-            series->note(address, results ? results->at(i++) : tl::unexpected(results.error()));
+            series->record(address, results ? results->at(i++) : tl::unexpected(results.error()));
         sendNextMail(series);
     });
 }
 
-/// Those of @p addresses that are valid and do not have the mail yet wait for it.
+/// Queues the @p addresses that are valid and have not received the e-mail yet.
 void queueMailAddresses(MailSeries &series, const QStringList &addresses, int attempt)
 {
     series.hasSeveralAddresses = addresses.size() > 1;
     if (addresses.isEmpty())
-        series.problems.append(u"addresses: expected at least one e-mail address"_s);
+        series.problems.append(
+            withLabel(u"addresses"_s, userText("integrations.addressMissing", u"expected at least one e-mail address"_s)));
     for (const QString &address : addresses) {
         if (const auto checked = mailAddressOf(address); !checked)
-            series.note(address, tl::unexpected(checked.error()));
+            series.record(address, tl::unexpected(checked.error()));
         else if (!series.reached.contains(address))
             series.waiting.append(address);
     }
-    // Each attempt begins with another address, so that one for which the server hangs does not block those after it.
+    // Each attempt starts with a different address, so that an address for which the server hangs does not block the rest.
     if (!series.waiting.isEmpty())
         std::rotate(series.waiting.begin(), series.waiting.begin() + std::max(attempt - 1, 0) % series.waiting.size(),
                     series.waiting.end());
@@ -116,35 +120,37 @@ void queueMailAddresses(MailSeries &series, const QStringList &addresses, int at
 
 } // namespace
 
-QString whyMailFails(const IntegrationSettings &settings, bool hasMailServer)
+UserText mailConfigError(const IntegrationSettings &settings, bool hasMailServer)
 {
     const QStringList addresses = addressesInList(fromUtf8(settings.text("addresses")));
     if (addresses == QStringList{u"example@email.com"_s})
-        return u"the contact point still has its placeholder address: set a real one"_s;
+        return userText("integrations.placeholderAddress", u"the contact point still has its placeholder address: set a real one"_s);
     if (!hasMailServer)
-        return u"no e-mail can be sent: set up [smtp] in the configuration"_s;
+        return userText("integrations.smtpNotConfigured", u"no e-mail can be sent: set up [smtp] in the configuration"_s);
     if (hasTemplatedAddresses(settings) ||
         std::ranges::any_of(addresses, [](const QString &one) { return mailAddressOf(one).has_value(); }))
         return {};
-    return addresses.isEmpty() ? u"addresses: expected at least one e-mail address"_s : mailAddressOf(addresses.first()).error().detail;
+    return addresses.isEmpty()
+               ? withLabel(u"addresses"_s, userText("integrations.addressMissing", u"expected at least one e-mail address"_s))
+               : mailAddressOf(addresses.first()).error().detail;
 }
 
-void sendAlertMails(Mailer &mailer, const OutgoingMessage &message, Behaviour behaviour, std::function<bool()> mayBegin,
+void sendAlertMails(Mailer &mailer, const OutgoingNotification &message, Behaviour behaviour, std::function<bool()> mayBegin,
                     std::function<void(SendOutcome)> done)
 {
-    // Longer than greylisting lasts. While a notification waits, the other addresses get no reminder.
-    constexpr Millis longestDeferral = std::chrono::minutes(30);
+    // Longer than greylisting lasts. While a notification is pending, the other addresses get no reminder.
+    constexpr Millis maxDeferral = std::chrono::minutes(30);
     const IntegrationSettings &settings = message.settings;
     MailSeries series{.mailer = mailer,
                       .mail = {.subject = fromUtf8(message.title()).simplified(),
                                .text = alertMailText(message),
                                .html = alertMailHtml(message),
-                               .id = fromUtf8(message.claim.nkey),
-                               .picture = message.picture},
+                               .id = fromUtf8(message.claim.idempotencyKey),
+                               .picture = message.image},
                       .reached = fromUtf8(message.receipt).split(u' ', Qt::SkipEmptyParts),
                       .isForAll = settings.isSet("singleEmail") ? settings.isOn("singleEmail") : behaviour == Behaviour::Legacy,
-                      .isSentOnce = message.claim.isSentOnce,
-                      .isLastAttempt = Millis(message.claim.claimedAt - message.claim.decidedAt) > longestDeferral,
+                      .isAtMostOnce = message.claim.isAtMostOnce,
+                      .isLastAttempt = message.claim.claimedAt - message.claim.decidedAt > maxDeferral,
                       .mayBegin = std::move(mayBegin),
                       .done = std::move(done)};
     const std::string list = hasTemplatedAddresses(settings) ? std::string(message.rendered("addresses")) : settings.text("addresses");

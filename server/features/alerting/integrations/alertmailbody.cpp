@@ -1,17 +1,17 @@
 #include "features/alerting/integrations/alertmailbody.h"
 
 #include "base/utf8.h"
-#include "features/alerting/integrations/mailedalert.h"
-#include "features/alerting/integrations/messagetexts.h"
+#include "features/alerting/integrations/mailalert.h"
+#include "features/alerting/integrations/notificationtexts.h"
 
 using namespace Qt::StringLiterals;
 
-// Mail programs drop style sheets and know no custom properties, so styles are inline and repeat the light theme's colours.
+// Mail clients drop style sheets and do not support custom properties, so styles are inline and repeat the light theme's colours.
 namespace mdash {
 namespace {
 
-/// The others get one line each: Gmail cuts a message off at about 100 kB.
-constexpr std::size_t mostAlertCards = 10;
+/// Further alerts get one line each, because Gmail truncates a message at about 100 kB.
+constexpr std::size_t maxAlertCards = 10;
 
 QString mailEscaped(const QString &text)
 {
@@ -34,8 +34,8 @@ QString mailCard(bool isFiring, const QString &content)
            "border-radius:8px\">\n%2</div>\n"_s.arg(mailStateColour(isFiring), content);
 }
 
-/// The first is the primary one. Large enough for a thumb.
-QString mailButtons(const MailedAlert::Pairs &actions)
+/// The first button is the primary one. All are large enough for touch screens.
+QString mailButtons(const MailAlert::Pairs &actions)
 {
     QString html;
     for (const auto &[caption, url] : actions) {
@@ -46,7 +46,7 @@ QString mailButtons(const MailedAlert::Pairs &actions)
     return html.isEmpty() ? html : u"<div style=\"margin:0 0 4px\">\n"_s + html + u"</div>\n"_s;
 }
 
-QString mailLinks(const MailedAlert::Pairs &links)
+QString mailLinks(const MailAlert::Pairs &links)
 {
     QStringList parts;
     for (const auto &[caption, url] : links)
@@ -54,7 +54,7 @@ QString mailLinks(const MailedAlert::Pairs &links)
     return parts.isEmpty() ? QString() : u"<p style=\"margin:0 0 12px\">"_s + parts.join(u" &nbsp;·&nbsp; "_s) + u"</p>\n"_s;
 }
 
-QString mailTable(const QString &heading, const MailedAlert::Pairs &rows)
+QString mailTable(const QString &heading, const MailAlert::Pairs &rows)
 {
     if (rows.empty())
         return {};
@@ -71,12 +71,12 @@ QString mailTable(const QString &heading, const MailedAlert::Pairs &rows)
     return html + u"</table>\n"_s;
 }
 
-QString mailStateLine(const MailedAlert &alert)
+QString mailStateLine(const MailAlert &alert)
 {
     return (alert.isFiring ? u"Firing"_s : u"Resolved"_s) + (alert.name.isEmpty() ? QString() : u": "_s + alert.name);
 }
 
-QString mailAlertCard(const MailedAlert &alert, const QString &image)
+QString mailAlertCard(const MailAlert &alert, const QString &image)
 {
     const QString heading = u"<h2 style=\"margin:0 0 12px;font-size:20px;line-height:1.3\">%1</h2>\n"_s.arg(
         mailEscaped(alert.summary.isEmpty() ? alert.name : alert.summary));
@@ -87,7 +87,7 @@ QString mailAlertCard(const MailedAlert &alert, const QString &image)
                                         mailTable(u"Annotations"_s, alert.annotations));
 }
 
-QString mailAlertLine(const MailedAlert &alert)
+QString mailAlertLine(const MailAlert &alert)
 {
     QStringList labels;
     for (const auto &[name, value] : alert.labels)
@@ -95,36 +95,36 @@ QString mailAlertLine(const MailedAlert &alert)
     return mailStateLine(alert) + (alert.summary.isEmpty() ? QString() : u" – "_s + alert.summary) + u" ("_s + labels.join(", "_L1) + u')';
 }
 
-/// `2 firing, 1 resolved`; empty for a single alert, which says so itself.
-QString mailCounts(const OutgoingMessage &message, const std::vector<MailedAlert> &alerts)
+/// `2 firing, 1 resolved`. Empty for a single alert, which shows its own status.
+QString mailCounts(const OutgoingNotification &message, const std::vector<MailAlert> &alerts)
 {
-    const auto firing = std::ranges::count(alerts, true, &MailedAlert::isFiring);
+    const auto firing = std::ranges::count(alerts, true, &MailAlert::isFiring);
     const QString omitted = fromUtf8(message.payload()["truncatedAlerts"].json());
     QStringList parts;
     if (firing > 0)
-        parts.append(u"%1 firing"_s.arg(firing));
+        parts.append(userText("integrations.firingCount", u"%1 firing"_s, firing));
     if (firing < std::ssize(alerts))
-        parts.append(u"%1 resolved"_s.arg(std::ssize(alerts) - firing));
+        parts.append(userText("integrations.resolvedCount", u"%1 resolved"_s, std::ssize(alerts) - firing));
     if (omitted.toLongLong() > 0)
-        parts.append(u"%1 more not listed"_s.arg(omitted));
+        parts.append(userText("integrations.moreNotListed", u"%1 more not listed"_s, omitted));
     return alerts.size() == 1 && parts.size() == 1 ? QString() : parts.join(", "_L1);
 }
 
-QString mailImage(const OutgoingMessage &message)
+QString mailImage(const OutgoingNotification &message)
 {
-    return message.picture.empty() ? QString()
-                                   : u"<p style=\"margin:0 0 12px\"><img src=\"cid:panel.png\" alt=\"The panel of the rule\" "
-                                     "width=\"560\" style=\"width:100%;height:auto\"></p>\n"_s;
+    return message.image.empty() ? QString()
+                                 : u"<p style=\"margin:0 0 12px\"><img src=\"cid:panel.png\" alt=\"The panel of the rule\" "
+                                   "width=\"560\" style=\"width:100%;height:auto\"></p>\n"_s;
 }
 
-QString mailAlertCards(const OutgoingMessage &message, const std::vector<MailedAlert> &alerts)
+QString mailAlertCards(const OutgoingNotification &message, const std::vector<MailAlert> &alerts)
 {
     QString html = mailParagraph(fromUtf8(message.notes()), u"padding:12px;border-radius:8px;background:#FFF3D6"_s) +
                    mailParagraph(mailCounts(message, alerts), u"font-size:18px;font-weight:600"_s);
     QString image = mailImage(message), others;
     const std::vector<JsonValue> sent = message.payload()["alerts"].elements();
     for (std::size_t i = 0; i < alerts.size(); ++i) {
-        if (i < mostAlertCards) // the image is that of the first alert that has one
+        if (i < maxAlertCards) // the image belongs to the first alert that has one
             html += mailAlertCard(alerts[i], sent[i]["imageURL"].isString() ? std::exchange(image, {}) : QString());
         else
             others += u"<li>"_s + mailEscaped(mailAlertLine(alerts[i])) + u"</li>\n"_s;
@@ -134,12 +134,12 @@ QString mailAlertCards(const OutgoingMessage &message, const std::vector<MailedA
     return html + image;
 }
 
-bool hasOwnMailMessage(const OutgoingMessage &message)
+bool hasOwnMailMessage(const OutgoingNotification &message)
 {
     return message.settings.text("message") != defaultMessageTemplate;
 }
 
-QString mailTextLines(const MailedAlert::Pairs &pairs, const QString &heading = {})
+QString mailTextLines(const MailAlert::Pairs &pairs, const QString &heading = {})
 {
     QString text = heading.isEmpty() ? QString() : heading + u'\n';
     for (const auto &[name, value] : pairs)
@@ -154,20 +154,20 @@ QString mailTextParagraph(const QString &text)
 
 } // namespace
 
-QString alertMailHtml(const OutgoingMessage &message)
+QString alertMailHtml(const OutgoingNotification &message)
 {
     if (QString own = fromUtf8(message.rendered("html")); !own.isEmpty()) {
         const qsizetype body = own.indexOf("<body"_L1, 0, Qt::CaseInsensitive);
         return own.insert(body < 0 ? 0 : own.indexOf(u'>', body) + 1, mailParagraph(fromUtf8(message.notes())));
     }
-    const std::vector<MailedAlert> alerts = mailedAlerts(message);
+    const std::vector<MailAlert> alerts = toMailAlerts(message);
     const QString actions = alerts.size() == 1 ? mailButtons(alerts.front().actions) + mailLinks(alerts.front().links) : QString();
     const QString content = hasOwnMailMessage(message)
                                 ? mailCard(message.isFiring(), mailParagraph(fromUtf8(message.text())) + actions + mailImage(message))
                                 : mailAlertCards(message, alerts);
-    MailedAlert::Pairs footer;
-    if (const QString url = activeAlertsUrl(message); isWebAddress(url.toStdString()))
-        footer.emplace_back(u"All active alerts"_s, url);
+    MailAlert::Pairs footer;
+    if (const QString url = activeAlertsUrl(message); isHttpUrl(url.toStdString()))
+        footer.emplace_back(userText("integrations.allActiveAlerts", u"All active alerts"_s), url);
     return u"<!doctype html>\n<html lang=\"en\">\n<head><meta charset=\"utf-8\">"
            "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>"_s +
            fromUtf8(message.title()).toHtmlEscaped() +
@@ -177,13 +177,13 @@ QString alertMailHtml(const OutgoingMessage &message)
            content + mailLinks(footer) + u"</div>\n</body>\n</html>\n"_s;
 }
 
-QString alertMailText(const OutgoingMessage &message)
+QString alertMailText(const OutgoingNotification &message)
 {
     if (hasOwnMailMessage(message) || !message.rendered(redefinedMessageMark).empty())
         return fromUtf8(message.text()) + u'\n';
-    const std::vector<MailedAlert> alerts = mailedAlerts(message);
+    const std::vector<MailAlert> alerts = toMailAlerts(message);
     QStringList sections;
-    for (const MailedAlert &alert : alerts) {
+    for (const MailAlert &alert : alerts) {
         sections.append(mailStateLine(alert) + u'\n' + (alert.summary.isEmpty() ? u"\n"_s : mailTextParagraph(alert.summary)) +
                         mailTextParagraph(alert.description) + mailTextLines(alert.facts) + mailTextLines(alert.labels, u"Labels"_s) +
                         mailTextLines(alert.annotations, u"Annotations"_s) + mailTextLines(alert.actions) + mailTextLines(alert.links));

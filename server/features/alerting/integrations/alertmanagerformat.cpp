@@ -38,7 +38,7 @@ std::string matchersInGroupKey(std::vector<LabelMatcher> matchers, const QString
     return '{' + text + '}';
 }
 
-/// Adds the routes below @p from down to that of @p uid. False if there is no such route.
+/// Appends the routes below @p from down to the one with @p uid. Returns false if there is no such route.
 bool addRoutesDownTo(std::vector<const NotificationRoute *> &path, const NotificationRoute &from, const std::string &uid)
 {
     for (const NotificationRoute &child : from.routes) {
@@ -66,7 +66,7 @@ std::string routeInGroupKey(const NotificationRoute &root, const NotificationRou
     return key;
 }
 
-/// FNV-1a of the sorted names and values, as Prometheus has it.
+/// FNV-1a of the sorted names and values, as in Prometheus.
 std::string alertmanagerFingerprint(const Labels &labels)
 {
     constexpr quint64 prime = 1'099'511'628'211ULL;
@@ -118,7 +118,8 @@ bool isBeforeInAlertmanager(const Labels &left, const Labels &right)
     const auto [ours, theirs] = std::ranges::mismatch(left, right);
     if (ours == left.end())
         return false;
-    return ours->first == theirs->first ? ours->second < theirs->second : ours->first > theirs->first; // who lacks a label is first
+    // the set that lacks a label sorts first
+    return ours->first == theirs->first ? ours->second < theirs->second : ours->first > theirs->first;
 }
 
 std::string alertmanagerWebhookBody(const JsonValue &payload)

@@ -11,7 +11,7 @@ namespace mdash {
 
 namespace {
 
-/// Alertmanagers before 0.27 refuse an alert that has any other name.
+/// Alertmanager before 0.27 rejects an alert with any other kind of label name.
 Labels withClassicNames(const Labels &labels)
 {
     Labels renamed;
@@ -27,13 +27,13 @@ Labels withClassicNames(const Labels &labels)
 
 } // namespace
 
-void writeHandedAlert(JsonWriter &json, const HandedAlert &alert, qint64 now)
+void writePostableAlert(JsonWriter &json, const PostableAlert &alert, qint64 now)
 {
-    constexpr qint64 livesFor = 240'000;
+    constexpr qint64 lifetime = 240'000;
     json.beginObject().rawMember("labels", writeLabels(withClassicNames(alert.labels)));
     json.rawMember("annotations", writeLabels(withClassicNames(alert.annotations))).member("startsAt", alert.startsAt);
-    json.member("endsAt", std::max(alert.startsAt, alert.endsAt.empty() ? formatTimestamp(now + livesFor) : alert.endsAt));
-    if (isWebAddress(alert.generatorUrl))
+    json.member("endsAt", std::max(alert.startsAt, alert.endsAt.empty() ? formatTimestamp(now + lifetime) : alert.endsAt));
+    if (isHttpUrl(alert.generatorUrl))
         json.member("generatorURL", alert.generatorUrl);
     json.endObject();
 }
@@ -52,25 +52,25 @@ ServiceRequests alertmanagerPosts(const IntegrationSettings &settings)
     return requests;
 }
 
-ServiceRequests alertmanagerRequests(const OutgoingMessage &message)
+ServiceRequests alertmanagerRequests(const OutgoingNotification &message)
 {
     const std::string notes = message.notes();
     std::string body;
     JsonWriter json(body);
     json.beginArray();
     for (const JsonValue &each : message.payload()["alerts"].elements()) {
-        HandedAlert alert{readLabels(each["labels"].json()), readLabels(each["annotations"].json()), std::string(each["startsAt"].string()),
-                          std::string(each["status"].string() == "firing" ? "" : each["endsAt"].string()),
-                          std::string(each["generatorURL"].string())};
+        PostableAlert alert{
+            readLabels(each["labels"].json()), readLabels(each["annotations"].json()), std::string(each["startsAt"].string()),
+            std::string(each["status"].string() == "firing" ? "" : each["endsAt"].string()), std::string(each["generatorURL"].string())};
         if (!notes.empty())
             alert.annotations.emplace("notes", notes);
-        writeHandedAlert(json, alert, message.claim.claimedAt);
+        writePostableAlert(json, alert, epochMillisOf(message.claim.claimedAt));
     }
     json.endArray();
     ServiceRequests requests = alertmanagerPosts(message.settings);
     for (EgressRequest &request : requests)
         request.body = body;
-    if (!requests.empty()) // each try is judged by the next member: one that has it is enough
+    if (!requests.empty()) // each attempt's result comes from the next cluster member; one success is enough
         std::ranges::rotate(requests, requests.begin() + std::max(message.claim.fence - 1, 0) % std::ssize(requests));
     return requests;
 }

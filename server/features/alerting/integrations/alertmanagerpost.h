@@ -1,20 +1,20 @@
 #pragma once
 
-#include "features/alerting/integrations/outgoingmessage.h"
+#include "features/alerting/integrations/outgoingnotification.h"
 
 namespace mdash {
 
-/// An alert as an Alertmanager is given it. Times are RFC 3339.
-struct HandedAlert
+/// An alert as it is posted to an Alertmanager. Times are RFC 3339.
+struct PostableAlert
 {
     Labels labels, annotations;
-    std::string startsAt, endsAt; // it has no end while it fires
+    std::string startsAt, endsAt; // no end while the alert fires
     std::string generatorUrl;
 };
 
-/// One that fires gets an end four minutes after @p now: the Alertmanager resolves it then, unless it has heard of it again.
-void writeHandedAlert(JsonWriter &json, const HandedAlert &alert, qint64 now);
-/// Without a body: one for each address of an integration of the type prometheus-alertmanager.
+/// A firing alert gets an end time four minutes after @p now. The Alertmanager resolves it then, unless it is resent.
+void writePostableAlert(JsonWriter &json, const PostableAlert &alert, qint64 now);
+/// One request without a body for each URL of a prometheus-alertmanager integration.
 [[nodiscard]] ServiceRequests alertmanagerPosts(const IntegrationSettings &settings);
 
 } // namespace mdash

@@ -2,6 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "api/jsonmembers.h"
+#include "base/try.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
 
@@ -32,25 +33,21 @@ Result<std::vector<AlertmanagerSource>> ForwardingRoutes::sourcesOf(OrgId orgId)
 
 Result<Response> ForwardingRoutes::status(const Request &, const Principal &caller)
 {
-    const auto sources = sourcesOf(caller.orgId);
-    const auto choice = sources ? m_store.choice(caller.orgId) : tl::unexpected(sources.error());
-    if (!choice)
-        return tl::unexpected(choice.error());
+    const auto sources = TRY(sourcesOf(caller.orgId));
+    const auto choice = TRY(m_store.choice(caller.orgId));
     return Response::json(jsonBody([&](JsonWriter &json) {
-        json.beginObject().member("alertmanagersChoice", sources->empty() ? choice->value_or(u"internal"_s) : sources->front().choice);
-        json.member("numExternalAlertmanagers", sources->size()).endObject();
+        json.beginObject().member("alertmanagersChoice", sources.empty() ? choice.value_or(u"internal"_s) : sources.front().choice);
+        json.member("numExternalAlertmanagers", sources.size()).endObject();
     }));
 }
 
 Result<Response> ForwardingRoutes::alertmanagers(const Request &, const Principal &caller)
 {
-    auto sources = sourcesOf(caller.orgId);
-    if (!sources)
-        return tl::unexpected(sources.error());
-    std::erase_if(*sources, std::not_fn(&AlertmanagerSource::getsAlerts));
+    auto sources = TRY(sourcesOf(caller.orgId));
+    std::erase_if(sources, std::not_fn(&AlertmanagerSource::receivesAlerts));
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginObject().member("status", "success").key("data").beginObject();
-        writeArray(json, "activeAlertManagers", *sources, [](JsonWriter &writer, const AlertmanagerSource &source) {
+        writeArray(json, "activeAlertManagers", sources, [](JsonWriter &writer, const AlertmanagerSource &source) {
             const QUrl url(fromUtf8(std::string(trimmed(source.url, "/")) + '/' + source.path));
             writer.beginObject().member("url", withoutUrlCredentials(url.toString(QUrl::RemoveUserInfo).toStdString())).endObject();
         });
@@ -60,28 +57,26 @@ Result<Response> ForwardingRoutes::alertmanagers(const Request &, const Principa
 
 Result<Response> ForwardingRoutes::getChoice(const Request &, const Principal &caller)
 {
-    return m_store.choice(caller.orgId).and_then([](const std::optional<QString> &choice) -> Result<Response> {
-        if (!choice)
-            return fail(ErrorCode::NotFound, u"no admin configuration available"_s);
-        return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("alertmanagersChoice", *choice).endObject(); }));
-    });
+    const std::optional<QString> choice = TRY(m_store.choice(caller.orgId));
+    if (!choice)
+        return fail(ErrorCode::NotFound, userText("integrations.noAdminConfiguration", u"no admin configuration available"_s));
+    return Response::json(jsonBody([&](JsonWriter &json) { json.beginObject().member("alertmanagersChoice", *choice).endObject(); }));
 }
 
 Result<Response> ForwardingRoutes::setChoice(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    const auto sources = document ? sourcesOf(caller.orgId) : tl::unexpected(document.error());
-    if (!sources)
-        return tl::unexpected(sources.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    const auto sources = TRY(sourcesOf(caller.orgId));
+    BodyReader body(document.root());
     const QString choice = body.text("alertmanagersChoice");
-    const QString needed = u"a data source of the type alertmanager with handleGrafanaManagedAlerts"_s;
+    const UserText needed =
+        userText("expected.alertmanagerSource", u"a data source of type alertmanager with handleGrafanaManagedAlerts"_s);
     if (choice != "all"_L1 && choice != "internal"_L1 && choice != "external"_L1)
-        body.refuse("alertmanagersChoice", u"all, internal or external"_s);
+        body.refuse("alertmanagersChoice", userText("expected.alertmanagerChoice", u"all, internal or external"_s));
     if (!body.elements("alertmanagers").empty())
-        body.note("alertmanagers", u"expected none here: make each "_s + needed);
-    if (choice == "external"_L1 && sources->empty())
-        body.note("alertmanagersChoice", u"\"external\" needs "_s + needed);
+        body.note("alertmanagers", userText("integrations.alertmanagersUnsupported", u"not supported: add each one as %1"_s, needed));
+    if (choice == "external"_L1 && sources.empty())
+        body.note("alertmanagersChoice", userText("integrations.externalNeedsSource", u"\"external\" needs %1"_s, needed));
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, body.problem());
     return m_store.setChoice(caller.orgId, choice).map([] { return Response::json(R"({"message":"admin configuration updated"})", 201); });

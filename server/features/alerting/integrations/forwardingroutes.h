@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// `/api/v1/ngalert`: whether contact points, Alertmanagers that are data sources, or both get the alerts. One per worker.
+/// `/api/v1/ngalert`: whether alerts go to contact points, to Alertmanager data sources, or to both. One per worker.
 class ForwardingRoutes
 {
 public:

@@ -2,6 +2,7 @@
 
 #include "api/bodyreader.h"
 #include "base/json.h"
+#include "base/try.h"
 #include "features/alerting/outbox/flush.h"
 #include "features/alerting/states/alertstatesstore.h"
 #include "platform/storage/dialect.h"
@@ -18,10 +19,9 @@ Result<std::optional<QString>> ForwardingStore::choice(OrgId orgId)
 
 Result<void> ForwardingStore::setChoice(OrgId orgId, const std::optional<QString> &choice)
 {
-    const auto done =
-        choice ? m_database.execute(m_database.dialect().upsert(u"alert_forwarding"_s, {u"org_id"_s}, {u"choice"_s}), {orgId, *choice})
-               : m_database.execute(u"DELETE FROM alert_forwarding WHERE org_id = ?"_s, {orgId});
-    return done.map([](qint64) {});
+    TRY(choice ? m_database.execute(m_database.dialect().upsert(u"alert_forwarding"_s, {u"org_id"_s}, {u"choice"_s}), {orgId, *choice})
+               : m_database.execute(u"DELETE FROM alert_forwarding WHERE org_id = ?"_s, {orgId}));
+    return {};
 }
 
 Result<std::vector<AlertmanagerSource>> ForwardingStore::sources()
@@ -37,11 +37,11 @@ Result<std::vector<AlertmanagerSource>> ForwardingStore::sources()
         found.push_back({row.id<OrgId>(0), row.utf8(1), url, hasPrefix ? "alertmanager/api/v2/alerts" : "api/v2/alerts",
                          row.isNull(4) ? u"all"_s : row.text(4)});
     };
-    return m_database
-        .forEach(u"SELECT d.org_id, d.uid, d.url, d.json_data, f.choice FROM data_source d"
-                 " LEFT JOIN alert_forwarding f ON f.org_id = d.org_id WHERE d.type = 'alertmanager' AND d.url <> '' ORDER BY d.id"_s,
-                 {}, add)
-        .map([&] { return std::move(found); });
+    TRY(m_database.forEach(
+        u"SELECT d.org_id, d.uid, d.url, d.json_data, f.choice FROM data_source d"
+        " LEFT JOIN alert_forwarding f ON f.org_id = d.org_id WHERE d.type = 'alertmanager' AND d.url <> '' ORDER BY d.id"_s,
+        {}, add));
+    return found;
 }
 
 Result<std::vector<OrgId>> ForwardingStore::organisationsWithIntegration()
@@ -62,27 +62,27 @@ Result<std::set<quint64>> ForwardingStore::held(OrgId orgId, const QString &inte
 {
     std::set<quint64> all;
     const auto add = [&](const Row &row) {
-        ToldIntegration told{.told = ToldSet::fromBytes(row.bytes(0))};
+        NotificationLogEntry logEntry{.notified = NotifiedSet::fromBytes(row.bytes(0))};
         if (!row.isNull(1))
-            told.last = LastMessage{.state = messageStateOf(row.text(1)), .tells = ToldSet::fromBytes(row.bytes(2))};
-        const ToldSet ofGroup = told.held();
-        for (const auto &[instance, isSure] : ofGroup.entries())
+            logEntry.last =
+                LastNotification{.state = notificationStateOf(row.text(1)), .notifiedSet = NotifiedSet::fromBytes(row.bytes(2))};
+        const NotifiedSet ofGroup = logEntry.activeAlerts();
+        for (const auto &[instance, isConfirmed] : ofGroup.entries())
             all.insert(instance);
     };
-    return m_database
-        .forEach(u"SELECT t.told, o.state, o.tells FROM alert_told t JOIN alert_group g ON g.group_id = t.group_id"
-                 " LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey WHERE g.org_id = ? AND t.integration_uid = ?"_s,
-                 {orgId, integrationUid}, add)
-        .map([&] { return std::move(all); });
+    TRY(m_database.forEach(u"SELECT t.told, o.state, o.tells FROM alert_told t JOIN alert_group g ON g.group_id = t.group_id"
+                           " LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey WHERE g.org_id = ? AND t.integration_uid = ?"_s,
+                           {orgId, integrationUid}, add));
+    return all;
 }
 
-Result<void> ForwardingStore::withhold(const ClaimedMessage &message)
+Result<void> ForwardingStore::markShadowed(const ClaimedNotification &message)
 {
-    return m_database
-        .execute(u"UPDATE alert_outbox SET state = 'withheld', finished_at = DBNOW, last_error = ?"
-                 " WHERE nkey = ? AND fence = ? AND state = 'claimed'"_s,
-                 {u"alerts go to external Alertmanagers only"_s, SqlValue::text(message.nkey), message.fence})
-        .map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE alert_outbox SET state = 'withheld', finished_at = DBNOW, last_error = ?"
+                           " WHERE nkey = ? AND fence = ? AND state = 'claimed'"_s,
+                           {userText("integrations.externalOnly", u"alerts go to external Alertmanagers only"_s),
+                            SqlValue::text(message.idempotencyKey), message.fence}));
+    return {};
 }
 
 } // namespace mdash

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/alerting/outbox/claimedmessage.h"
+#include "features/alerting/outbox/claimednotification.h"
 #include "features/alerting/states/alertinstance.h"
 #include "platform/storage/database.h"
 
@@ -13,34 +13,34 @@ struct AlertmanagerSource
 {
     OrgId orgId;
     std::string uid, url;
-    std::string path; // below its URL, where alerts are posted
-    QString choice; // of its organisation: "all", "internal" or "external"
+    std::string path; // where alerts are posted, relative to its URL
+    QString choice; // the organisation's setting: "all", "internal" or "external"
 
-    [[nodiscard]] bool getsAlerts() const { return choice != u"internal"; }
-    /// Contact points are told nothing.
-    [[nodiscard]] bool getsThemAlone() const { return choice == u"external"; }
+    [[nodiscard]] bool receivesAlerts() const { return choice != u"internal"; }
+    /// If true, contact points are not notified.
+    [[nodiscard]] bool receivesAlertsExclusively() const { return choice == u"external"; }
 };
 
-/// Which Alertmanagers of other people get alerts, and which alerts.
+/// Reads which external Alertmanagers receive alerts, and the alerts to send.
 class ForwardingStore
 {
 public:
     explicit ForwardingStore(Database &database) : m_database(database) {}
 
-    /// Nullopt if nobody has chosen.
+    /// Nullopt if it has never been set.
     [[nodiscard]] Result<std::optional<QString>> choice(OrgId orgId);
     Result<void> setChoice(OrgId orgId, const std::optional<QString> &choice);
-    /// Of all organisations.
+    /// For all organisations.
     [[nodiscard]] Result<std::vector<AlertmanagerSource>> sources();
-    /// At least those that have an Alertmanager in a contact point.
+    /// Includes at least every organisation that has an Alertmanager integration.
     [[nodiscard]] Result<std::vector<OrgId>> organisationsWithIntegration();
 
-    /// Those that fire or have resolved, and came into their state after @p since.
+    /// Firing or resolved instances that entered their state after @p since.
     [[nodiscard]] Result<std::vector<AlertInstance>> instances(OrgId orgId, qint64 since);
-    /// What an integration was told to be firing, by toldHashOf().
+    /// The instances that were notified to an integration as firing, by instanceHashOf().
     [[nodiscard]] Result<std::set<quint64>> held(OrgId orgId, const QString &integrationUid);
-    /// Ends a claimed message unsent, since its organisation leaves telling to others.
-    Result<void> withhold(const ClaimedMessage &message);
+    /// Finishes a claimed notification without sending it, because its organisation uses only external Alertmanagers.
+    Result<void> markShadowed(const ClaimedNotification &message);
 
 private:
     Database &m_database;

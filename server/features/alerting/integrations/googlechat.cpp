@@ -4,10 +4,10 @@
 
 namespace mdash {
 
-ServiceRequests googleChatRequests(const OutgoingMessage &message)
+ServiceRequests googleChatRequests(const OutgoingNotification &message)
 {
-    constexpr std::size_t bytesOfTitle = 1'000, bytesOfText = 26'000; // of 32,000 for all
-    const std::string title = cutToBytes(message.title(), bytesOfTitle);
+    constexpr std::size_t bytesOfTitle = 1'000, bytesOfText = 26'000; // the total limit is 32,000 bytes
+    const std::string title = truncateToBytes(message.title(), bytesOfTitle);
     std::string body;
     JsonWriter json(body);
     json.beginObject().member("fallbackText", title).key("cardsV2").beginArray().beginObject().member("cardId", "alerts");
@@ -16,9 +16,14 @@ ServiceRequests googleChatRequests(const OutgoingMessage &message)
     json.member("header",
                 "<font color=\"" + std::string(message.colour()) + "\">" + (message.isFiring() ? "Firing" : "Resolved") + "</font>");
     json.key("widgets").beginArray();
-    json.beginObject().key("textParagraph").beginObject().member("text", cutToBytes(message.text(), bytesOfText)).endObject().endObject();
+    json.beginObject()
+        .key("textParagraph")
+        .beginObject()
+        .member("text", truncateToBytes(message.text(), bytesOfText))
+        .endObject()
+        .endObject();
 
-    if (const std::string url = message.imageUrl(); url.starts_with("https://")) // it takes no others
+    if (const std::string url = message.imageUrl(); url.starts_with("https://")) // Google Chat accepts only https URLs
         json.beginObject().key("image").beginObject().member("imageUrl", url).endObject().endObject();
     if (!message.settings.isOn("hide_open_button")) {
         json.beginObject().key("buttonList").beginObject().key("buttons").beginArray().beginObject().member("text", "Show alerts");

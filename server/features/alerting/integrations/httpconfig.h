@@ -5,12 +5,12 @@
 
 namespace mdash {
 
-// Settings of an integration that say how a request travels. The names of those that are read begin with @p prefix.
+// Transport settings of an integration. Reads the settings whose names start with @p prefix.
 
 void setTlsConfig(EgressRequest &request, const IntegrationSettings &settings, const std::string &prefix);
-/// Leaves the request as it is unless the settings have a `proxy_url`.
+/// Leaves the request unchanged unless the settings have a `proxy_url`.
 void setProxyConfig(EgressRequest &request, const IntegrationSettings &settings, const std::string &prefix);
-/// The integration's proxy, and which redirects it follows.
+/// Applies the integration's proxy and redirect settings.
 void setHttpConfig(EgressRequest &request, const IntegrationSettings &settings);
 
 } // namespace mdash

@@ -7,10 +7,10 @@ using namespace Qt::StringLiterals;
 
 namespace mdash {
 
-IntegrationsNode::IntegrationsNode(NodeBase &node, Needs needs)
+IntegrationsNode::IntegrationsNode(NodeBase &node, Dependencies deps)
     : m_node(node), m_isEnabled(node.settings->boolean(u"unified_alerting"_s, u"enabled"_s)),
       m_egress({.ownPorts = {static_cast<int>(node.settings->integer(u"server"_s, u"http_port"_s))}, .timeout = std::chrono::seconds(15)}),
-      m_forwarder(node, m_egress, needs.get<QueriesNode>().egress())
+      m_forwarder(node, m_egress, deps.get<QueriesNode>().egress())
 {
     AlertTemplate::setRootUrl(node.rootUrl.toString(QUrl::FullyEncoded).toStdString());
 }
@@ -36,19 +36,20 @@ bool IntegrationsNode::Workers::run(std::function<void(Worker &)> job)
 void IntegrationsNode::tick()
 {
     if (m_isEnabled && m_node.health.state() == NodeState::Ready && m_forwarder.isDue())
-        m_workers->run([this](Worker &worker) { m_forwarder.run(worker.means); });
+        m_workers->run([this](Worker &worker) { m_forwarder.run(worker.deps); });
 }
 
 ReceiverTests::WithDatabase IntegrationsNode::withDatabase() const
 {
     return [workers = m_workers](const std::function<void(Database &)> &job) {
-        return workers->run([job](Worker &worker) { job(worker.means.database); });
+        return workers->run([job](Worker &worker) { job(worker.deps.database); });
     };
 }
 
-IntegrationsWorker::IntegrationsWorker(WorkerBase &worker, Needs needs)
-    : configs(worker.database, needs.get<SecretsWorker>().box), means{worker.database, configs, needs.get<DataSourcesWorker>().service},
-      tests(configs, worker.node, needs.get<IntegrationsNode>().egress(), needs.get<IntegrationsNode>().withDatabase()),
+IntegrationsWorker::IntegrationsWorker(WorkerBase &worker, Dependencies dependencies)
+    : configs(worker.database, dependencies.get<SecretsWorker>().box),
+      deps{worker.database, configs, dependencies.get<DataSourcesWorker>().service},
+      tests(configs, worker.node, dependencies.get<IntegrationsNode>().egress(), dependencies.get<IntegrationsNode>().withDatabase()),
       m_receivers(tests, worker.node), m_templates(configs, worker.node), m_forwarding(worker.database)
 {}
 

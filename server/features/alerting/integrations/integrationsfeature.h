@@ -4,30 +4,29 @@
 #include "features/alerting/integrations/forwardingroutes.h"
 #include "features/alerting/integrations/receivertestroutes.h"
 #include "features/alerting/integrations/templatetestroutes.h"
-#include "features/datasources/datasourcesfeature.h"
-#include "features/queries/queriesfeature.h"
+#include "features/datasources/datasources/datasourcesfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
 
 namespace mdash {
 
 class EventBus;
 struct IntegrationsWorker;
 
-/// What is sent past the outbox: tests of contact points, and alerts for Alertmanagers.
-class IntegrationsNode
+/// Sending that bypasses the outbox: contact point tests and alerts for external Alertmanagers.
+class IntegrationsNode final : public NodePartWithWorker<IntegrationsWorker>
 {
 public:
-    using Needs = Uses<QueriesNode>;
-    using Worker = IntegrationsWorker;
-    IntegrationsNode(NodeBase &node, Needs needs);
+    using Dependencies = Uses<QueriesNode>;
+    IntegrationsNode(NodeBase &node, Dependencies deps);
 
-    void follow(EventBus &bus);
-    void attach(PostTo<Worker> post);
-    void stop() { attach({}); }
-    void tick();
-    void forget() { m_forwarder.wake(); }
+    void follow(EventBus &bus) override;
+    void attach(PostTo<Worker> post) override;
+    void stop() override { attach({}); }
+    void tick() override;
+    void forget() override { m_forwarder.wake(); }
 
     [[nodiscard]] Egress &egress() { return m_egress; }
-    /// May outlive this object, as mails do.
+    /// The result may outlive this object, as e-mail deliveries can.
     [[nodiscard]] ReceiverTests::WithDatabase withDatabase() const;
 
 private:
@@ -46,14 +45,14 @@ private:
     AlertForwarder m_forwarder;
 };
 
-struct IntegrationsWorker
+struct IntegrationsWorker final : WorkerPart
 {
-    using Needs = Uses<IntegrationsNode, SecretsWorker, DataSourcesWorker>;
-    IntegrationsWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<IntegrationsNode, SecretsWorker, DataSourcesWorker>;
+    IntegrationsWorker(WorkerBase &worker, Dependencies dependencies);
+    void declare(Router &router) override;
 
     NotificationConfigStore configs;
-    ForwardingMeans means;
+    ForwardingDependencies deps;
     ReceiverTests tests;
 
 private:

@@ -1,23 +1,23 @@
 #pragma once
 
-#include "features/alerting/integrations/outgoingmessage.h"
+#include "features/alerting/integrations/outgoingnotification.h"
 
 namespace mdash {
 
-/// One alert in the words of an e-mail. All strings are plain text.
-struct MailedAlert
+/// One alert formatted for an e-mail. All strings are plain text.
+struct MailAlert
 {
     using Pairs = std::vector<std::pair<QString, QString>>;
 
     bool isFiring = false;
     QString name, summary, description;
     Pairs facts; // value and times
-    Pairs labels, annotations; // without those above
+    Pairs labels, annotations; // except those shown in the fields above
     Pairs actions, links; // caption and http(s) URL
 };
 
-[[nodiscard]] std::vector<MailedAlert> mailedAlerts(const OutgoingMessage &message);
-/// The page that lists the active alerts of the message's organisation.
-[[nodiscard]] QString activeAlertsUrl(const OutgoingMessage &message);
+[[nodiscard]] std::vector<MailAlert> toMailAlerts(const OutgoingNotification &message);
+/// The page that lists the active alerts of the notification's organisation.
+[[nodiscard]] QString activeAlertsUrl(const OutgoingNotification &message);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/alerting/integrations/messagedata.h"
+#include "features/alerting/integrations/notificationdata.h"
 
 #include "base/percentencoding.h"
 #include "features/alerting/integrations/alertmanagerformat.h"
@@ -15,7 +15,7 @@ std::string annotationOf(const AlertInstance &instance, const std::string &name)
     return found == instance.annotations.end() ? std::string() : found->second;
 }
 
-/// The parameters `var-…` of @p query, each after `&`.
+/// The `var-…` parameters of @p query, each preceded by `&`.
 std::string variablesInLink(const std::string &query)
 {
     std::string kept;
@@ -26,8 +26,9 @@ std::string variablesInLink(const std::string &query)
     return kept;
 }
 
-/// Places of instances, and whether they fire. Firing ones are first, so that a limit cuts the others, unless @p isAsInAlertmanager.
-std::vector<std::pair<std::size_t, bool>> alertsInOrder(const std::vector<AlertInstance> &instances, const MessageContent &content,
+/// Indexes of the instances, and whether each fires. Unless @p isAsInAlertmanager, firing ones come first, so that a limit drops resolved
+/// ones.
+std::vector<std::pair<std::size_t, bool>> alertsInOrder(const std::vector<AlertInstance> &instances, const NotificationContent &content,
                                                         bool isAsInAlertmanager)
 {
     std::vector<std::pair<std::size_t, bool>> order;
@@ -42,10 +43,10 @@ std::vector<std::pair<std::size_t, bool>> alertsInOrder(const std::vector<AlertI
     return order;
 }
 
-Labels commonOnes(std::span<const ToldAlert> alerts, Labels ToldAlert::*member)
+Labels commonPairs(std::span<const NotificationAlert> alerts, Labels NotificationAlert::*member)
 {
     Labels common = alerts.empty() ? Labels() : alerts.front().*member;
-    for (const ToldAlert &alert : alerts)
+    for (const NotificationAlert &alert : alerts)
         std::erase_if(common, [&](const auto &entry) {
             const auto found = (alert.*member).find(entry.first);
             return found == (alert.*member).end() || found->second != entry.second;
@@ -53,7 +54,7 @@ Labels commonOnes(std::span<const ToldAlert> alerts, Labels ToldAlert::*member)
     return common;
 }
 
-tmpl::Value recordOfAlert(const ToldAlert &alert, OrgId orgId)
+tmpl::Value recordOfAlert(const NotificationAlert &alert, OrgId orgId)
 {
     std::map<std::string, tmpl::Value> values;
     for (const auto &[refId, number] : readAlertValues(alert.instance.value))
@@ -62,7 +63,7 @@ tmpl::Value recordOfAlert(const ToldAlert &alert, OrgId orgId)
         {"Status", {std::string(alert.isFiring ? "firing" : "resolved")}},
         {"Labels", tmpl::mapOf(alert.labels)},
         {"Annotations", tmpl::mapOf(alert.annotations)},
-        {"StartsAt", {tmpl::Time{alert.instance.startsAt}}},
+        {"StartsAt", {tmpl::Time{epochMillisOf(alert.instance.startsAt)}}},
         {"EndsAt", {tmpl::Time{alert.isFiring ? tmpl::Time::unset : alert.endsAt()}}},
         {"GeneratorURL", {alert.generatorUrl}},
         {"Fingerprint", {alert.instance.labelsHash}},
@@ -80,7 +81,7 @@ tmpl::Value recordOfAlert(const ToldAlert &alert, OrgId orgId)
 
 } // namespace
 
-ToldAlert::ToldAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl)
+NotificationAlert::NotificationAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl)
     : instance(of), isFiring(fires), labels(withoutInternal(of.labels)), annotations(withoutInternal(of.annotations))
 {
     const std::string org = "?orgId=" + std::to_string(orgId.value);
@@ -89,7 +90,7 @@ ToldAlert::ToldAlert(const AlertInstance &of, bool fires, OrgId orgId, const std
     silenceUrl = rootUrl + "alerting/silence/new" + org + "&alertmanager=grafana";
     for (const auto &[name, value] : labels)
         silenceUrl += "&matcher=" + percentEncode(name + '=' + value);
-    if (const std::string uid = ruleUidValue(of.ruleUid); !uid.empty()) // so that the silence has the permissions of the rule
+    if (const std::string uid = ruleUidValue(of.ruleUid); !uid.empty()) // so that the rule's permissions apply to the silence
         silenceUrl += "&matcher=" + percentEncode(ruleUidLabel + '=' + uid);
     const std::string dashboard = annotationOf(of, "__dashboardUid__"), panel = annotationOf(of, "__panelId__");
     if (!dashboard.empty())
@@ -98,7 +99,8 @@ ToldAlert::ToldAlert(const AlertInstance &of, bool fires, OrgId orgId, const std
         panelUrl = dashboardUrl + "&viewPanel=" + percentEncode(panel);
 }
 
-MessageData::MessageData(const MessageSubject &about, const std::vector<AlertInstance> &instances, const MessageContent &content)
+NotificationData::NotificationData(const NotificationSubject &about, const std::vector<AlertInstance> &instances,
+                                   const NotificationContent &content)
     : subject(about), status(content.isResolved() ? "resolved" : "firing"), groupLabels(withoutInternal(about.groupLabels))
 {
     alerts.reserve(content.firing.size() + content.resolved.size());
@@ -106,15 +108,15 @@ MessageData::MessageData(const MessageSubject &about, const std::vector<AlertIns
     for (const auto &[i, isFiring] : alertsInOrder(instances, content, isAsInAlertmanager))
         alerts.emplace_back(instances[i], isFiring, about.orgId, about.rootUrl);
     if (about.imageUrlOf) {
-        for (ToldAlert &alert : alerts)
+        for (NotificationAlert &alert : alerts)
             alert.imageUrl = about.imageUrlOf(alert.instance);
     }
-    const std::size_t compared = isAsInAlertmanager && about.mostAlerts > 0 ? std::min(about.mostAlerts, alerts.size()) : alerts.size();
-    commonLabels = commonOnes(std::span(alerts).first(compared), &ToldAlert::labels);
-    commonAnnotations = commonOnes(std::span(alerts).first(compared), &ToldAlert::annotations);
+    const std::size_t compared = isAsInAlertmanager && about.maxAlerts > 0 ? std::min(about.maxAlerts, alerts.size()) : alerts.size();
+    commonLabels = commonPairs(std::span(alerts).first(compared), &NotificationAlert::labels);
+    commonAnnotations = commonPairs(std::span(alerts).first(compared), &NotificationAlert::annotations);
 }
 
-tmpl::Value MessageData::dot(std::size_t count, const Labels &variables) const
+tmpl::Value NotificationData::dot(std::size_t count, const Labels &variables) const
 {
     tmpl::Collection all{tmpl::Collection::Kind::Alerts};
     std::vector<tmpl::Value> firing, resolved, notes;

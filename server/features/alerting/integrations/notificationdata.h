@@ -1,18 +1,18 @@
 #pragma once
 
-#include "features/alerting/integrations/messagepayload.h"
+#include "features/alerting/integrations/notificationpayload.h"
 #include "features/alerting/templates/templatevalue.h"
 
 namespace mdash {
 
-/// One alert as receivers see it: without the labels and annotations that begin with `__`, and with its links.
-struct ToldAlert
+/// One alert as receivers see it: with its links, and without labels and annotations that start with `__`.
+struct NotificationAlert
 {
-    /// @p of outlives it. @p rootUrl ends in '/'.
-    ToldAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl);
+    /// @p of must outlive this object. @p rootUrl ends in '/'.
+    NotificationAlert(const AlertInstance &of, bool fires, OrgId orgId, const std::string &rootUrl);
 
     /// 0 while it fires.
-    [[nodiscard]] qint64 endsAt() const { return isFiring ? 0 : instance.resolvedAt.value_or(instance.since); }
+    [[nodiscard]] qint64 endsAt() const { return isFiring ? 0 : epochMillisOf(instance.resolvedAt.value_or(instance.since)); }
 
     const AlertInstance &instance;
     bool isFiring;
@@ -20,17 +20,17 @@ struct ToldAlert
     std::string generatorUrl, silenceUrl, dashboardUrl, panelUrl, imageUrl;
 };
 
-/// The alerts of a message, in the order in which they are sent, and what they share. What it is made of outlives it.
-struct MessageData
+/// The alerts of a notification in sending order, and their common data. The inputs must outlive this object.
+struct NotificationData
 {
-    MessageData(const MessageSubject &about, const std::vector<AlertInstance> &instances, const MessageContent &content);
+    NotificationData(const NotificationSubject &about, const std::vector<AlertInstance> &instances, const NotificationContent &content);
 
-    /// The dot of templates, with the first @p count alerts; @p variables are its `.Vars`.
+    /// The template data (dot) with the first @p count alerts. @p variables become its `.Vars`.
     [[nodiscard]] tmpl::Value dot(std::size_t count, const Labels &variables = {}) const;
 
-    const MessageSubject &subject;
+    const NotificationSubject &subject;
     std::string status; // "firing" or "resolved"
-    std::vector<ToldAlert> alerts;
+    std::vector<NotificationAlert> alerts;
     Labels groupLabels, commonLabels, commonAnnotations;
 };
 

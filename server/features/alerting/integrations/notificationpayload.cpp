@@ -1,8 +1,8 @@
-#include "features/alerting/integrations/messagepayload.h"
+#include "features/alerting/integrations/notificationpayload.h"
 
 #include "base/timestamp.h"
 #include "base/utf8.h"
-#include "features/alerting/integrations/messagetexts.h"
+#include "features/alerting/integrations/notificationtexts.h"
 #include "features/alerting/integrations/servicetext.h"
 #include "features/alerting/states/alertvalues.h"
 #include "platform/feature/buildinfo.h"
@@ -11,31 +11,31 @@ namespace mdash {
 
 namespace {
 
-constexpr std::size_t longestPayload = 1u << 20;
-constexpr std::size_t roomForCount = 64; // of it, for `truncatedAlerts` and brackets
+constexpr std::size_t maxPayloadLength = 1u << 20;
+constexpr std::size_t spaceForCount = 64; // reserved for `truncatedAlerts` and brackets
 
-constexpr std::size_t longestPayloadPart = 160u << 10; // one set of labels or annotations
+constexpr std::size_t maxPayloadPartLength = 160u << 10; // one set of labels or annotations
 
-/// Longer ones are cut, so that they leave room for alerts.
+/// Truncates overlong label sets to leave room for the alerts.
 std::string payloadLabels(Labels labels)
 {
-    if (std::string whole = writeLabels(labels); whole.size() <= longestPayloadPart)
+    if (std::string whole = writeLabels(labels); whole.size() <= maxPayloadPartLength)
         return whole;
     for (auto &[name, value] : labels)
-        value = cutToBytes(value, longestPayloadPart / labels.size());
+        value = truncateToBytes(value, maxPayloadPartLength / labels.size());
     return writeLabels(labels);
 }
 
-std::string alertJson(const ToldAlert &alert)
+std::string alertJson(const NotificationAlert &alert)
 {
     const AlertInstance &instance = alert.instance;
     std::string text;
     JsonWriter json(text);
     json.beginObject().member("status", alert.isFiring ? "firing" : "resolved");
     json.rawMember("labels", payloadLabels(alert.labels)).rawMember("annotations", payloadLabels(alert.annotations));
-    json.member("startsAt", formatTimestamp(instance.startsAt)).member("endsAt", formatTimestamp(alert.endsAt()));
+    json.member("startsAt", formatTimestamp(epochMillisOf(instance.startsAt))).member("endsAt", formatTimestamp(alert.endsAt()));
     json.member("generatorURL", alert.generatorUrl).member("fingerprint", instance.labelsHash);
-    json.member("silenceURL", alert.silenceUrl.size() > longestPayloadPart ? std::string() : alert.silenceUrl);
+    json.member("silenceURL", alert.silenceUrl.size() > maxPayloadPartLength ? std::string() : alert.silenceUrl);
     if (!instance.ruleUid.startsWith(u'('))
         json.member("ruleUID", instance.ruleUid).member("orgId", instance.orgId.value);
     if (!alert.imageUrl.empty())
@@ -43,11 +43,11 @@ std::string alertJson(const ToldAlert &alert)
     json.member("dashboardURL", alert.dashboardUrl).member("panelURL", alert.panelUrl).key("values").beginObject();
     for (const auto &[refId, number] : readAlertValues(instance.value))
         json.member(refId, number);
-    json.endObject().member("valueString", cutToBytes(instance.value, longestPayloadPart)).endObject();
+    json.endObject().member("valueString", truncateToBytes(instance.value, maxPayloadPartLength)).endObject();
     return text;
 }
 
-void writeMessageTexts(JsonWriter &json, const MessageTexts &texts)
+void writeNotificationTexts(JsonWriter &json, const NotificationTexts &texts)
 {
     json.member("title", texts.title).member("message", texts.message);
     if (!texts.others.empty())
@@ -62,26 +62,28 @@ void writeMessageTexts(JsonWriter &json, const MessageTexts &texts)
 
 } // namespace
 
-MessagePayload messagePayload(const MessageSubject &subject, const std::vector<AlertInstance> &instances, const MessageContent &content)
+NotificationPayload notificationPayload(const NotificationSubject &subject, const std::vector<AlertInstance> &instances,
+                                        const NotificationContent &content)
 {
-    const MessageData data(subject, instances, content);
-    const MessageTexts texts = messageTexts(data, IntegrationSettings(subject.integration ? *subject.integration : Integration()));
+    const NotificationData data(subject, instances, content);
+    const NotificationTexts texts =
+        notificationTexts(data, IntegrationSettings(subject.integration ? *subject.integration : Integration()));
 
     std::string text;
     JsonWriter json(text);
     json.beginObject().member("receiver", subject.receiver).member("status", data.status).member("orgId", subject.orgId.value);
     json.member("state", content.isResolved() ? "ok" : "alerting");
-    writeMessageTexts(json, texts);
+    writeNotificationTexts(json, texts);
     json.rawMember("groupLabels", payloadLabels(data.groupLabels)).rawMember("commonLabels", payloadLabels(data.commonLabels));
     json.rawMember("commonAnnotations", payloadLabels(data.commonAnnotations));
     if (!subject.incidentKey.empty())
         json.member("incidentKey", subject.incidentKey);
     json.member("externalURL", subject.rootUrl).member("appVersion", compatibilityVersion).member("version", "1");
-    json.member("groupKey", cutToBytes(subject.groupKey, longestPayloadPart)).key("alerts").beginArray();
+    json.member("groupKey", truncateToBytes(subject.groupKey, maxPayloadPartLength)).key("alerts").beginArray();
     std::size_t written = 0;
-    for (const ToldAlert &alert : data.alerts) {
+    for (const NotificationAlert &alert : data.alerts) {
         const std::string one = alertJson(alert);
-        if ((subject.mostAlerts > 0 && written == subject.mostAlerts) || text.size() + one.size() + roomForCount > longestPayload)
+        if ((subject.maxAlerts > 0 && written == subject.maxAlerts) || text.size() + one.size() + spaceForCount > maxPayloadLength)
             break;
         json.raw(one);
         ++written;

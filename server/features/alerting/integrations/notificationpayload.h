@@ -4,31 +4,32 @@
 
 namespace mdash {
 
-/// What a message says besides its instances.
-struct MessageSubject
+/// The data of a notification other than its instances.
+struct NotificationSubject
 {
     OrgId orgId;
     QString receiver; // name of the contact point
-    std::string groupKey; // equal for all messages of a group
+    std::string groupKey; // the same for all notifications of a group
     Labels groupLabels;
     std::string rootUrl; // of this installation, ends in '/'
-    std::size_t mostAlerts = 0; // that the receiver wants in one message; 0: all
+    std::size_t maxAlerts = 0; // per notification, as set for the integration; 0: all
     const NotificationConfig *config = nullptr; // for its templates
-    const Integration *integration = nullptr; // that is told
-    QStringList notes; // sentences that people read before all else: "In place of ops-mail: …"
-    std::function<std::string(const AlertInstance &)> imageUrlOf{}; // none: no pictures
-    std::string incidentKey{}; // for a service that has incidents; empty: the id of the group
+    const Integration *integration = nullptr; // the integration to notify
+    QStringList notes; // sentences shown before everything else, such as a fallback notice
+    std::function<std::string(const AlertInstance &)> imageUrlOf{}; // empty: no images
+    std::string incidentKey{}; // for a service that has incidents; empty: the group id
 };
 
-struct MessagePayload
+struct NotificationPayload
 {
     std::string json;
-    QString title; // as in it
+    QString title; // the same as in the JSON
 };
 
-/// The JSON object that webhook receivers know: `receiver`, `status`, `alerts`, what they have in common, `title` and `message` for people.
-/// At most 1 MiB: what does not fit is counted in `truncatedAlerts`. Labels and annotations that begin with `__` are ours and stay here.
-[[nodiscard]] MessagePayload messagePayload(const MessageSubject &subject, const std::vector<AlertInstance> &instances,
-                                            const MessageContent &content);
+/// The JSON object that webhook receivers expect: `receiver`, `status`, `alerts`, their common data, and a readable `title` and `message`.
+/// At most 1 MiB; alerts that do not fit are counted in `truncatedAlerts`. Labels and annotations that start with `__` are internal and are
+/// omitted.
+[[nodiscard]] NotificationPayload notificationPayload(const NotificationSubject &subject, const std::vector<AlertInstance> &instances,
+                                                      const NotificationContent &content);
 
 } // namespace mdash

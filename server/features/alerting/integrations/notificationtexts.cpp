@@ -1,4 +1,4 @@
-#include "features/alerting/integrations/messagetexts.h"
+#include "features/alerting/integrations/notificationtexts.h"
 
 #include "base/utf8.h"
 #include "features/alerting/integrations/servicetext.h"
@@ -14,9 +14,9 @@ namespace mdash {
 
 namespace {
 
-constexpr std::size_t longestLineText = 4u << 10, longestMessageText = 48u << 10, longestDocumentText = 384u << 10,
-                      roomForAllTexts = 512u << 10;
-constexpr qint64 budgetsOfMessage = 4; // so many of its templates may use up their steps
+constexpr std::size_t maxLineTextLength = 4u << 10, maxMessageTextLength = 48u << 10, maxDocumentTextLength = 384u << 10,
+                      spaceForAllTexts = 512u << 10;
+constexpr qint64 budgetsOfMessage = 4; // this many of a notification's templates may exhaust their steps
 constexpr std::string_view customPayload = "payload.template";
 
 tmpl::Escape escapeOfService(const IntegrationSettings &settings)
@@ -35,25 +35,25 @@ tmpl::Escape escapeOfService(const IntegrationSettings &settings)
 class SettingsRenderer
 {
 public:
-    SettingsRenderer(const MessageData &data, const IntegrationSettings &settings, TemplateLibrary &library)
+    SettingsRenderer(const NotificationData &data, const IntegrationSettings &settings, TemplateLibrary &library)
         : m_data(data), m_settings(settings), m_library(library), m_bounds(messageRunOptions(data, library.definitions())),
           m_steps(budgetsOfMessage * m_bounds.steps)
     {
         const SettingPairs variables = settings.pairs("payload.vars");
-        const std::size_t most = settings.isSet(customPayload) ? data.subject.mostAlerts : 0;
-        m_dot = data.dot(most > 0 ? std::min(most, data.alerts.size()) : data.alerts.size(), {variables.begin(), variables.end()});
+        const std::size_t limit = settings.isSet(customPayload) ? data.subject.maxAlerts : 0;
+        m_dot = data.dot(limit > 0 ? std::min(limit, data.alerts.size()) : data.alerts.size(), {variables.begin(), variables.end()});
     }
 
-    MessageTexts render()
+    NotificationTexts render()
     {
         const IntegrationType &type = m_settings.type();
         const tmpl::Escape escape = escapeOfService(m_settings);
-        MessageTexts texts;
-        texts.title = textOf({type.titleOption, defaultTitleTemplate, longestLineText});
+        NotificationTexts texts;
+        texts.title = textOf({type.titleOption, defaultTitleTemplate, maxLineTextLength});
         const bool escapesValues = type.type == "telegram" && escape == tmpl::escapedHtml && m_settings.isOnUnlessSet("escapeValues", true);
-        const std::string message = textOf({type.messageOption, defaultMessageTemplate, longestMessageText, escape, escapesValues});
+        const std::string message = textOf({type.messageOption, defaultMessageTemplate, maxMessageTextLength, escape, escapesValues});
         texts.others = otherTexts();
-        texts.notes = m_data.subject.notes + m_failures;
+        texts.notes = m_data.subject.notes + englishOf(m_failures);
         const std::string notes = texts.notes.isEmpty() ? std::string() : texts.notes.join(u'\n').toStdString() + "\n\n";
         texts.message = (escape ? escape(notes) : notes) + message;
         return texts;
@@ -63,9 +63,9 @@ private:
     struct Field
     {
         std::string_view name, standard;
-        std::size_t longest = 0;
-        tmpl::Escape escape = nullptr; // for what built-in templates write
-        bool escapesValues = false; // and for what a user's template inserts
+        std::size_t maxLength = 0;
+        tmpl::Escape escape = nullptr; // for the output of built-in templates
+        bool escapesValues = false; // also escape values that a user's template inserts
     };
 
     std::string otherTexts()
@@ -79,20 +79,20 @@ private:
             if (option.kind == TemplatePairs) {
                 json.key(option.name).beginArray();
                 for (const auto &[name, source] : m_settings.pairs(option.name)) {
-                    json.beginArray().value(option.name == "responders" ? textOf({option.name, {}, longestLineText}, name) : name);
-                    json.value(textOf({option.name, {}, longestMessageText}, source)).endArray();
+                    json.beginArray().value(option.name == "responders" ? textOf({option.name, {}, maxLineTextLength}, name) : name);
+                    json.value(textOf({option.name, {}, maxMessageTextLength}, source)).endArray();
                 }
                 json.endArray();
             } else if (option.isTemplate() && option.name != type.titleOption && option.name != type.messageOption) {
                 const std::string text =
-                    textOf({option.name, option.standard, option.kind == Template ? longestLineText : longestDocumentText,
+                    textOf({option.name, option.standard, option.kind == Template ? maxLineTextLength : maxDocumentTextLength,
                             option.name == "html" ? tmpl::escapedHtml : nullptr, option.name == "html"});
                 if (!text.empty())
                     json.member(option.name, text);
             }
         }
         if (m_settings.text("addresses").find("{{") != std::string::npos)
-            json.member("addresses", textOf({"addresses", {}, longestMessageText}));
+            json.member("addresses", textOf({"addresses", {}, maxMessageTextLength}));
         if (type.type == "email" && isMessageRedefined())
             json.member(redefinedMessageMark, "true");
         json.endObject();
@@ -116,15 +116,15 @@ private:
             return {};
         tmpl::RunOptions options = m_bounds;
         options.isHtmlDocument = field.name == "html";
-        options.longestOutput = std::min(field.longest, m_room);
+        options.maxOutputLength = std::min(field.maxLength, m_remaining);
         options.escape = field.escape;
         options.escapesValues = field.escapesValues;
         if (source.find("{{") != std::string::npos)
             options.steps = std::clamp<qint64>(m_steps, 0, options.steps);
         auto text = expand(field, source, options);
         if (!text)
-            noteFailure(field, text.error());
-        // Services refuse a message without text, or without what has a default.
+            recordFailure(field, text.error());
+        // Services reject a notification if its text, or another field that has a default, is empty.
         if (!text || (text->empty() && m_settings.type().type != "webhook")) {
             options.steps = m_bounds.steps;
             options.definitions = &tmpl::builtInDefinitions();
@@ -141,42 +141,44 @@ private:
         if (!text)
             return text;
         if (run.isCut() && field.name == customPayload)
-            return tl::unexpected(tmpl::Failure{"it writes more than " + std::to_string(options.longestOutput) + " bytes"});
-        m_room -= std::min(m_room, text->size());
+            return tl::unexpected(
+                tmpl::Failure{userText("templates.outputTooLarge", u"the output is larger than %1 bytes"_s, options.maxOutputLength)});
+        m_remaining -= std::min(m_remaining, text->size());
         return std::string(trimmed(*text)) + (run.isCut() ? "…" : "");
     }
 
-    void noteFailure(const Field &field, const tmpl::Failure &failure)
+    void recordFailure(const Field &field, const tmpl::Failure &failure)
     {
-        constexpr qsizetype mostNotes = 3;
+        constexpr qsizetype maxNotes = 3;
         const std::string cause = failure.isLimit || m_library.problem().empty() ? std::string() : "; " + m_library.problem();
-        if (m_failures.size() < mostNotes)
-            m_failures.append(u"The template of \"%1\" failed, so the built-in text is used (%2)."_s.arg(
-                fromUtf8(field.name.empty() ? field.standard : field.name), fromUtf8(failure.text() + cause)));
+        if (m_failures.size() < maxNotes)
+            m_failures.append(userText("integrations.templateFailed",
+                                       u"The template of \"%1\" failed, so the built-in text is used (%2)."_s,
+                                       field.name.empty() ? field.standard : field.name, failure.text() + fromUtf8(cause)));
     }
 
-    const MessageData &m_data;
+    const NotificationData &m_data;
     const IntegrationSettings &m_settings;
     TemplateLibrary &m_library;
     const tmpl::RunOptions m_bounds;
     tmpl::Value m_dot;
-    qint64 m_steps; // that are left, as m_room is of bytes
-    std::size_t m_room = roomForAllTexts;
-    QStringList m_failures;
+    qint64 m_steps; // remaining steps, as m_remaining counts bytes
+    std::size_t m_remaining = spaceForAllTexts;
+    UserTextList m_failures;
 };
 
 } // namespace
 
-tmpl::RunOptions messageRunOptions(const MessageData &data, const tmpl::Definitions &definitions)
+tmpl::RunOptions messageRunOptions(const NotificationData &data, const tmpl::Definitions &definitions)
 {
     return {.steps = std::min<qint64>(50'000 + 2'000 * std::ssize(data.alerts), 2'000'000),
-            .longestOutput = longestMessageText,
+            .maxOutputLength = maxMessageTextLength,
             .definitions = &definitions,
             .rootUrl = data.subject.rootUrl,
             .orgId = data.subject.orgId.value};
 }
 
-MessageTexts messageTexts(const MessageData &data, const IntegrationSettings &settings)
+NotificationTexts notificationTexts(const NotificationData &data, const IntegrationSettings &settings)
 {
     static const TemplateLibrary::Files none;
     const NotificationConfig *config = data.subject.config;

@@ -1,22 +1,25 @@
-#include "features/alerting/integrations/outgoingmessage.h"
+#include "features/alerting/integrations/outgoingnotification.h"
 
 #include "features/alerting/integrations/urltemplate.h"
 #include "platform/crypto/random.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
-OutgoingMessage::OutgoingMessage(ClaimedMessage message, const Integration &integration, const TemplateLibrary::Files &templates)
+OutgoingNotification::OutgoingNotification(ClaimedNotification message, const Integration &integration,
+                                           const TemplateLibrary::Files &templates)
     : claim(std::move(message)), settings(integration), m_payload(JsonDocument::parse(claim.payload))
 {
     for (const IntegrationOption &option : settings.type().options) {
-        if (option.kind != IntegrationOption::Kind::AddressTemplate)
+        if (option.kind != IntegrationOption::Kind::UrlTemplate)
             continue;
         const std::string source = settings.text(option.name);
         m_url = hasTemplate(source) ? expandedUrl(source, payload(), templates) : source;
     }
 }
 
-SettingPairs OutgoingMessage::renderedPairs(std::string_view setting) const
+SettingPairs OutgoingNotification::renderedPairs(std::string_view setting) const
 {
     SettingPairs pairs;
     for (const JsonValue &each : payload()["rendered"][setting].elements()) {
@@ -26,7 +29,7 @@ SettingPairs OutgoingMessage::renderedPairs(std::string_view setting) const
     return pairs;
 }
 
-std::string OutgoingMessage::notes() const
+std::string OutgoingNotification::notes() const
 {
     std::string line;
     for (const JsonValue &note : payload()["notes"].elements())
@@ -34,12 +37,12 @@ std::string OutgoingMessage::notes() const
     return line;
 }
 
-std::string OutgoingMessage::link() const
+std::string OutgoingNotification::link() const
 {
     return std::string(payload()["externalURL"].string()) + "alerting/list?orgId=" + std::to_string(claim.orgId.value);
 }
 
-std::string OutgoingMessage::imageUrl() const
+std::string OutgoingNotification::imageUrl() const
 {
     for (const JsonValue &alert : payload()["alerts"].elements()) {
         if (alert["imageURL"].isString())
@@ -48,14 +51,14 @@ std::string OutgoingMessage::imageUrl() const
     return {};
 }
 
-bool OutgoingMessage::wantsPicture() const
+bool OutgoingNotification::wantsImage() const
 {
     const std::string_view type = settings.type().type;
     return (type == "email" || type == "discord" || type == "telegram" || (type == "pushover" && settings.isOn("uploadImage"))) &&
            !imageUrl().empty();
 }
 
-EgressRequest picturePost(std::string url, const SettingPairs &fields, const std::string &fileField, const std::string &png)
+EgressRequest imagePost(std::string url, const SettingPairs &fields, const std::string &fileField, const std::string &png)
 {
     const std::string boundary = randomAlphanumeric(40), head = "--" + boundary + "\r\nContent-Disposition: form-data; name=\"";
     EgressRequest request = jsonPost(std::move(url), {});
@@ -73,8 +76,8 @@ EgressRequest jsonPost(std::string url, std::string body)
             .url = std::move(url),
             .headers = {{"Content-Type", "application/json"}},
             .body = std::move(body),
-            .server = "The receiver",
-            .maxBody = 256u << 10, // Slack repeats the message
+            .server = userText("integrations.theReceiver", u"The receiver"_s),
+            .maxBody = 256u << 10, // Slack echoes the message in its response
             .publicHeaders = {"Content-Type"}};
 }
 

@@ -1,10 +1,12 @@
 #include "features/alerting/integrations/receiptsstore.h"
 
+#include "base/try.h"
+
 using namespace Qt::StringLiterals;
 
 namespace mdash {
 
-Result<std::string> ReceiptsStore::find(const ClaimedMessage &message, bool mayEdit)
+Result<std::string> ReceiptsStore::find(const ClaimedNotification &message, bool mayEdit)
 {
     if (!mayEdit && message.fence <= 1)
         return {};
@@ -26,12 +28,11 @@ Result<std::string> ReceiptsStore::find(const ClaimedMessage &message, bool mayE
     });
 }
 
-Result<void> ReceiptsStore::write(const ClaimedMessage &message, const std::string &receipt)
+Result<void> ReceiptsStore::write(const ClaimedNotification &message, const std::string &receipt)
 {
-    return m_database
-        .execute(u"UPDATE alert_outbox SET receipt = ? WHERE nkey = ? AND fence = ?"_s,
-                 {SqlValue::text(receipt), SqlValue::text(message.nkey), message.fence})
-        .map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE alert_outbox SET receipt = ? WHERE nkey = ? AND fence = ?"_s,
+                           {SqlValue::text(receipt), SqlValue::text(message.idempotencyKey), message.fence}));
+    return {};
 }
 
 } // namespace mdash

@@ -1,20 +1,21 @@
 #pragma once
 
-#include "features/alerting/outbox/claimedmessage.h"
+#include "features/alerting/outbox/claimednotification.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// alert_outbox.receipt: what a try to send has left for the next try, or for the next message of its group.
+/// alert_outbox.receipt: state that a delivery attempt leaves for the next attempt, or for the next notification of its group.
 class ReceiptsStore
 {
 public:
     explicit ReceiptsStore(Database &database) : m_database(database) {}
 
-    /// The message's own. If it has none, @p mayEdit and is no reminder, that of the last message that arrived. Empty if there is none.
-    [[nodiscard]] Result<std::string> find(const ClaimedMessage &message, bool mayEdit);
-    /// Changes nothing if the claim is over.
-    Result<void> write(const ClaimedMessage &message, const std::string &receipt);
+    /// Returns the notification's own receipt. If it has none, is not a reminder and @p mayEdit is true, returns that of the last delivered
+    /// notification. Empty if there is none.
+    [[nodiscard]] Result<std::string> find(const ClaimedNotification &message, bool mayEdit);
+    /// Has no effect if the claim has been lost.
+    Result<void> write(const ClaimedNotification &message, const std::string &receipt);
 
 private:
     Database &m_database;

@@ -4,7 +4,9 @@
 #include "api/jsonmembers.h"
 #include "api/warnings.h"
 #include "base/timestamp.h"
-#include "features/alerting/integrations/messagedata.h"
+#include "base/try.h"
+#include "base/usertextjson.h"
+#include "features/alerting/integrations/notificationdata.h"
 #include "features/alerting/integrations/samplealert.h"
 #include "features/alerting/routing/integrationview.h"
 #include "platform/work/continuation.h"
@@ -19,18 +21,19 @@ constexpr std::string_view testedIntegrations = "grafana_managed_receiver_config
 
 std::vector<ReceiverTest> readReceiverTests(BodyReader &body)
 {
-    constexpr std::size_t mostTests = 50;
+    constexpr std::size_t maxTests = 50;
     std::vector<ReceiverTest> tests;
     for (const JsonValue &receiver : body.elements("receivers")) {
         for (const JsonValue &each : receiver.member(testedIntegrations).elements()) {
-            if (tests.size() > mostTests)
+            if (tests.size() > maxTests)
                 break;
             BodyReader integration(each);
             tests.push_back({BodyReader(receiver).text("name"), readIntegrationDraft(integration, true), integration.problem()});
         }
     }
-    if (tests.empty() || tests.size() > mostTests)
-        body.note("receivers", u"expected 1 to %1 integrations, got %2"_s.arg(mostTests).arg(tests.empty() ? "none"_L1 : "more"_L1));
+    if (tests.empty() || tests.size() > maxTests)
+        body.note("receivers", tests.empty() ? userText("integrations.noneGiven", u"expected 1 to %1 integrations, got none"_s, maxTests)
+                                             : userText("integrations.tooMany", u"expected 1 to %1 integrations, got more"_s, maxTests));
     return tests;
 }
 
@@ -45,7 +48,7 @@ int statusOfTests(const std::vector<ReceiverTest> &tests)
 
 void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std::vector<ReceiverTest> &tests, bool isServerAdmin)
 {
-    const ToldAlert shown(alert, true, alert.orgId, {});
+    const NotificationAlert shown(alert, true, alert.orgId, {});
     json.beginObject().key("alert").beginObject().rawMember("labels", writeLabels(shown.labels));
     json.rawMember("annotations", writeLabels(shown.annotations)).endObject().key("receivers").beginArray();
     for (auto test = tests.begin(); test != tests.end();) {
@@ -54,20 +57,23 @@ void writeReceiverTests(JsonWriter &json, const AlertInstance &alert, const std:
         for (; test != tests.end() && test->receiver == name; ++test) {
             json.beginObject().member("name", name).member("uid", test->draft.integration.uid);
             json.member("status", test->error().isEmpty() ? "ok" : "failed");
-            writeText(json, "error", test->error(isServerAdmin).toStdString());
-            writeWarnings(json, test->message ? integrationWarnings(test->draft.integration) : QStringList());
+            if (const UserText error = test->error(isServerAdmin); !error.isEmpty())
+                writeUserText(json, "error", error);
+            writeWarnings(json, test->message ? integrationWarnings(test->draft.integration) : UserTextList());
             if (test->message)
                 json.member("title", test->title).member("message", test->text);
             if (!test->templateProblems.isEmpty())
-                json.rawMember("templateProblems", jsonOf(test->templateProblems));
+                writeUserTexts(json, "templateProblems", test->templateProblems);
             json.endObject();
         }
         json.endArray().endObject();
     }
     json.endArray();
-    if (statusOfTests(tests) >= 400) // where clients look for the reason of any error
-        json.member("message", tests.at(0).error(isServerAdmin));
-    json.member("notified_at", formatTimestamp(alert.since)).endObject();
+    if (statusOfTests(tests) >= 400) { // clients expect the reason for any error here
+        const UserText error = tests.at(0).error(isServerAdmin);
+        writeTranslation(json.member("message", error.english()), "translation", error);
+    }
+    json.member("notified_at", formatTimestamp(epochMillisOf(alert.since))).endObject();
 }
 
 } // namespace
@@ -80,17 +86,13 @@ void ReceiverTestRoutes::declare(Router &router)
 
 Reply ReceiverTestRoutes::test(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return Result<Response>(tl::unexpected(document.error()));
-    BodyReader body(document->root()), sample(body.object("alert"), u"alert"_s);
+    const auto document = TRY(request.json());
+    BodyReader body(document.root()), sample(body.object("alert"), u"alert"_s);
     const AlertInstance alert = readSampleAlert(sample, caller.orgId, m_node);
     std::vector<ReceiverTest> tests = readReceiverTests(body);
-    const QString problem = body.problem().isEmpty() && body.value("alert").isObject() ? sample.problem() : body.problem();
-    auto running = problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests)) : fail(ErrorCode::InvalidInput, problem);
-    if (!running)
-        return Result<Response>(tl::unexpected(running.error()));
-    return whenFinished(*running, [alert, isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
+    const UserText problem = body.problem().isEmpty() && body.value("alert").isObject() ? sample.problem() : body.problem();
+    auto running = TRY(problem.isEmpty() ? m_tests.run(caller, alert, std::move(tests)) : fail(ErrorCode::InvalidInput, problem));
+    return whenFinished(running, [alert, isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
         return Response::json(jsonBody([&](JsonWriter &json) { writeReceiverTests(json, alert, done, isServerAdmin); }),
                               statusOfTests(done));
     });

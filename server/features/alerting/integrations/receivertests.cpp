@@ -1,6 +1,7 @@
 #include "features/alerting/integrations/receivertests.h"
 
 #include "base/asciitext.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/alertmail.h"
 #include "features/alerting/integrations/alertmailbody.h"
@@ -8,7 +9,7 @@
 #include "features/alerting/integrations/serviceclient.h"
 #include "features/alerting/integrations/serviceexchange.h"
 #include "features/alerting/routing/templatewarnings.h"
-#include "features/queries/answeredqueries.h"
+#include "features/datasources/queries/answeredqueries.h"
 #include "model/failurereason.h"
 #include "platform/crypto/random.h"
 #include "platform/work/continuation.h"
@@ -18,31 +19,33 @@
 
 Q_DECLARE_LOGGING_CATEGORY(lcNotify)
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 namespace {
 
-/// The tests of one request. Each is written by the thread that ends it; the last of these hands all over.
+/// The tests of one request. Each is written by the thread that finishes it, and the last thread returns all results.
 struct RunningTests : std::enable_shared_from_this<RunningTests>
 {
-    void endOne()
+    void finishOne()
     {
         if (--open > 0)
             return;
         if (!withDatabase([self = shared_from_this()](Database &database) { self->record(database); }))
-            answer();
+            handle();
     }
 
     void record(Database &database)
     {
         for (const ReceiverTest &test : tests) {
-            if (const auto noted = test.message ? recordTestMessage(database, owner, *test.message) : Result<void>(); !noted)
-                qCWarning(lcNotify).noquote() << "a test message is not in the ledger:" << noted.error().detail;
+            if (const auto recorded = test.message ? recordTestNotification(database, owner, *test.message) : Result<void>(); !recorded)
+                qCWarning(lcNotify).noquote() << "failed to record a test notification in the notification log:" << recorded.error().detail;
         }
-        answer();
+        handle();
     }
 
-    void answer()
+    void handle()
     {
         promise.addResult(std::move(tests));
         promise.finish();
@@ -51,14 +54,14 @@ struct RunningTests : std::enable_shared_from_this<RunningTests>
     std::vector<ReceiverTest> tests;
     QString owner;
     ReceiverTests::WithDatabase withDatabase;
-    std::atomic<int> open{1}; // one more while they are being started
+    std::atomic<int> open{1}; // plus one while the tests are being started
     QPromise<std::vector<ReceiverTest>> promise;
 };
 
-/// What the receiver is sent, for the person who tests.
+/// Adds the rendered texts for the user who runs the test.
 void describeRendered(ReceiverTest &test, const Integration &integration, const TemplateLibrary::Files &templates)
 {
-    const OutgoingMessage message(test.message->claim, integration, templates);
+    const OutgoingNotification message(test.message->claim, integration, templates);
     const std::string_view ownBody = message.rendered("payload.template");
     const QString text = integration.type == "email" ? alertMailText(message) : fromUtf8(ownBody.empty() ? message.text() : ownBody);
     test.title = message.settings.withoutSecrets(fromUtf8(message.title()));
@@ -68,25 +71,26 @@ void describeRendered(ReceiverTest &test, const Integration &integration, const 
     if (test.templateProblems.isEmpty())
         test.templateProblems = templateWarnings(test.draft.integration, TemplateLibrary::of(message.claim.orgId, templates));
     if (test.text.isEmpty() && test.templateProblems.isEmpty())
-        test.templateProblems.append(QStringLiteral("the message is empty: its template gives no text for the test alert"));
+        test.templateProblems.append(
+            userText("integrations.emptyTestMessage", u"the message is empty: its template produces no text for the test alert"_s));
 }
 
-TestMessage testMessageOf(MessageSubject subject, const AlertInstance &alert, const NotificationConfig &config,
-                          const Integration &integration)
+TestNotification testNotificationOf(NotificationSubject subject, const AlertInstance &alert, const NotificationConfig &config,
+                                    const Integration &integration)
 {
     constexpr std::size_t keyLength = 52;
     constexpr qsizetype groupBytes = 16;
     subject.config = &config;
     subject.integration = &integration;
-    MessageContent content;
+    NotificationContent content;
     (alert.isFiring() ? content.firing : content.resolved).push_back(0);
-    MessagePayload payload = messagePayload(subject, {alert}, content);
-    return {{.nkey = lowered(randomAlphanumeric(keyLength)),
+    NotificationPayload payload = notificationPayload(subject, {alert}, content);
+    return {{.idempotencyKey = lowered(randomAlphanumeric(keyLength)),
              .orgId = alert.orgId,
              .groupId = randomBytes(groupBytes).toHex().toStdString(),
              .integrationUid = integration.uid,
              .seq = 1,
-             .isSentOnce = true,
+             .isAtMostOnce = true,
              .payload = std::move(payload.json),
              .fence = 1,
              .decidedAt = alert.since,
@@ -98,7 +102,7 @@ TestMessage testMessageOf(MessageSubject subject, const AlertInstance &alert, co
 
 } // namespace
 
-QString ReceiverTest::error(bool isServerAdmin) const
+UserText ReceiverTest::error(bool isServerAdmin) const
 {
     return message && message->report.result != DeliveryResult::Delivered
                ? withFailureReason(message->report.detail, message->report.reason, isServerAdmin)
@@ -107,31 +111,26 @@ QString ReceiverTest::error(bool isServerAdmin) const
 
 Result<Integration> ReceiverTests::integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored)
 {
-    for (const auto &[name, secret] : draft.secrets) // as good as sealed: they are stored nowhere
+    for (const auto &[name, secret] : draft.secrets) // placeholders suffice, because test secrets are never stored
         draft.integration.secrets[name] = {};
-    const auto whole = completed(draft, stored.integration(draft.integration.uid).second,
-                                 {.isAdministrator = caller.role >= OrgRole::Admin, .mayMoveSecrets = false});
-    if (!whole)
-        return tl::unexpected(whole.error());
+    const auto whole = TRY(completed(draft, stored.integration(draft.integration.uid).second,
+                                     {.isAdministrator = caller.role >= OrgRole::Admin, .mayMoveSecrets = false}));
     Integration integration{
-        .uid = whole->uid, .type = whole->type, .settings = whole->settings, .secrets = draft.secrets, .origin = whole->origin};
-    for (const auto &[name, sealed] : whole->secrets) {
+        .uid = whole.uid, .type = whole.type, .settings = whole.settings, .secrets = draft.secrets, .origin = whole.origin};
+    for (const auto &[name, encrypted] : whole.secrets) {
         if (draft.secrets.contains(name))
             continue;
-        const auto secret = m_configs.open(caller.orgId, whole->uid, name, sealed);
-        if (!secret)
-            return tl::unexpected(secret.error());
-        integration.secrets[name] = *secret;
+        integration.secrets[name] = TRY(m_configs.open(caller.orgId, whole.uid, name, encrypted));
     }
     return integration;
 }
 
-void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates,
+void ReceiverTests::send(const ClaimedNotification &claim, const Integration &integration, const TemplateLibrary::Files &templates,
                          const std::function<void(DeliveryReport)> &done)
 {
-    if (const QString problem = whyIntegrationFails(integration, m_node.mailer.isOn()); !problem.isEmpty())
+    if (const UserText problem = integrationConfigError(integration, m_node.mailer.isOn()); !problem.isEmpty())
         return done({.result = DeliveryResult::Rejected, .detail = problem});
-    const auto message = std::make_shared<const OutgoingMessage>(claim, integration, templates);
+    const auto message = std::make_shared<const OutgoingNotification>(claim, integration, templates);
     if (const QString problem = message->urlProblem(); !problem.isEmpty())
         return done({.result = DeliveryResult::Rejected, .detail = problem});
     if (integration.type == "email")
@@ -139,7 +138,7 @@ void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integra
             m_node.mailer, *message, m_configs.behaviour().value_or(Behaviour::Current), [] { return true; },
             [done](SendOutcome outcome) {
                 if (outcome.report.result == DeliveryResult::Delivered && !outcome.report.detail.isEmpty())
-                    outcome.report.result = DeliveryResult::Rejected; // a test fails if any address is refused
+                    outcome.report.result = DeliveryResult::Rejected; // a test fails if any address is rejected
                 done(outcome.report);
             });
     const ServiceRequests requests = serviceRequests(*message);
@@ -148,17 +147,15 @@ void ReceiverTests::send(const ClaimedMessage &claim, const Integration &integra
     for (std::size_t i = 1; i < requests.size(); ++i)
         static_cast<void>(m_egress.send(requests[i]));
     ServiceClient(m_egress).send(
-        requests.front(), message->settings, // a client of its own, so that a test also requests a token
-        [message, done](const Result<EgressResponse> &answer) { done(serviceOutcome(*message, answer, true).report); });
+        requests.front(), message->settings, // a separate client, so that a test also requests a token
+        [message, done](const Result<EgressResponse> &response) { done(serviceOutcome(*message, response, true).report); });
 }
 
 Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &caller, const AlertInstance &alert,
                                                               std::vector<ReceiverTest> tests)
 {
-    auto stored = m_configs.document(caller.orgId);
-    if (!stored)
-        return tl::unexpected(stored.error());
-    const NotificationConfig config{.orgId = caller.orgId, .version = stored->version, .templates = templateFilesOf(*stored)};
+    auto stored = TRY(m_configs.document(caller.orgId));
+    const NotificationConfig config{.orgId = caller.orgId, .version = stored.version, .templates = templateFilesOf(stored)};
 
     const auto running = std::make_shared<RunningTests>();
     running->tests = std::move(tests);
@@ -168,21 +165,21 @@ Result<QFuture<std::vector<ReceiverTest>>> ReceiverTests::run(const Principal &c
     auto future = running->promise.future();
     for (ReceiverTest &test : running->tests) {
         const auto integration =
-            test.problem.isEmpty() ? integrationOf(caller, test.draft, *stored) : fail(ErrorCode::InvalidInput, test.problem);
+            test.problem.isEmpty() ? integrationOf(caller, test.draft, stored) : fail(ErrorCode::InvalidInput, test.problem);
         if (!integration) {
             test.problem = integration.error().detail;
             continue;
         }
-        TestMessage &message =
-            test.message.emplace(testMessageOf(sampleSubject(alert, test.receiver, m_node), alert, config, *integration));
+        TestNotification &message =
+            test.message.emplace(testNotificationOf(sampleSubject(alert, test.receiver, m_node), alert, config, *integration));
         describeRendered(test, *integration, config.templates);
         ++running->open;
         send(message.claim, *integration, config.templates, [running, &message](DeliveryReport report) {
             message.report = std::move(report);
-            running->endOne();
+            running->finishOne();
         });
     }
-    running->endOne();
+    running->finishOne();
     return future;
 }
 
@@ -192,29 +189,29 @@ QFuture<Result<double>> ReceiverTests::connect(const Principal &caller, const Al
     const auto integration = stored ? integrationOf(caller, test.draft, *stored) : tl::unexpected(stored.error());
     if (!integration)
         return readyFuture(Result<double>(tl::unexpected(integration.error())));
-    if (const QString problem = whyIntegrationFails(*integration, m_node.mailer.isOn()); !problem.isEmpty())
+    if (const UserText problem = integrationConfigError(*integration, m_node.mailer.isOn()); !problem.isEmpty())
         return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, problem)));
     if (integration->type == "email")
         return m_node.mailer.greet();
-    const TestMessage message = testMessageOf(sampleSubject(alert, test.receiver, m_node), alert, {.orgId = caller.orgId}, *integration);
-    std::vector<QFuture<Result<EgressResponse>>> tries;
-    const OutgoingMessage outgoing(message.claim, *integration, templateFilesOf(*stored));
+    const TestNotification message =
+        testNotificationOf(sampleSubject(alert, test.receiver, m_node), alert, {.orgId = caller.orgId}, *integration);
+    std::vector<QFuture<Result<EgressResponse>>> attempts;
+    const OutgoingNotification outgoing(message.claim, *integration, templateFilesOf(*stored));
     if (const QString problem = outgoing.urlProblem(); !problem.isEmpty())
         return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, problem)));
     ServiceRequests requests = serviceRequests(outgoing);
-    const auto begun = std::chrono::steady_clock::now();
+    const auto started = std::chrono::steady_clock::now();
     for (EgressRequest &request : requests) {
         request.connectsOnly = true;
-        tries.push_back(m_egress.send(std::move(request)));
+        attempts.push_back(m_egress.send(std::move(request)));
     }
-    if (tries.empty())
-        return readyFuture(Result<double>(fail(ErrorCode::InvalidInput, QStringLiteral("the integration would send no message"))));
-    return whenFinished(whenAllAnswered(tries), [begun](const QList<QFuture<Result<EgressResponse>>> &all) -> Result<double> {
-        for (const auto &one : all) {
-            if (const auto connected = takeResultOf(one); !connected)
-                return tl::unexpected(connected.error());
-        }
-        return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begun).count();
+    if (attempts.empty())
+        return readyFuture(Result<double>(
+            fail(ErrorCode::InvalidInput, userText("integrations.nothingToSend", u"the integration would send no notification"_s))));
+    return whenFinished(whenAllAnswered(attempts), [started](const QList<QFuture<Result<EgressResponse>>> &all) -> Result<double> {
+        for (const auto &one : all)
+            TRY(takeResultOf(one));
+        return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - started).count();
     });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/alerting/integrations/outgoingmessage.h"
-#include "features/alerting/integrations/testmessagesstore.h"
+#include "features/alerting/integrations/outgoingnotification.h"
+#include "features/alerting/integrations/testnotificationsstore.h"
 #include "features/alerting/routing/integrationdraft.h"
 #include "model/principal.h"
 #include "platform/feature/nodebase.h"
@@ -9,41 +9,42 @@
 
 namespace mdash {
 
-/// One integration that is tried.
+/// The test of one integration.
 struct ReceiverTest
 {
     QString receiver; // name of its contact point
     IntegrationDraft draft;
-    QString problem; // with its settings: nothing is sent
-    std::optional<TestMessage> message; // once it has been sent
-    QString title{}, text{}; // of that message, without secrets
-    QStringList templateProblems{};
+    UserText problem; // an error in its settings; nothing is sent
+    std::optional<TestNotification> message; // set after sending
+    QString title{}, text{}; // of that notification, without secrets
+    UserTextList templateProblems{};
 
-    /// Empty if the message has arrived. A server administrator also learns why a connection failed.
-    [[nodiscard]] QString error(bool isServerAdmin = false) const;
+    /// Empty if the notification was delivered. For a server administrator, includes why a connection failed.
+    [[nodiscard]] UserText error(bool isServerAdmin = false) const;
 };
 
-/// Sends a sample alert by integrations that need not be saved: once, at once and past the outbox. One per worker.
+/// Sends a sample alert through integrations that need not be saved. Sends once, immediately, and bypasses the outbox. One per worker.
 class ReceiverTests
 {
 public:
-    /// Runs a function with the database of some worker; false if it will not.
+    /// Runs a function with the database of any worker. Returns false if the function will not run.
     using WithDatabase = std::function<bool(std::function<void(Database &)>)>;
 
     ReceiverTests(NotificationConfigStore &configs, NodeBase &node, Egress &egress, WithDatabase withDatabase)
         : m_configs(configs), m_node(node), m_egress(egress), m_withDatabase(std::move(withDatabase))
     {}
 
-    /// A draft with the uid of a stored integration may use its secrets, as when it is saved. Finished when all stand in the ledger.
+    /// A draft with the UID of a stored integration may use its secrets, as when it is saved. The future finishes when all tests are in the
+    /// notification log.
     [[nodiscard]] Result<QFuture<std::vector<ReceiverTest>>> run(const Principal &caller, const AlertInstance &alert,
                                                                  std::vector<ReceiverTest> tests);
-    /// Connects to each host that a message would go to, with TLS where it has that, and sends nothing. Answers the milliseconds that it
-    /// took. Not for e-mail.
+    /// Connects to each host that a notification would go to, with TLS where it applies, and sends nothing. Returns the duration in ms. Not
+    /// for e-mail.
     [[nodiscard]] QFuture<Result<double>> connect(const Principal &caller, const AlertInstance &alert, const ReceiverTest &test);
 
 private:
     Result<Integration> integrationOf(const Principal &caller, IntegrationDraft draft, NotificationDocument &stored);
-    void send(const ClaimedMessage &claim, const Integration &integration, const TemplateLibrary::Files &templates,
+    void send(const ClaimedNotification &claim, const Integration &integration, const TemplateLibrary::Files &templates,
               const std::function<void(DeliveryReport)> &done);
 
     NotificationConfigStore &m_configs;

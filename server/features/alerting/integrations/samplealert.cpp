@@ -14,20 +14,20 @@ Labels readSampleTexts(BodyReader &body, std::string_view member, Labels texts)
 {
     for (const auto &[name, value] : body.object(member).members()) {
         if (!value.isString())
-            body.refuse(member, u"an object of texts"_s);
+            body.refuse(member, userText("expected.stringMap", u"an object of strings"_s));
         texts[std::string(name)] = value.string();
     }
     return texts;
 }
 
-/// Nullopt also for the year 1, by which Go says "none".
-std::optional<qint64> readSampleTime(BodyReader &body, std::string_view member)
+/// Also returns nullopt for the year 1, which is Go's zero time.
+std::optional<TimePoint> readSampleTime(BodyReader &body, std::string_view member)
 {
     const QString text = body.text(member);
     const QDateTime time = QDateTime::fromString(text, Qt::ISODateWithMs);
     if (!text.isEmpty() && !time.isValid())
-        body.refuse(member, u"a time such as 2024-05-15T10:20:30Z"_s);
-    return time.isValid() && time.toMSecsSinceEpoch() > 0 ? std::optional(time.toMSecsSinceEpoch()) : std::nullopt;
+        body.refuse(member, userText("expected.timestamp", u"a time such as 2024-05-15T10:20:30Z"_s));
+    return time.isValid() && time.toMSecsSinceEpoch() > 0 ? std::optional(fromEpochMillis(time.toMSecsSinceEpoch())) : std::nullopt;
 }
 
 } // namespace
@@ -35,7 +35,7 @@ std::optional<qint64> readSampleTime(BodyReader &body, std::string_view member)
 AlertInstance readSampleAlert(BodyReader &body, OrgId orgId, const NodeBase &node)
 {
     AlertInstance alert{.orgId = orgId, .ruleUid = u"(test)"_s, .state = AlertState::Alerting};
-    alert.since = (node.clock.now() + node.clockOffset()).time_since_epoch().count();
+    alert.since = node.clock.now() + node.clockOffset();
     alert.labels = readSampleTexts(body, "labels", {{"alertname", "TestAlert"}, {"instance", "Metrics Dashboard"}});
     alert.annotations = readSampleTexts(body, "annotations", {{"summary", "Notification test"}});
     alert.annotations.emplace("__generatorURL__", body.text("generatorURL").toStdString());
@@ -49,7 +49,7 @@ AlertInstance readSampleAlert(BodyReader &body, OrgId orgId, const NodeBase &nod
     return alert;
 }
 
-MessageSubject sampleSubject(const AlertInstance &alert, const QString &receiver, const NodeBase &node)
+NotificationSubject sampleSubject(const AlertInstance &alert, const QString &receiver, const NodeBase &node)
 {
     return {.orgId = alert.orgId,
             .receiver = receiver,

@@ -1,15 +1,15 @@
 #pragma once
 
 #include "api/bodyreader.h"
-#include "features/alerting/integrations/messagepayload.h"
+#include "features/alerting/integrations/notificationpayload.h"
 #include "platform/feature/nodebase.h"
 
 namespace mdash {
 
-/// An alert that no rule has, with the `labels`, `annotations`, `startsAt`, `endsAt` and `status` of @p body over usual ones. Problems are
-/// noted there.
+/// An alert without a rule. The `labels`, `annotations`, `startsAt`, `endsAt` and `status` of @p body override the defaults. Errors are
+/// recorded in @p body.
 [[nodiscard]] AlertInstance readSampleAlert(BodyReader &body, OrgId orgId, const NodeBase &node);
-/// Of a message about @p alert to the contact point @p receiver.
-[[nodiscard]] MessageSubject sampleSubject(const AlertInstance &alert, const QString &receiver, const NodeBase &node);
+/// The subject of a notification about @p alert to the contact point @p receiver.
+[[nodiscard]] NotificationSubject sampleSubject(const AlertInstance &alert, const QString &receiver, const NodeBase &node);
 
 } // namespace mdash

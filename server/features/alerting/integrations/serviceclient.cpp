@@ -5,7 +5,7 @@
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
 #include "features/alerting/integrations/httpconfig.h"
-#include "features/queries/datasourcehttp.h"
+#include "features/datasources/queries/datasourcehttp.h"
 #include "platform/crypto/digest.h"
 #include "platform/work/continuation.h"
 
@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::chrono::seconds longestTokenLife{3'600}, tokenMargin{10};
+constexpr std::chrono::seconds maxTokenLifetime{3'600}, tokenMargin{10};
 
 struct AccessToken
 {
@@ -26,7 +26,7 @@ struct AccessToken
     std::chrono::steady_clock::time_point usableUntil;
 };
 
-/// Servers take the client's credentials either by basic authentication or in the form.
+/// Servers accept the client credentials either by basic authentication or in the form.
 EgressRequest tokenRequestOf(const IntegrationSettings &settings, bool hasCredentialsInForm)
 {
     const std::string prefix = "http_config.oauth2.", id = settings.text(prefix + "client_id"),
@@ -45,7 +45,7 @@ EgressRequest tokenRequestOf(const IntegrationSettings &settings, bool hasCreden
                           .url = settings.text(prefix + "token_url"),
                           .headers = {{"Content-Type", "application/x-www-form-urlencoded"}, {"Accept", "application/json"}},
                           .body = form.text(),
-                          .server = "The OAuth2 server",
+                          .server = userText("integrations.theOauthServer", u"The OAuth2 server"_s),
                           .timeout = std::chrono::seconds(15),
                           .maxBody = 1u << 20,
                           .redirects = EgressRequest::Redirects::SameOrigin};
@@ -59,7 +59,7 @@ EgressRequest tokenRequestOf(const IntegrationSettings &settings, bool hasCreden
     return request;
 }
 
-/// Of a JSON object, or of a form as some servers send it.
+/// Reads a JSON object, or the form encoding that some servers send.
 QString tokenResponseField(const EgressResponse &response, const char *name)
 {
     if (const auto document = JsonDocument::parse(response.body))
@@ -74,15 +74,20 @@ Result<AccessToken> accessTokenIn(const Result<EgressResponse> &response)
             Error{ErrorCode::BadGateway, response.error().detail, response.error().messageId, {}, response.error().reason});
     const QString token = tokenResponseField(*response, "access_token");
     if (response->status / 100 != 2 || token.isEmpty()) {
-        // Only a code of the standard's kind is shown: other text may repeat the secret.
+        // Shows only an error code in the standard format, because other text may contain the secret.
         const std::string code = tokenResponseField(*response, "error").toStdString();
         const bool isCode = std::ranges::all_of(code, isWord) && (code.starts_with("invalid_") || code.starts_with("un"));
-        return fail(ErrorCode::BadGateway, u"The OAuth2 server returned status %1 without an access token"_s.arg(response->status) +
-                                               (isCode ? u": "_s + fromUtf8(code).left(30) : QString()));
+        return fail(ErrorCode::BadGateway,
+                    isCode ? userText("integrations.oauthNoTokenWithBody",
+                                      u"The OAuth2 server returned status %1 without an access token: %2"_s, response->status,
+                                      fromUtf8(code).left(30))
+                           : userText("integrations.oauthNoToken", u"The OAuth2 server returned status %1 without an access token"_s,
+                                      response->status));
     }
-    const std::chrono::seconds life(tokenResponseField(*response, "expires_in").toLongLong());
+    const std::chrono::seconds lifetime(tokenResponseField(*response, "expires_in").toLongLong());
     return AccessToken{Secret(token.toUtf8()), std::chrono::steady_clock::now() +
-                                                   (life.count() > 0 ? std::min(life, longestTokenLife) : longestTokenLife) - tokenMargin};
+                                                   (lifetime.count() > 0 ? std::min(lifetime, maxTokenLifetime) : maxTokenLifetime) -
+                                                   tokenMargin};
 }
 
 } // namespace
@@ -105,7 +110,7 @@ public:
 
 private:
     std::mutex m_mutex;
-    std::map<QByteArray, AccessToken> m_tokens; // by a hash of all that the token request has
+    std::map<QByteArray, AccessToken> m_tokens; // by a hash of the whole token request
 };
 
 /// One request that needs a token.
@@ -142,7 +147,7 @@ struct ServiceClient::Exchange : std::enable_shared_from_this<Exchange>
         authorized.headers.emplace_back("Authorization", "Bearer " + token.reveal().toStdString());
         whenFinished(egress.send(std::move(authorized)),
                      [self = shared_from_this(), token, isFresh](const Result<EgressResponse> &response) {
-                         if (response && response->status == 401 && !isFresh) // it was revoked
+                         if (response && response->status == 401 && !isFresh) // the token was revoked
                              return self->fetchToken(false);
                          self->done(response.map([&](EgressResponse shown) {
                              shown.body = QByteArray::fromStdString(shown.body)

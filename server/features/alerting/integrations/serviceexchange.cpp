@@ -18,8 +18,8 @@ namespace {
 struct HttpService
 {
     std::string_view type;
-    ServiceRequests (*requests)(const OutgoingMessage &);
-    void (*readAnswer)(const ServiceAnswer &, SendOutcome &) = nullptr;
+    ServiceRequests (*requests)(const OutgoingNotification &);
+    void (*readResponse)(const ServiceResponse &, SendOutcome &) = nullptr;
 };
 
 constexpr HttpService httpServices[] = {
@@ -28,24 +28,24 @@ constexpr HttpService httpServices[] = {
     {"opsgenie", opsgenieRequests},
     {"pagerduty", pagerDutyRequests},
     {"prometheus-alertmanager", alertmanagerRequests},
-    {"pushover", pushoverRequests, readPushoverAnswer},
-    {"slack", slackRequests, readSlackAnswer},
-    {"teams", teamsRequests, readTeamsAnswer},
-    {"telegram", telegramRequests, readTelegramAnswer},
-    {"victorops", victorOpsRequests, readVictorOpsAnswer},
+    {"pushover", pushoverRequests, readPushoverResponse},
+    {"slack", slackRequests, readSlackResponse},
+    {"teams", teamsRequests, readTeamsResponse},
+    {"telegram", telegramRequests, readTelegramResponse},
+    {"victorops", victorOpsRequests, readVictorOpsResponse},
     {"webhook", webhookRequests},
 };
 
-const HttpService *httpServiceOf(const OutgoingMessage &message)
+const HttpService *httpServiceOf(const OutgoingNotification &message)
 {
     const auto *found = std::ranges::find(httpServices, message.settings.type().type, &HttpService::type);
     return found == std::end(httpServices) ? nullptr : found;
 }
 
-QString answerHeader(const EgressResponse &answer, std::string_view name)
+QString responseHeader(const EgressResponse &response, std::string_view name)
 {
-    const auto found = std::ranges::find(answer.headers, name, [](const auto &each) { return std::string_view(each.first); });
-    return found == answer.headers.end() ? QString() : fromUtf8(found->second);
+    const auto found = std::ranges::find(response.headers, name, [](const auto &each) { return std::string_view(each.first); });
+    return found == response.headers.end() ? QString() : fromUtf8(found->second);
 }
 
 std::optional<qint64> secondsOfHttpDate(QString text)
@@ -54,75 +54,75 @@ std::optional<qint64> secondsOfHttpDate(QString text)
     return date.isValid() ? std::optional(date.toSecsSinceEpoch()) : std::nullopt;
 }
 
-/// By the header, as seconds or as a date of the receiver's clock, or by the body as Discord and Telegram say it.
-Millis askedWait(const EgressResponse &answer, const JsonValue &body, qint64 now)
+/// Reads the delay from the header, as seconds or as a date by the receiver's clock, or from the body, as Discord and Telegram send it.
+Millis retryAfterOf(const EgressResponse &response, const JsonValue &body, qint64 now)
 {
-    constexpr double mostSeconds = 3'600;
-    const QString header = answerHeader(answer, "retry-after");
+    constexpr double maxSeconds = 3'600;
+    const QString header = responseHeader(response, "retry-after");
     double seconds = header.toDouble();
     if (const auto until = secondsOfHttpDate(header))
-        seconds = static_cast<double>(*until - secondsOfHttpDate(answerHeader(answer, "date")).value_or(now / 1'000));
+        seconds = static_cast<double>(*until - secondsOfHttpDate(responseHeader(response, "date")).value_or(now / 1'000));
     seconds = std::max({0.0, seconds, body["retry_after"].number(), body["parameters"]["retry_after"].number()});
-    return Millis(qRound64(std::min(seconds, mostSeconds) * 1'000));
+    return Millis(qRound64(std::min(seconds, maxSeconds) * 1'000));
 }
 
-DeliveryResult resultOfStatus(const EgressResponse &answer)
+DeliveryResult resultOfStatus(const EgressResponse &response)
 {
-    if (answer.status >= 200 && answer.status < 300)
+    if (response.status >= 200 && response.status < 300)
         return DeliveryResult::Delivered;
-    if (answer.status == 429 || (answer.status == 503 && !answerHeader(answer, "retry-after").isEmpty()))
+    if (response.status == 429 || (response.status == 503 && !responseHeader(response, "retry-after").isEmpty()))
         return DeliveryResult::NotDelivered;
-    return answer.status >= 500 ? DeliveryResult::Unsure : DeliveryResult::Rejected;
+    return response.status >= 500 ? DeliveryResult::Ambiguous : DeliveryResult::Rejected;
 }
 
-DeliveryReport reportWithoutAnswer(const Error &error, bool hasBegun)
+DeliveryReport reportWithoutResponse(const Error &error, bool hasStarted)
 {
     using enum DeliveryResult;
-    if (error.code == ErrorCode::TooLarge && hasBegun) // it took the message and talks about it
+    if (error.code == ErrorCode::TooLarge && hasStarted) // the receiver accepted it and sent an overlong response
         return {.result = Delivered};
     const DeliveryResult unsent = error.code == ErrorCode::InvalidInput ? Rejected : NotDelivered;
-    return {.result = hasBegun ? Unsure : unsent,
+    return {.result = hasStarted ? Ambiguous : unsent,
             .detail = error.detail,
             .isTimeout = error.code == ErrorCode::Timeout,
             .reason = error.reason};
 }
 
-QString problemOfOption(const IntegrationSettings &settings, const IntegrationOption &option)
+UserText problemOfOption(const IntegrationSettings &settings, const IntegrationOption &option)
 {
     const std::string text = settings.text(option.name);
     if (text.empty())
-        return option.isRequired ? u"expected a value, got none"_s : QString();
+        return option.isRequired ? userText("validation.valueMissing", u"expected a value, got none"_s) : UserText();
     if (option.name == "httpMethod" && text != "POST" && text != "PUT")
-        return u"expected POST or PUT, not "_s + fromUtf8(text);
-    const bool isExpanded = option.kind == IntegrationOption::Kind::AddressTemplate && hasTemplate(text);
-    if (!option.isAddress() || isExpanded || isProxySetting(option.name) || (settings.type().type == "webhook" && text == noopUrl))
+        return userText("integrations.invalidMethod", u"expected POST or PUT, got %1"_s, text);
+    const bool isExpanded = option.kind == IntegrationOption::Kind::UrlTemplate && hasTemplate(text);
+    if (!option.isUrl() || isExpanded || isProxySetting(option.name) || (settings.type().type == "webhook" && text == noopUrl))
         return {};
     const auto addresses = settings.type().type == "prometheus-alertmanager" ? commaSeparated(text) : std::vector{text};
-    return !addresses.empty() && std::ranges::all_of(addresses, isWebAddress)
-               ? QString()
-               : u"expected an address that begins with http:// or https://"_s;
+    return !addresses.empty() && std::ranges::all_of(addresses, isHttpUrl)
+               ? UserText()
+               : userText("integrations.invalidUrl", u"expected a URL that starts with http:// or https://"_s);
 }
 
 } // namespace
 
-QString whyIntegrationFails(const Integration &integration, bool hasMailServer)
+UserText integrationConfigError(const Integration &integration, bool hasMailServer)
 {
     const IntegrationSettings settings(integration);
     if (!settings.type().isDeliverable)
-        return u"messages of the type \"%1\" cannot be sent by this version"_s.arg(fromUtf8(integration.type));
+        return userText("integrations.unsupportedType", u"this version cannot send notifications of type \"%1\""_s, integration.type);
     if (integration.type == "email")
-        return whyMailFails(settings, hasMailServer);
+        return mailConfigError(settings, hasMailServer);
     if (integration.type == "slack" && !settings.isSet("url") && !(settings.isSet("token") && settings.isSet("recipient")))
-        return u"expected the url of a Slack webhook, or a token and a recipient"_s;
+        return userText("integrations.slackTargetMissing", u"expected a Slack webhook URL, or a token and a recipient"_s);
     for (const IntegrationOption &option : settings.type().options) {
-        if (const QString problem = problemOfOption(settings, option); !problem.isEmpty())
+        if (const UserText problem = problemOfOption(settings, option); !problem.isEmpty())
             return fromUtf8(option.name) + u": "_s + problem;
     }
     const auto isFixed = checkHostIsFixed(settings);
-    return isFixed ? QString() : isFixed.error().detail;
+    return isFixed ? UserText() : isFixed.error().detail;
 }
 
-ServiceRequests serviceRequests(const OutgoingMessage &message)
+ServiceRequests serviceRequests(const OutgoingNotification &message)
 {
     const HttpService *service = httpServiceOf(message);
     ServiceRequests requests = service ? service->requests(message) : ServiceRequests();
@@ -131,22 +131,24 @@ ServiceRequests serviceRequests(const OutgoingMessage &message)
     return requests;
 }
 
-SendOutcome serviceOutcome(const OutgoingMessage &message, const Result<EgressResponse> &answer, bool hasBegun)
+SendOutcome serviceOutcome(const OutgoingNotification &message, const Result<EgressResponse> &response, bool hasStarted)
 {
-    constexpr qsizetype mostShown = 200;
-    if (!answer)
-        return {reportWithoutAnswer(answer.error(), hasBegun)};
-    const auto document = JsonDocument::parse(answer->body);
+    constexpr qsizetype maxShown = 200;
+    if (!response)
+        return {reportWithoutResponse(response.error(), hasStarted)};
+    const auto document = JsonDocument::parse(response->body);
     const JsonValue json = document ? document->root() : JsonValue();
-    SendOutcome outcome{{.result = resultOfStatus(*answer)}};
-    if (const HttpService *service = httpServiceOf(message); service && service->readAnswer)
-        service->readAnswer({message, answer->body, json}, outcome);
+    SendOutcome outcome{{.result = resultOfStatus(*response)}};
+    if (const HttpService *service = httpServiceOf(message); service && service->readResponse)
+        service->readResponse({message, response->body, json}, outcome);
     if (outcome.report.result == DeliveryResult::Delivered)
         return outcome;
-    const QString said =
-        message.settings.withoutSecrets(fromUtf8(answer->body), message.url()).remove(QChar()).simplified().left(mostShown);
-    outcome.report.detail = u"the receiver answered %1"_s.arg(answer->status) + (said.isEmpty() ? said : u": "_s + said);
-    outcome.report.retryAfter = std::max(outcome.report.retryAfter, askedWait(*answer, json, message.claim.claimedAt));
+    const QString text =
+        message.settings.withoutSecrets(fromUtf8(response->body), message.url()).remove(QChar()).simplified().left(maxShown);
+    outcome.report.detail =
+        text.isEmpty() ? userText("integrations.receiverStatus", u"the receiver returned %1"_s, response->status)
+                       : userText("integrations.receiverStatusWithBody", u"the receiver returned %1: %2"_s, response->status, text);
+    outcome.report.retryAfter = std::max(outcome.report.retryAfter, retryAfterOf(*response, json, epochMillisOf(message.claim.claimedAt)));
     return outcome;
 }
 

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "features/alerting/integrations/outgoingmessage.h"
+#include "features/alerting/integrations/outgoingnotification.h"
 
 namespace mdash {
 
-/// Why nobody can send by @p integration as it is set up; empty if one can.
-[[nodiscard]] QString whyIntegrationFails(const Integration &integration, bool hasMailServer);
-/// For each type that is reached by HTTP.
-[[nodiscard]] ServiceRequests serviceRequests(const OutgoingMessage &message);
-/// What an answer, or its absence, says of the message. @p hasBegun: its body was let go.
-[[nodiscard]] SendOutcome serviceOutcome(const OutgoingMessage &message, const Result<EgressResponse> &answer, bool hasBegun);
+/// The reason why @p integration cannot send as configured, or empty if it can.
+[[nodiscard]] UserText integrationConfigError(const Integration &integration, bool hasMailServer);
+/// For every type that uses HTTP.
+[[nodiscard]] ServiceRequests serviceRequests(const OutgoingNotification &message);
+/// Interprets a response, or its absence. @p hasStarted is true if the request body was released.
+[[nodiscard]] SendOutcome serviceOutcome(const OutgoingNotification &message, const Result<EgressResponse> &response, bool hasStarted);
 
 } // namespace mdash

@@ -1,34 +1,34 @@
 #pragma once
 
-#include "features/alerting/integrations/outgoingmessage.h"
+#include "features/alerting/integrations/outgoingnotification.h"
 
 namespace mdash {
 
-// What each service is sent. Those that say more in the body of an answer than by its status also correct the outcome.
+// The requests for each service. Services that report errors in the response body also have a function that corrects the outcome.
 
-[[nodiscard]] ServiceRequests alertmanagerRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests discordRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests googleChatRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests opsgenieRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests pagerDutyRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests pushoverRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests slackRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests teamsRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests telegramRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests victorOpsRequests(const OutgoingMessage &message);
-[[nodiscard]] ServiceRequests webhookRequests(const OutgoingMessage &message);
+[[nodiscard]] ServiceRequests alertmanagerRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests discordRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests googleChatRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests opsgenieRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests pagerDutyRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests pushoverRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests slackRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests teamsRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests telegramRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests victorOpsRequests(const OutgoingNotification &message);
+[[nodiscard]] ServiceRequests webhookRequests(const OutgoingNotification &message);
 
-struct ServiceAnswer
+struct ServiceResponse
 {
-    const OutgoingMessage &message;
+    const OutgoingNotification &message;
     std::string_view body;
-    JsonValue json; // of the body, if it is that
+    JsonValue json; // the parsed body, if it is JSON
 };
 
-void readPushoverAnswer(const ServiceAnswer &answer, SendOutcome &outcome);
-void readSlackAnswer(const ServiceAnswer &answer, SendOutcome &outcome);
-void readTeamsAnswer(const ServiceAnswer &answer, SendOutcome &outcome);
-void readTelegramAnswer(const ServiceAnswer &answer, SendOutcome &outcome);
-void readVictorOpsAnswer(const ServiceAnswer &answer, SendOutcome &outcome);
+void readPushoverResponse(const ServiceResponse &result, SendOutcome &outcome);
+void readSlackResponse(const ServiceResponse &result, SendOutcome &outcome);
+void readTeamsResponse(const ServiceResponse &result, SendOutcome &outcome);
+void readTelegramResponse(const ServiceResponse &result, SendOutcome &outcome);
+void readVictorOpsResponse(const ServiceResponse &result, SendOutcome &outcome);
 
 } // namespace mdash

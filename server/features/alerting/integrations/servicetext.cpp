@@ -58,16 +58,16 @@ QString withoutMarkup(QString text, bool isHtml)
     return text.replace("&#34;"_L1, "\""_L1).replace("&quot;"_L1, "\""_L1).replace("&amp;"_L1, "&"_L1);
 }
 
-std::string cutToLength(std::string_view text, qsizetype most)
+std::string truncateToLength(std::string_view text, qsizetype limit)
 {
     QString cut = fromUtf8(text);
-    if (cut.size() <= most)
+    if (cut.size() <= limit)
         return std::string(text);
-    cut.truncate(cut[most - 1].isLowSurrogate() ? most - 2 : most - 1);
+    cut.truncate(cut[limit - 1].isLowSurrogate() ? limit - 2 : limit - 1);
     return cut.toStdString() + "…";
 }
 
-std::string cutToBytes(std::string_view text, std::size_t most)
+std::string truncateToBytes(std::string_view text, std::size_t limit)
 {
     constexpr std::string_view ellipsis = "…";
     std::size_t bytes = ellipsis.size(), character = 0;
@@ -76,7 +76,7 @@ std::string cutToBytes(std::string_view text, std::size_t most)
         if ((byte & 0xc0u) != 0x80u)
             character = at;
         bytes += byte == '"' || byte == '\\' || byte == '\n' ? 2 : byte < ' ' ? 6 : 1;
-        if (bytes > most)
+        if (bytes > limit)
             return std::string(text.substr(0, character)).append(ellipsis);
     }
     return std::string(text);

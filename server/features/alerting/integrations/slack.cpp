@@ -9,28 +9,30 @@ namespace mdash {
 
 namespace {
 
-constexpr std::string_view slackPostsAnew = "{}"; // as a receipt
+constexpr std::string_view slackNeedsNewPost = "{}"; // a receipt value
 
 struct SlackPost
 {
     std::string channel, ts;
 };
 
-/// The post that @p message is to replace: one for the same recipient, since which one of its alerts has fired without a break.
-std::optional<SlackPost> editedSlackPost(const OutgoingMessage &message)
+/// The post that @p message replaces. It must have the same recipient, and one of the alerts must have fired continuously since it was
+/// posted.
+std::optional<SlackPost> editedSlackPost(const OutgoingNotification &message)
 {
     const auto document = JsonDocument::parse(message.receipt);
     if (!document || !message.settings.isOn("editInPlace") || !message.settings.isSet("token"))
         return std::nullopt;
     const JsonValue receipt = document->root();
-    const bool goesOn = std::ranges::any_of(message.payload()["alerts"].elements(),
-                                            [&](const JsonValue &alert) { return alert["startsAt"].string() <= receipt["at"].string(); });
-    if (!goesOn || receipt["recipient"].string() != message.rendered("recipient"))
+    const bool shouldContinue = std::ranges::any_of(message.payload()["alerts"].elements(), [&](const JsonValue &alert) {
+        return alert["startsAt"].string() <= receipt["at"].string();
+    });
+    if (!shouldContinue || receipt["recipient"].string() != message.rendered("recipient"))
         return std::nullopt;
     return SlackPost{std::string(receipt["channel"].string()), std::string(receipt["ts"].string())};
 }
 
-std::string slackMentions(const OutgoingMessage &message)
+std::string slackMentions(const OutgoingNotification &message)
 {
     std::string text;
     const auto add = [&](std::string_view kind, std::string_view ids) {
@@ -43,33 +45,33 @@ std::string slackMentions(const OutgoingMessage &message)
     return text;
 }
 
-/// The rule, if all alerts are of one.
-std::string slackTitleLink(const OutgoingMessage &message)
+/// Links to the rule if all alerts belong to the same one.
+std::string slackTitleLink(const OutgoingNotification &message)
 {
     const std::vector<JsonValue> alerts = message.payload()["alerts"].elements();
     const std::string_view first = alerts.empty() ? "" : alerts.front()["generatorURL"].string();
     const bool isShared = std::ranges::all_of(alerts, [&](const JsonValue &alert) { return alert["generatorURL"].string() == first; });
-    return isShared && isWebAddress(first) ? std::string(first) : message.link();
+    return isShared && isHttpUrl(first) ? std::string(first) : message.link();
 }
 
-void writeSlackAttachment(JsonWriter &json, const OutgoingMessage &message)
+void writeSlackAttachment(JsonWriter &json, const OutgoingNotification &message)
 {
-    constexpr qsizetype mostOfTitle = 1'024, mostOfText = 8'000, mostOfFooter = 300;
-    const std::string title = cutToLength(escapedAngles(message.title()), mostOfTitle);
+    constexpr qsizetype maxTitleLength = 1'024, maxTextLength = 8'000, maxFooterLength = 300;
+    const std::string title = truncateToLength(escapedAngles(message.title()), maxTitleLength);
     json.beginObject().member("color", message.rendered("color").empty() ? message.colour() : message.rendered("color"));
     writeText(json, "pretext", slackMentions(message));
     json.member("title", title).member("fallback", title).member("title_link", slackTitleLink(message));
-    json.member("text", cutToLength(message.text(), mostOfText)).rawMember("mrkdwn_in", R"(["pretext","text"])");
+    json.member("text", truncateToLength(message.text(), maxTextLength)).rawMember("mrkdwn_in", R"(["pretext","text"])");
     writeText(json, "image_url", message.imageUrl());
     const std::string_view footer = message.rendered("footer");
-    json.member("footer", cutToLength(footer.empty() ? senderName : footer, mostOfFooter))
-        .member("ts", message.claim.decidedAt / 1'000)
+    json.member("footer", truncateToLength(footer.empty() ? senderName : footer, maxFooterLength))
+        .member("ts", epochMillisOf(message.claim.decidedAt) / 1'000)
         .endObject();
 }
 
 } // namespace
 
-ServiceRequests slackRequests(const OutgoingMessage &message)
+ServiceRequests slackRequests(const OutgoingNotification &message)
 {
     const IntegrationSettings &settings = message.settings;
     EgressRequest request = jsonPost(settings.text(settings.isSet("url") ? "url" : "endpointUrl"), {});
@@ -92,29 +94,31 @@ ServiceRequests slackRequests(const OutgoingMessage &message)
     return {std::move(request)};
 }
 
-void readSlackAnswer(const ServiceAnswer &answer, SendOutcome &outcome)
+void readSlackResponse(const ServiceResponse &result, SendOutcome &outcome)
 {
     using enum DeliveryResult;
-    const OutgoingMessage &message = answer.message;
+    const OutgoingNotification &message = result.message;
     if (outcome.report.result != Delivered)
         return;
-    if (const std::string_view text = trimmed(answer.body); !answer.json.isObject()) { // of a webhook
+    if (const std::string_view text = trimmed(result.body); !result.json.isObject()) { // the response of a webhook
         outcome.report.result = text == "ok" || text.empty() ? Delivered : Rejected;
         return;
     }
-    const std::string_view error = answer.json["error"].string();
-    if (answer.json["ok"].boolean(true)) {
-        if (!message.isFiring() || !message.settings.isOn("editInPlace") || answer.json["ts"].string().empty())
+    const std::string_view error = result.json["error"].string();
+    if (result.json["ok"].boolean(true)) {
+        if (!message.isFiring() || !message.settings.isOn("editInPlace") || result.json["ts"].string().empty())
             return;
         JsonWriter json(outcome.receipt);
-        json.beginObject().member("channel", answer.json["channel"].string()).member("ts", answer.json["ts"].string());
-        json.member("recipient", message.rendered("recipient")).member("at", formatTimestamp(message.claim.decidedAt)).endObject();
+        json.beginObject().member("channel", result.json["channel"].string()).member("ts", result.json["ts"].string());
+        json.member("recipient", message.rendered("recipient"))
+            .member("at", formatTimestamp(epochMillisOf(message.claim.decidedAt)))
+            .endObject();
     } else if (error == "ratelimited" || error == "rate_limited" || error == "service_unavailable" || error == "request_timeout") {
         outcome.report.result = NotDelivered;
-    } else if (error == "internal_error" || error == "fatal_error") { // part of it may have been done
-        outcome.report.result = Unsure;
-    } else if (editedSlackPost(message)) { // it was deleted, or is too old
-        outcome = {{.result = NotDelivered}, std::string(slackPostsAnew)};
+    } else if (error == "internal_error" || error == "fatal_error") { // the request may have partly succeeded
+        outcome.report.result = Ambiguous;
+    } else if (editedSlackPost(message)) { // the post was deleted or is too old to edit
+        outcome = {{.result = NotDelivered}, std::string(slackNeedsNewPost)};
     } else {
         outcome.report.result = Rejected;
     }

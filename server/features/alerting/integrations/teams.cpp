@@ -4,15 +4,15 @@
 
 namespace mdash {
 
-ServiceRequests teamsRequests(const OutgoingMessage &message)
+ServiceRequests teamsRequests(const OutgoingNotification &message)
 {
-    constexpr std::size_t bytesOfTitle = 600, bytesOfText = 11'000; // of 28 KB for all, which Teams counts in UTF-16
+    constexpr std::size_t bytesOfTitle = 600, bytesOfText = 11'000; // the total limit is 28 KB, which Teams counts in UTF-16
     std::string body;
     JsonWriter json(body);
-    const auto block = [&json](std::string_view text, std::size_t most) -> JsonWriter & {
-        return json.beginObject().member("type", "TextBlock").member("text", cutToBytes(text, most)).member("wrap", true);
+    const auto block = [&json](std::string_view text, std::size_t limit) -> JsonWriter & {
+        return json.beginObject().member("type", "TextBlock").member("text", truncateToBytes(text, limit)).member("wrap", true);
     };
-    json.beginObject().member("type", "message").member("summary", cutToBytes(message.title(), bytesOfTitle));
+    json.beginObject().member("type", "message").member("summary", truncateToBytes(message.title(), bytesOfTitle));
     json.key("attachments").beginArray().beginObject().member("contentType", "application/vnd.microsoft.card.adaptive");
     json.key("content").beginObject().member("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
     json.member("type", "AdaptiveCard").member("version", "1.4").rawMember("msteams", R"({"width":"Full"})").key("body").beginArray();
@@ -29,13 +29,13 @@ ServiceRequests teamsRequests(const OutgoingMessage &message)
     return {jsonPost(message.url(), std::move(body))};
 }
 
-/// Connectors answer 200, and name the real status in a sentence.
-void readTeamsAnswer(const ServiceAnswer &answer, SendOutcome &outcome)
+/// Connectors return 200 and report the real status in the response text.
+void readTeamsResponse(const ServiceResponse &result, SendOutcome &outcome)
 {
     using enum DeliveryResult;
-    const auto says = [&](std::string_view words) { return answer.body.find(words) != std::string_view::npos; };
-    if (outcome.report.result == Delivered && (says("HTTP error") || says("delivery failed")))
-        outcome.report.result = says("HTTP error 429") ? NotDelivered : says("HTTP error 4") ? Rejected : Unsure;
+    const auto contains = [&](std::string_view words) { return result.body.find(words) != std::string_view::npos; };
+    if (outcome.report.result == Delivered && (contains("HTTP error") || contains("delivery failed")))
+        outcome.report.result = contains("HTTP error 429") ? NotDelivered : contains("HTTP error 4") ? Rejected : Ambiguous;
 }
 
 } // namespace mdash

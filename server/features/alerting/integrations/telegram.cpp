@@ -8,9 +8,9 @@ namespace mdash {
 
 namespace {
 
-constexpr std::string_view telegramWantsPlain = "plain"; // as a receipt
+constexpr std::string_view telegramNeedsPlainText = "plain"; // a receipt value
 
-/// The parameters of sendMessage as those of sendPhoto.
+/// Converts the parameters of sendMessage to those of sendPhoto.
 SettingPairs telegramPhotoFields(const JsonDocument &body)
 {
     SettingPairs fields;
@@ -23,9 +23,9 @@ SettingPairs telegramPhotoFields(const JsonDocument &body)
 
 } // namespace
 
-ServiceRequests telegramRequests(const OutgoingMessage &message)
+ServiceRequests telegramRequests(const OutgoingNotification &message)
 {
-    constexpr qsizetype mostOfText = 4'096, mostOfCaption = 1'024;
+    constexpr qsizetype maxTextLength = 4'096, maxCaptionLength = 1'024;
     const IntegrationSettings &settings = message.settings;
     const std::string mode = settings.text("parse_mode");
     const QString text = fromUtf8(message.text());
@@ -33,9 +33,9 @@ ServiceRequests telegramRequests(const OutgoingMessage &message)
     JsonWriter json(body);
     json.beginObject().member("chat_id", settings.text("chatid"));
     if (mode == "None")
-        json.member("text", cutToLength(message.text(), mostOfText));
-    else if (text.size() > mostOfText || message.receipt == telegramWantsPlain) // markup that is cut would be refused
-        json.member("text", cutToLength(withoutMarkup(text, mode == "HTML").toStdString(), mostOfText));
+        json.member("text", truncateToLength(message.text(), maxTextLength));
+    else if (text.size() > maxTextLength || message.receipt == telegramNeedsPlainText) // truncated markup would be rejected
+        json.member("text", truncateToLength(withoutMarkup(text, mode == "HTML").toStdString(), maxTextLength));
     else
         json.member("text", text).member("parse_mode", mode);
     if (const qint64 thread = settings.number("message_thread_id"); thread != 0)
@@ -51,18 +51,18 @@ ServiceRequests telegramRequests(const OutgoingMessage &message)
     json.endObject();
     const std::string bot = std::string(trimmed(settings.text("apiUrl"), "/")) + "/bot" + percentEncode(settings.text("bottoken"), ":");
     if (const auto fields = JsonDocument::parse(body).map(telegramPhotoFields);
-        fields && !message.picture.empty() && text.size() <= mostOfCaption)
-        return {picturePost(bot + "/sendPhoto", *fields, "photo", message.picture)};
+        fields && !message.image.empty() && text.size() <= maxCaptionLength)
+        return {imagePost(bot + "/sendPhoto", *fields, "photo", message.image)};
     return {jsonPost(bot + "/sendMessage", std::move(body))};
 }
 
-void readTelegramAnswer(const ServiceAnswer &answer, SendOutcome &outcome)
+void readTelegramResponse(const ServiceResponse &result, SendOutcome &outcome)
 {
-    const bool isMarkupWrong = answer.json["description"].string().find("parse entities") != std::string_view::npos;
-    if (isMarkupWrong && answer.message.receipt != telegramWantsPlain)
-        outcome = {{.result = DeliveryResult::NotDelivered}, std::string(telegramWantsPlain)};
-    else if (outcome.report.result == DeliveryResult::Delivered && !answer.json["ok"].boolean(true))
-        outcome.report.result = answer.json["error_code"].integer() == 429 ? DeliveryResult::NotDelivered : DeliveryResult::Rejected;
+    const bool isMarkupWrong = result.json["description"].string().find("parse entities") != std::string_view::npos;
+    if (isMarkupWrong && result.message.receipt != telegramNeedsPlainText)
+        outcome = {{.result = DeliveryResult::NotDelivered}, std::string(telegramNeedsPlainText)};
+    else if (outcome.report.result == DeliveryResult::Delivered && !result.json["ok"].boolean(true))
+        outcome.report.result = result.json["error_code"].integer() == 429 ? DeliveryResult::NotDelivered : DeliveryResult::Rejected;
 }
 
 } // namespace mdash

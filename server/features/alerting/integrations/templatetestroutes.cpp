@@ -1,7 +1,10 @@
 #include "features/alerting/integrations/templatetestroutes.h"
 
 #include "api/jsonmembers.h"
-#include "features/alerting/integrations/messagetexts.h"
+#include "base/commontexts.h"
+#include "base/try.h"
+#include "base/usertextjson.h"
+#include "features/alerting/integrations/notificationtexts.h"
 #include "features/alerting/integrations/samplealert.h"
 #include "features/alerting/templates/templatelibrary.h"
 #include "features/alerting/templates/templateparser.h"
@@ -14,11 +17,11 @@ namespace mdash {
 
 namespace {
 
-/// By the name of a definition.
+/// By definition name.
 using TemplateResults = std::map<std::string, tl::expected<std::string, tmpl::Failure>>;
 
-/// Of the definitions that no other one calls: those may expect another dot.
-TemplateResults resultsOfFile(const std::string &fileName, const tmpl::Template &file, const MessageData &data,
+/// Runs only the definitions that no other one calls, because called ones may expect a different dot.
+TemplateResults resultsOfFile(const std::string &fileName, const tmpl::Template &file, const NotificationData &data,
                               const TemplateLibrary &library)
 {
     std::set<std::string> called;
@@ -43,10 +46,10 @@ TemplateResults resultsOfFile(const std::string &fileName, const tmpl::Template 
     return results;
 }
 
-Response templateResultsAnswer(const TemplateResults &results, std::string_view kindOfErrors)
+Response templateResultsResponse(const TemplateResults &results, std::string_view kindOfErrors)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
-        std::vector<std::pair<std::string, std::string>> errors;
+        std::vector<std::pair<std::string, UserText>> errors;
         json.beginObject().key("results").beginArray();
         for (const auto &[name, text] : results) {
             if (text)
@@ -57,7 +60,8 @@ Response templateResultsAnswer(const TemplateResults &results, std::string_view 
         json.endArray();
         if (!errors.empty())
             writeArray(json, "errors", errors, [&](JsonWriter &writer, const auto &error) {
-                writer.beginObject().member("name", error.first).member("kind", kindOfErrors).member("message", error.second).endObject();
+                writeUserText(writer.beginObject().member("name", error.first).member("kind", kindOfErrors), "message", error.second)
+                    .endObject();
             });
         json.endObject();
     }));
@@ -65,9 +69,10 @@ Response templateResultsAnswer(const TemplateResults &results, std::string_view 
 
 Result<std::vector<AlertInstance>> readSampleAlerts(std::vector<JsonValue> sent, OrgId orgId, const NodeBase &node)
 {
-    constexpr std::size_t mostSamples = 1'000;
-    if (sent.size() > mostSamples)
-        return fail(ErrorCode::InvalidInput, u"alerts: expected at most %1, got %2"_s.arg(mostSamples).arg(sent.size()));
+    constexpr std::size_t maxSamples = 1'000;
+    if (sent.size() > maxSamples)
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"alerts"_s, userText("validation.tooMany", u"expected at most %1, got %2"_s, maxSamples, sent.size())));
     if (sent.empty())
         sent.emplace_back();
     std::vector<AlertInstance> alerts;
@@ -90,34 +95,32 @@ void TemplateTestRoutes::declare(Router &router)
 
 Result<Response> TemplateTestRoutes::test(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    const auto stored = document ? m_configs.document(caller.orgId) : tl::unexpected(document.error());
-    if (!stored)
-        return tl::unexpected(stored.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    const auto stored = TRY(m_configs.document(caller.orgId));
+    BodyReader body(document.root());
     const QString name = body.text("name");
     const std::string text = body.text("template").toStdString();
     if (text.empty())
-        body.refuse("template", u"the text of a template"_s);
+        body.refuse("template", userText("expected.templateText", u"the text of a template"_s));
     const auto alerts = readSampleAlerts(body.elements("alerts"), caller.orgId, m_node);
     if (!alerts || !body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, alerts ? body.problem() : alerts.error().detail);
     const auto file = tmpl::parse(text, {name.toStdString()});
     if (!file)
-        return templateResultsAnswer({{name.toStdString(), tl::unexpected(file.error())}}, "invalid_template");
+        return templateResultsResponse({{name.toStdString(), tl::unexpected(file.error())}}, "invalid_template");
 
     TemplateLibrary::Files files;
-    for (const MessageTemplate &each : stored->templates) {
+    for (const NotificationTemplate &each : stored.templates) {
         if (each.name != name)
             files.emplace_back(each.name, each.text);
     }
     files.emplace_back(name, text);
-    MessageContent content;
+    NotificationContent content;
     for (std::size_t i = 0; i < alerts->size(); ++i)
         ((*alerts)[i].isFiring() ? content.firing : content.resolved).push_back(i);
-    const MessageSubject subject = sampleSubject(alerts->at(0), u"TestReceiver"_s, m_node);
-    const MessageData data(subject, *alerts, content);
-    return templateResultsAnswer(resultsOfFile(name.toStdString(), *file, data, TemplateLibrary(std::move(files))), "execution_error");
+    const NotificationSubject subject = sampleSubject(alerts->at(0), u"TestReceiver"_s, m_node);
+    const NotificationData data(subject, *alerts, content);
+    return templateResultsResponse(resultsOfFile(name.toStdString(), *file, data, TemplateLibrary(std::move(files))), "execution_error");
 }
 
 } // namespace mdash

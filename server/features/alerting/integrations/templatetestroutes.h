@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// `…/config/api/v1/templates/test`: what a template that is not saved yet makes of sample alerts. One per worker.
+/// `…/config/api/v1/templates/test`: renders an unsaved template with sample alerts. One per worker.
 class TemplateTestRoutes
 {
 public:

@@ -1,32 +1,59 @@
-#include "features/alerting/integrations/testmessagesstore.h"
+#include "features/alerting/integrations/testnotificationsstore.h"
+
+#include "base/try.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::StringLiterals;
 
 namespace mdash {
 
-Result<void> recordTestMessage(Database &database, const QString &owner, const TestMessage &message)
+Result<void> recordTestNotification(Database &database, const QString &owner, const TestNotification &message)
 {
-    constexpr qsizetype longestName = 190;
-    const ClaimedMessage &claim = message.claim;
+    constexpr qsizetype maxNameLength = 190;
+    const ClaimedNotification &claim = message.claim;
     const bool hasArrived = message.report.result == DeliveryResult::Delivered;
-    return database.transact([&](Transaction &) {
-        return database
-            .execute(
-                u"INSERT INTO alert_outbox (nkey, org_id, group_id, integration_uid, config_version, payload, tells, state, owner,"
-                " decided_at, decided_by, last_error, receiver, title, seq, kind, delivery, fence, lease_ms, lease_until, attempt, amb,"
-                " available_at, finished_at, firing) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, 'test', 'amo', 1, 0, 0, 1, 0,"
-                " 0, DBNOW, 1)"_s,
-                {SqlValue::text(claim.nkey), claim.orgId, SqlValue::text(claim.groupId), claim.integrationUid, claim.configVersion,
-                 SqlValue::text(claim.payload), ToldSet().bytes(), hasArrived ? u"sent"_s : u"dead"_s, owner, claim.decidedAt, owner,
-                 message.report.detail, message.receiver.left(longestName), message.title.left(longestName)})
-            .and_then([&](qint64) {
-                return database.execute(
-                    u"INSERT INTO alert_attempt (nkey, fence, attempt, node, armed_at, ended_at, outcome, detail, reason)"
-                    " VALUES (?, 1, 1, ?, ?, DBNOW, ?, ?, ?)"_s,
-                    {SqlValue::text(claim.nkey), owner, claim.decidedAt, hasArrived ? u"delivered"_s : u"failed"_s, message.report.detail,
-                     message.report.reason});
-            })
-            .map([](qint64) {});
+    return database.transact([&](Transaction &) -> Result<void> {
+        const ColumnValues notification{
+            {"nkey", SqlValue::text(claim.idempotencyKey)},
+            {"org_id", claim.orgId},
+            {"group_id", SqlValue::text(claim.groupId)},
+            {"integration_uid", claim.integrationUid},
+            {"config_version", claim.configVersion},
+            {"payload", SqlValue::text(claim.payload)},
+            {"tells", NotifiedSet().bytes()},
+            {"state", hasArrived ? u"sent"_s : u"dead"_s},
+            {"owner", owner},
+            {"decided_at", claim.decidedAt},
+            {"decided_by", owner},
+            {"last_error", message.report.detail},
+            {"receiver", message.receiver.left(maxNameLength)},
+            {"title", message.title.left(maxNameLength)},
+            {"seq", 1},
+            {"kind", u"test"_s},
+            {"delivery", u"amo"_s},
+            {"fence", 1},
+            {"lease_ms", 0},
+            {"lease_until", 0},
+            {"attempt", 1},
+            {"amb", 0},
+            {"available_at", 0},
+            {"finished_at", SqlExpression("DBNOW")},
+            {"firing", 1},
+        };
+        TRY(database.execute(notification.insertInto(u"alert_outbox"_s), notification.values()));
+        const ColumnValues attempt{
+            {"nkey", SqlValue::text(claim.idempotencyKey)},
+            {"fence", 1},
+            {"attempt", 1},
+            {"node", owner},
+            {"armed_at", claim.decidedAt},
+            {"ended_at", SqlExpression("DBNOW")},
+            {"outcome", hasArrived ? u"delivered"_s : u"failed"_s},
+            {"detail", message.report.detail},
+            {"reason", message.report.reason},
+        };
+        TRY(database.execute(attempt.insertInto(u"alert_attempt"_s), attempt.values()));
+        return {};
     });
 }
 

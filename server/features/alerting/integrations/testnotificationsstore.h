@@ -4,15 +4,15 @@
 
 namespace mdash {
 
-/// A message that somebody had sent to see whether an integration works.
-struct TestMessage
+/// A notification that a user sent to test an integration.
+struct TestNotification
 {
-    ClaimedMessage claim;
+    ClaimedNotification claim;
     QString receiver, title;
     DeliveryReport report;
 };
 
-/// Notes @p message, whose one attempt by @p owner is over, in the ledger as kind `test`.
-Result<void> recordTestMessage(Database &database, const QString &owner, const TestMessage &message);
+/// Records @p message and its single finished attempt by @p owner in the notification log, with kind `test`.
+Result<void> recordTestNotification(Database &database, const QString &owner, const TestNotification &message);
 
 } // namespace mdash

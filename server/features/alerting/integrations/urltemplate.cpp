@@ -2,7 +2,7 @@
 
 #include "base/percentencoding.h"
 #include "base/utf8.h"
-#include "features/alerting/integrations/messagetexts.h"
+#include "features/alerting/integrations/notificationtexts.h"
 
 #include <QDateTime>
 
@@ -11,9 +11,9 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
-qint64 timeInPayload(const JsonValue &text)
+TimePoint timeInPayload(const JsonValue &text)
 {
-    return QDateTime::fromString(text.text(), Qt::ISODate).toMSecsSinceEpoch();
+    return fromEpochMillis(QDateTime::fromString(text.text(), Qt::ISODate).toMSecsSinceEpoch());
 }
 
 AlertInstance instanceInPayload(const JsonValue &alert, OrgId orgId)
@@ -29,7 +29,7 @@ AlertInstance instanceInPayload(const JsonValue &alert, OrgId orgId)
     return instance;
 }
 
-/// Encodes what a label may bring and a URL may not have, such as spaces. The host stays as it is.
+/// Encodes characters that a label may contain but a URL may not, such as spaces. The host is unchanged.
 std::string withEncodedPath(std::string_view url)
 {
     const std::size_t scheme = url.find("://");
@@ -41,34 +41,37 @@ std::string withEncodedPath(std::string_view url)
 
 Result<std::string> expandedUrl(const std::string &source, const JsonValue &payload, const TemplateLibrary::Files &templates)
 {
-    constexpr std::size_t longestUrl = 16u << 10;
-    const MessageSubject subject{.orgId = OrgId{payload["orgId"].integer()},
-                                 .receiver = payload["receiver"].text(),
-                                 .groupKey = std::string(payload["groupKey"].string()),
-                                 .groupLabels = readLabels(payload["groupLabels"].json()),
-                                 .rootUrl = std::string(payload["externalURL"].string())};
+    constexpr std::size_t maxUrlLength = 16u << 10;
+    const NotificationSubject subject{.orgId = OrgId{payload["orgId"].integer()},
+                                      .receiver = payload["receiver"].text(),
+                                      .groupKey = std::string(payload["groupKey"].string()),
+                                      .groupLabels = readLabels(payload["groupLabels"].json()),
+                                      .rootUrl = std::string(payload["externalURL"].string())};
     std::vector<AlertInstance> instances;
-    MessageContent content;
+    NotificationContent content;
     for (const JsonValue &alert : payload["alerts"].elements()) {
         (alert["status"].string() == "firing" ? content.firing : content.resolved).push_back(instances.size());
         instances.push_back(instanceInPayload(alert, subject.orgId));
     }
-    MessageData data(subject, instances, content);
-    data.status = payload["status"].string(); // these three also count the alerts that the payload leaves out
+    NotificationData data(subject, instances, content);
+    data.status = payload["status"].string(); // these three also count the alerts that the payload omits
     data.commonLabels = readLabels(payload["commonLabels"].json());
     data.commonAnnotations = readLabels(payload["commonAnnotations"].json());
 
     TemplateLibrary &library = TemplateLibrary::of(subject.orgId, templates);
     tmpl::RunOptions options = messageRunOptions(data, library.definitions());
-    options.longestOutput = longestUrl;
+    options.maxOutputLength = maxUrlLength;
     tmpl::Run run(options);
     const auto url =
         library.read(source).and_then([&](const tmpl::Template &read) { return run.expand(read, data.dot(data.alerts.size())); });
     if (!url)
-        return fail(ErrorCode::InvalidInput, u"the template of the URL failed: %1"_s.arg(fromUtf8(url.error().text())));
+        return fail(ErrorCode::InvalidInput,
+                    userText("integrations.urlTemplateFailed", u"the URL template failed: %1"_s, url.error().text()));
     const std::string encoded = withEncodedPath(trimmed(*url));
-    if (run.isCut() || (encoded != noopUrl && !isWebAddress(encoded)))
-        return fail(ErrorCode::InvalidInput, u"the template of the URL must give at most 16 KiB that begin with http:// or https://"_s);
+    if (run.isCut() || (encoded != noopUrl && !isHttpUrl(encoded)))
+        return fail(ErrorCode::InvalidInput,
+                    userText("integrations.invalidTemplatedUrl",
+                             u"the URL template must produce a URL of at most 16 KiB that starts with http:// or https://"_s));
     return encoded;
 }
 

@@ -5,8 +5,8 @@
 
 namespace mdash {
 
-/// The URL that the template @p source gives for the notification whose stored body is @p payload. It is expanded at each attempt and
-/// not with the other texts, which are stored, because a URL may be a secret. Fails with InvalidInput.
+/// Expands the URL template @p source for the notification whose stored body is @p payload. Unlike the other texts, the URL is expanded at
+/// each attempt and not stored, because it may be a secret. Fails with InvalidInput.
 [[nodiscard]] Result<std::string> expandedUrl(const std::string &source, const JsonValue &payload, const TemplateLibrary::Files &templates);
 
 } // namespace mdash

@@ -5,9 +5,9 @@
 
 namespace mdash {
 
-ServiceRequests victorOpsRequests(const OutgoingMessage &message)
+ServiceRequests victorOpsRequests(const OutgoingNotification &message)
 {
-    constexpr qsizetype mostOfName = 1'024, mostOfMessage = 20'480;
+    constexpr qsizetype maxNameLength = 1'024, maxMessageLength = 20'480;
     constexpr std::string_view messageTypes[] = {"WARNING", "INFO", "ACKNOWLEDGEMENT", "RECOVERY"};
     const std::string wanted = lowered(message.rendered("messageType"));
     const auto *known = std::ranges::find(messageTypes, wanted, lowered);
@@ -15,17 +15,18 @@ ServiceRequests victorOpsRequests(const OutgoingMessage &message)
     std::string body;
     JsonWriter json(body);
     json.beginObject().member("message_type", message.isFiring() ? whileFiring : "RECOVERY").member("entity_id", message.incidentKey());
-    json.member("entity_display_name", cutToLength(message.title(), mostOfName));
-    json.member("state_message", cutToLength(message.text(), mostOfMessage)).member("timestamp", message.claim.decidedAt / 1'000);
+    json.member("entity_display_name", truncateToLength(message.title(), maxNameLength));
+    json.member("state_message", truncateToLength(message.text(), maxMessageLength))
+        .member("timestamp", epochMillisOf(message.claim.decidedAt) / 1'000);
     if (const std::string url = message.imageUrl(); !url.empty())
         json.member("image_url", url);
     json.member("monitoring_tool", senderName).member("alert_url", message.link()).endObject();
     return {jsonPost(message.url(), std::move(body))};
 }
 
-void readVictorOpsAnswer(const ServiceAnswer &answer, SendOutcome &outcome)
+void readVictorOpsResponse(const ServiceResponse &result, SendOutcome &outcome)
 {
-    if (outcome.report.result == DeliveryResult::Delivered && answer.json["result"].string() == "failure")
+    if (outcome.report.result == DeliveryResult::Delivered && result.json["result"].string() == "failure")
         outcome.report.result = DeliveryResult::Rejected;
 }
 

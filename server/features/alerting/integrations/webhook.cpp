@@ -9,7 +9,7 @@ namespace mdash {
 
 namespace {
 
-/// In place of one of that name. Those that frame the request stay ours.
+/// Replaces a header with the same name. Headers that frame the request cannot be overridden.
 void setWebhookHeader(EgressRequest &request, const std::string &name, std::string value)
 {
     constexpr std::string_view framing[] = {"host", "content-length", "transfer-encoding", "connection", "expect", "upgrade"};
@@ -19,12 +19,12 @@ void setWebhookHeader(EgressRequest &request, const std::string &name, std::stri
     request.headers.emplace_back(name, std::move(value));
 }
 
-void signWebhook(EgressRequest &request, const OutgoingMessage &message)
+void signWebhook(EgressRequest &request, const OutgoingNotification &message)
 {
     const IntegrationSettings &settings = message.settings;
     std::string covered = request.body;
     if (settings.isSet("hmacConfig.timestampHeader")) {
-        const std::string seconds = std::to_string(message.claim.claimedAt / 1'000);
+        const std::string seconds = std::to_string(epochMillisOf(message.claim.claimedAt) / 1'000);
         setWebhookHeader(request, settings.text("hmacConfig.timestampHeader"), seconds);
         covered = seconds + ':' + covered;
     }
@@ -32,7 +32,7 @@ void signWebhook(EgressRequest &request, const OutgoingMessage &message)
                      HmacKey(settings.secret("hmacConfig.secret")).sign(covered).toHex().toStdString());
 }
 
-std::string webhookBody(const OutgoingMessage &message)
+std::string webhookBody(const OutgoingNotification &message)
 {
     if (const std::string_view custom = message.rendered("payload.template"); !custom.empty())
         return std::string(custom);
@@ -41,10 +41,10 @@ std::string webhookBody(const OutgoingMessage &message)
 
 } // namespace
 
-ServiceRequests webhookRequests(const OutgoingMessage &message)
+ServiceRequests webhookRequests(const OutgoingNotification &message)
 {
     const IntegrationSettings &settings = message.settings;
-    const ClaimedMessage &claim = message.claim;
+    const ClaimedNotification &claim = message.claim;
     if (message.url() == noopUrl)
         return {};
     EgressRequest request = jsonPost(message.url(), webhookBody(message));
@@ -52,10 +52,10 @@ ServiceRequests webhookRequests(const OutgoingMessage &message)
     request.method = settings.text("httpMethod");
     for (const auto &[name, value] : settings.pairs("headers"))
         setWebhookHeader(request, name, value);
-    setWebhookHeader(request, "Idempotency-Key", claim.nkey);
+    setWebhookHeader(request, "Idempotency-Key", claim.idempotencyKey);
     setWebhookHeader(request, "X-MD-Sequence", std::to_string(claim.seq));
     setWebhookHeader(request, "X-MD-Attempt", std::to_string(claim.attempt + 1));
-    setWebhookHeader(request, "X-MD-Repeat-Possible", claim.doubts > 0 ? "true" : "false");
+    setWebhookHeader(request, "X-MD-Repeat-Possible", claim.ambiguousAttempts > 0 ? "true" : "false");
 
     request.basicUser = settings.text("username");
     request.basicPassword = settings.secret("password");

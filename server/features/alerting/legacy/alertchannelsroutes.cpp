@@ -3,6 +3,7 @@
 #include "api/warnings.h"
 #include "base/duration.h"
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "features/alerting/integrations/samplealert.h"
 #include "features/alerting/routing/integrationview.h"
 #include "platform/work/continuation.h"
@@ -12,15 +13,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-void writeAlertChannel(JsonWriter &json, const AlertChannel &channel, bool isWhole)
+void writeAlertChannel(JsonWriter &json, const AlertChannel &channel, bool isComplete)
 {
     const StoredIntegration &integration = channel.integration;
     json.beginObject().member("id", channel.id).member("uid", integration.uid).member("name", channel.name);
     json.member("type", integration.type).member("isDefault", channel.isDefault);
-    if (isWhole) {
+    if (isComplete) {
         const bool reminds = channel.reminder > Millis(0);
         json.member("sendReminder", reminds).member("frequency", reminds ? formatDuration(channel.reminder) : std::string());
-        json.member("disableResolveMessage", !integration.tellsResolved)
+        json.member("disableResolveMessage", !integration.sendResolved)
             .rawMember("settings", shownSettings(integration, SettingsView::Editor));
         json.member("created", formatTimestamp(channel.createdAt)).member("updated", formatTimestamp(channel.updatedAt));
         json.key("secureFields").beginObject();
@@ -32,7 +33,7 @@ void writeAlertChannel(JsonWriter &json, const AlertChannel &channel, bool isWho
     json.endObject();
 }
 
-Response alertChannelAnswer(const AlertChannel &channel)
+Response alertChannelResponse(const AlertChannel &channel)
 {
     return Response::json(jsonBody([&](JsonWriter &json) { writeAlertChannel(json, channel, true); }));
 }
@@ -55,7 +56,7 @@ void AlertChannelsRoutes::declare(Router &router)
     }
 }
 
-Result<AlertChannel> AlertChannelsRoutes::meant(const Request &request, const Principal &caller)
+Result<AlertChannel> AlertChannelsRoutes::requestedChannel(const Request &request, const Principal &caller)
 {
     if (const QString uid = request.param("uid"); !uid.isEmpty())
         return m_channels.find(caller.orgId, uid);
@@ -76,22 +77,21 @@ Result<Response> AlertChannelsRoutes::list(const Request &request, const Princip
 
 Result<Response> AlertChannelsRoutes::get(const Request &request, const Principal &caller)
 {
-    return meant(request, caller).map(alertChannelAnswer);
+    return requestedChannel(request, caller).map(alertChannelResponse);
 }
 
-Result<Response> AlertChannelsRoutes::save(const Request &request, const Principal &caller, const AlertChannel *former)
+Result<Response> AlertChannelsRoutes::save(const Request &request, const Principal &caller, const AlertChannel *previous)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    BodyReader body(document.root());
     ChannelDraft draft{body.requiredText("name"), body.boolean("isDefault"), Millis(0), readIntegrationDraft(body, true)};
     if (body.boolean("sendReminder")) {
         draft.reminder = parseDuration(body.text("frequency").toStdString()).value_or(Millis(0));
         if (draft.reminder < std::chrono::seconds(1))
             body.refuse("frequency", u"the time between reminders, such as 15m"_s);
     }
-    return body.done().and_then([&] { return m_channels.save(caller, std::move(draft), former); }).map(alertChannelAnswer);
+    TRY(body.done());
+    return m_channels.save(caller, std::move(draft), previous).map(alertChannelResponse);
 }
 
 Result<Response> AlertChannelsRoutes::create(const Request &request, const Principal &caller)
@@ -101,47 +101,39 @@ Result<Response> AlertChannelsRoutes::create(const Request &request, const Princ
 
 Result<Response> AlertChannelsRoutes::update(const Request &request, const Principal &caller)
 {
-    return meant(request, caller).and_then([&](const AlertChannel &former) { return save(request, caller, &former); });
+    return requestedChannel(request, caller).and_then([&](const AlertChannel &previous) { return save(request, caller, &previous); });
 }
 
 Result<Response> AlertChannelsRoutes::remove(const Request &request, const Principal &caller)
 {
-    const auto channel = meant(request, caller);
-    if (!channel)
-        return tl::unexpected(channel.error());
-    return m_channels.remove(caller, *channel).map([&] {
-        return Response::json(R"({"message":"Notification deleted","id":)" + std::to_string(channel->id) + '}');
-    });
+    const auto channel = TRY(requestedChannel(request, caller));
+    TRY(m_channels.remove(caller, channel));
+    return Response::json(R"({"message":"Notification deleted","id":)" + std::to_string(channel.id) + '}');
 }
 
-/// With the id of a channel, its stored secrets are used.
+/// If the request has a channel id, that channel's stored secrets are used.
 Result<QFuture<std::vector<ReceiverTest>>> AlertChannelsRoutes::startTest(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    BodyReader body(document.root());
     ReceiverTest tried{body.text("name"), readIntegrationDraft(body, true)};
     if (const qint64 id = body.integer("id"); id > 0) {
-        const auto stored = m_channels.find(caller.orgId, {}, id);
-        if (!stored)
-            return tl::unexpected(stored.error());
-        tried.draft.integration.uid = stored->integration.uid;
+        const auto stored = TRY(m_channels.find(caller.orgId, {}, id));
+        tried.draft.integration.uid = stored.integration.uid;
     }
     const AlertInstance alert = readSampleAlert(body, caller.orgId, m_node);
-    return body.done().and_then([&] { return m_tests.run(caller, alert, {tried}); });
+    TRY(body.done());
+    return m_tests.run(caller, alert, {tried});
 }
 
 Reply AlertChannelsRoutes::test(const Request &request, const Principal &caller)
 {
-    auto running = startTest(request, caller);
-    if (!running)
-        return Result<Response>(tl::unexpected(running.error()));
-    return whenFinished(*running, [isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
+    auto running = TRY(startTest(request, caller));
+    return whenFinished(running, [isServerAdmin = caller.isServerAdmin](const std::vector<ReceiverTest> &done) -> Result<Response> {
         const ReceiverTest &tried = done.at(0);
         if (tried.error().isEmpty())
             return Response::message("Test notification sent");
-        // Not 502, by which balancers would blame this node.
+        // Not 502, which load balancers would count as a failure of this node.
         return fail(tried.message ? ErrorCode::PreconditionFailed : ErrorCode::InvalidInput,
                     u"Failed to send alert notifications: "_s + tried.error(isServerAdmin));
     });

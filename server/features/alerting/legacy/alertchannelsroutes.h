@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// `/api/alert-notifications`. A channel is named by id or by uid. One per worker.
+/// `/api/alert-notifications`. A channel is identified by id or by UID. One per worker.
 class AlertChannelsRoutes
 {
 public:
@@ -23,8 +23,8 @@ private:
     Result<Response> remove(const Request &request, const Principal &caller);
     Reply test(const Request &request, const Principal &caller);
     Result<QFuture<std::vector<ReceiverTest>>> startTest(const Request &request, const Principal &caller);
-    Result<AlertChannel> meant(const Request &request, const Principal &caller);
-    Result<Response> save(const Request &request, const Principal &caller, const AlertChannel *former);
+    Result<AlertChannel> requestedChannel(const Request &request, const Principal &caller);
+    Result<Response> save(const Request &request, const Principal &caller, const AlertChannel *previous);
 
     AlertChannelsService &m_channels;
     ReceiverTests &m_tests;

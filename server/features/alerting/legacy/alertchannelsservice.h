@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// A channel as people send it.
+/// A channel as a client sends it.
 struct ChannelDraft
 {
     QString name;
@@ -14,7 +14,7 @@ struct ChannelDraft
     IntegrationDraft integration;
 };
 
-/// Notification channels: integrations of contact points, whose changes the alerts of panels follow at once. One per worker.
+/// Legacy notification channels, stored as integrations of contact points. Changes apply to panel alerts immediately. One per worker.
 class AlertChannelsService
 {
 public:
@@ -23,15 +23,15 @@ public:
     {}
 
     [[nodiscard]] Result<std::vector<AlertChannel>> list(OrgId orgId);
-    /// By either. Fails with NotFound.
+    /// Finds a channel by UID or by id. Fails with NotFound.
     [[nodiscard]] Result<AlertChannel> find(OrgId orgId, const QString &uid, qint64 id = 0);
-    /// @p former is null for a new one. Fails with Conflict if the name or the uid is another's.
-    Result<AlertChannel> save(const Principal &caller, ChannelDraft draft, const AlertChannel *former);
-    /// Fails with Conflict if a policy uses it, or a rule that is no panel's alert.
+    /// @p previous is null for a new channel. Fails with Conflict if another channel has the name or the UID.
+    Result<AlertChannel> save(const Principal &caller, ChannelDraft draft, const AlertChannel *previous);
+    /// Fails with Conflict if the channel is used by a policy or by a rule that is not a panel alert.
     Result<void> remove(const Principal &caller, const AlertChannel &channel);
 
 private:
-    Result<void> note(const Principal &caller, const AlertChannel &channel, const NotificationDocument &document);
+    Result<void> record(const Principal &caller, const AlertChannel &channel, const NotificationDocument &document);
 
     AlertChannelsStore &m_store;
     NotificationsService &m_notifications;

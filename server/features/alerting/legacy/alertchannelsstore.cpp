@@ -1,6 +1,8 @@
 #include "features/alerting/legacy/alertchannelsstore.h"
 
+#include "base/try.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/columns.h"
 
 #include <algorithm>
 
@@ -11,7 +13,7 @@ namespace {
 
 constexpr qint64 firstDerivedChannelId = 1'000'000'000;
 
-/// Below 2^53, so that every client of JSON keeps it.
+/// Below 2^53, so that every JSON client represents it exactly.
 qint64 derivedChannelId(const QString &uid)
 {
     return firstDerivedChannelId + sha256Hex(uid.toUtf8()).left(12).toLongLong(nullptr, 16);
@@ -22,13 +24,14 @@ qint64 derivedChannelId(const QString &uid)
 Result<std::vector<AlertChannel>> AlertChannelsStore::of(OrgId orgId, const NotificationDocument &document)
 {
     std::map<QString, AlertChannel> rows;
-    const auto done =
-        m_database.forEach(u"SELECT uid, channel_no, is_default, reminder_ms, created_at, updated_at FROM alert_channel WHERE org_id = ?"_s,
-                           {orgId}, [&](const Row &row) {
-                               rows[row.text(0)] = {row.integer(1), row.truth(2), Millis(row.integer(3)), row.integer(4), row.integer(5)};
-                           });
-    if (!done)
-        return tl::unexpected(done.error());
+    static constexpr Columns columns({"uid", "channel_no", "is_default", "reminder_ms", "created_at", "updated_at"});
+    TRY(m_database.forEach(columns.select(u"FROM alert_channel WHERE org_id = ?"_s), {orgId}, [&](const Row &row) {
+        rows[row.text(columns["uid"])] = {.id = row.integer(columns["channel_no"]),
+                                          .isDefault = row.truth(columns["is_default"]),
+                                          .reminder = Millis(row.integer(columns["reminder_ms"])),
+                                          .createdAt = row.integer(columns["created_at"]),
+                                          .updatedAt = row.integer(columns["updated_at"])};
+    }));
     const StoredIntegration builtIn = defaultNotifications().contactPoints.at(0).integrations.at(0);
     std::vector<AlertChannel> channels;
     for (const StoredContactPoint &point : document.contactPoints) {
@@ -52,16 +55,13 @@ Result<void> AlertChannelsStore::put(OrgId orgId, const AlertChannel &channel)
         u"UPDATE alert_channel SET is_default = ?, reminder_ms = ?, updated_at = DBNOW WHERE org_id = ? AND uid = ?"_s, values);
     if (!found || *found > 0)
         return found.map([](qint64) {});
-    const auto last = m_database.selectOne(u"SELECT MAX(channel_no) FROM alert_channel WHERE org_id = ? AND channel_no < ?"_s,
-                                           {orgId, firstDerivedChannelId}, [](const Row &row) { return row.integer(0); });
-    if (!last)
-        return tl::unexpected(last.error());
-    values.emplace_back(channel.id != 0 ? channel.id : last->value_or(0) + 1);
-    return m_database
-        .execute(u"INSERT INTO alert_channel (is_default, reminder_ms, org_id, uid, channel_no, created_at, updated_at)"
-                 " VALUES (?, ?, ?, ?, ?, DBNOW, DBNOW)"_s,
-                 values)
-        .map([](qint64) {});
+    const auto last = TRY(m_database.selectOne(u"SELECT MAX(channel_no) FROM alert_channel WHERE org_id = ? AND channel_no < ?"_s,
+                                               {orgId, firstDerivedChannelId}, [](const Row &row) { return row.integer(0); }));
+    values.emplace_back(channel.id != 0 ? channel.id : last.value_or(0) + 1);
+    TRY(m_database.execute(u"INSERT INTO alert_channel (is_default, reminder_ms, org_id, uid, channel_no, created_at, updated_at)"
+                           " VALUES (?, ?, ?, ?, ?, DBNOW, DBNOW)"_s,
+                           values));
+    return {};
 }
 
 } // namespace mdash

@@ -5,11 +5,11 @@
 
 namespace mdash {
 
-/// An integration of a contact point, as legacy alerting sees it.
+/// An integration of a contact point, viewed as a legacy notification channel.
 struct AlertChannel
 {
     qint64 id = 0;
-    bool isDefault = false; // is told of every panel's alert
+    bool isDefault = false; // notified of every panel alert
     Millis reminder{0}; // 0: none
     qint64 createdAt = 0, updatedAt = 0;
     QString name{}; // of the contact point
@@ -22,9 +22,10 @@ class AlertChannelsStore
 public:
     explicit AlertChannelsStore(Database &database) : m_database(database) {}
 
-    /// Each integration of @p document but the built-in one, by id. One that was not made as a channel has a large id that its uid gives.
+    /// All integrations of @p document except the built-in one, by id. One that was not created as a channel has a large id derived from
+    /// its UID.
     [[nodiscard]] Result<std::vector<AlertChannel>> of(OrgId orgId, const NotificationDocument &document);
-    /// A channel without id gets the next one. Call in the transaction that changes the configuration.
+    /// A channel without an id gets the next one. Call in the transaction that changes the configuration.
     Result<void> put(OrgId orgId, const AlertChannel &channel);
 
 private:

@@ -10,7 +10,7 @@ namespace mdash {
 void routeToChannels(AlertRule &rule, const JsonValue &alert, const std::vector<AlertChannel> &channels)
 {
     constexpr Millis never = std::chrono::days(3'650);
-    const std::string ownLabel = "__panel_alert__"; // alerts of one name and folder are still told apart
+    const std::string ownLabel = "__panel_alert__"; // distinguishes alerts with the same name and folder
     std::set<QString> uids;
     std::set<qint64> ids;
     for (const JsonValue &each : alert["notifications"].elements()) {

@@ -6,8 +6,8 @@
 
 namespace mdash {
 
-/// Has @p rule, which has its uid, told to the default ones of @p channels and to those that the block @p alert names: at once, in
-/// messages of its own, and again only where a channel has reminders.
+/// Routes @p rule, whose UID must be set, to the default @p channels and to those that the block @p alert names. Notifications are sent
+/// immediately, are not grouped with other rules, and repeat only if the channel has reminders.
 void routeToChannels(AlertRule &rule, const JsonValue &alert, const std::vector<AlertChannel> &channels);
 
 } // namespace mdash

@@ -8,14 +8,14 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-struct LegacyAlertingWorker::Rooms
+struct LegacyAlertingWorker::Components
 {
-    Rooms(WorkerBase &worker, Needs needs, AlertingWorker &alerting)
+    Components(WorkerBase &worker, Dependencies deps, AlertingWorker &alerting)
         : rules(worker.database), channelsStore(worker.database), channels(channelsStore, alerting.notifications, rules),
-          alerts(worker.database, alerting.states, alerting.rules, alerting.folders, needs.get<ContentNode>().catalogue,
-                 needs.get<QuotasWorker>().service),
-          channelsRoutes(channels, needs.get<IntegrationsWorker>().tests, worker.node), alertsRoutes(alerts, worker.node.subUrl()),
-          test(worker.database, needs.get<QueriesWorker>().service, worker.node.workers.executor(), worker.node.clock)
+          alerts(worker.database, alerting.states, alerting.rules, alerting.folders, deps.get<ContentNode>().catalogue,
+                 deps.get<QuotasWorker>().service),
+          channelsRoutes(channels, deps.get<IntegrationsWorker>().tests, worker.node), alertsRoutes(alerts, worker.node.subUrl()),
+          test(worker.database, deps.get<QueriesWorker>().service, worker.node.workers.executor(), worker.node.clock)
     {}
 
     PanelAlertRules rules;
@@ -27,10 +27,10 @@ struct LegacyAlertingWorker::Rooms
     PanelAlertTest test;
 };
 
-LegacyAlertingWorker::LegacyAlertingWorker(WorkerBase &worker, Needs needs)
-    : m_rooms(std::make_unique<Rooms>(worker, needs, needs.get<AlertingWorker>()))
+LegacyAlertingWorker::LegacyAlertingWorker(WorkerBase &worker, Dependencies deps)
+    : m_components(std::make_unique<Components>(worker, deps, deps.get<AlertingWorker>()))
 {
-    needs.get<DashboardsWorker>().service.add(m_rooms->rules);
+    deps.get<DashboardsWorker>().service.add(m_components->rules);
 }
 
 LegacyAlertingWorker::~LegacyAlertingWorker() = default;
@@ -44,9 +44,9 @@ std::vector<PeriodicJob> LegacyAlertingWorker::jobs(NodeBase &)
 
 void LegacyAlertingWorker::declare(Router &router)
 {
-    m_rooms->channelsRoutes.declare(router);
-    m_rooms->alertsRoutes.declare(router);
-    m_rooms->test.declare(router);
+    m_components->channelsRoutes.declare(router);
+    m_components->alertsRoutes.declare(router);
+    m_components->test.declare(router);
 }
 
 } // namespace mdash

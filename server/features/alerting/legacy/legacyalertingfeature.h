@@ -2,24 +2,24 @@
 
 #include "features/alerting/alertingfeature.h"
 #include "features/alerting/integrations/integrationsfeature.h"
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/queries/queriesfeature.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
 
 namespace mdash {
 
-/// Alerts that dashboards have in their panels, and notification channels, as real rules and contact points.
-class LegacyAlertingWorker
+/// Maps legacy panel alerts and notification channels to rules and contact points.
+class LegacyAlertingWorker final : public WorkerPart, public HasJobs
 {
 public:
-    using Needs = Uses<QuotasWorker, ContentNode, DashboardsWorker, QueriesWorker, AlertingWorker, IntegrationsWorker>;
-    LegacyAlertingWorker(WorkerBase &worker, Needs needs);
-    ~LegacyAlertingWorker();
+    using Dependencies = Uses<QuotasWorker, ContentNode, DashboardsWorker, QueriesWorker, AlertingWorker, IntegrationsWorker>;
+    LegacyAlertingWorker(WorkerBase &worker, Dependencies deps);
+    ~LegacyAlertingWorker() override;
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
-    void declare(Router &router);
+    void declare(Router &router) override;
 
 private:
-    struct Rooms;
-    std::unique_ptr<Rooms> m_rooms;
+    struct Components;
+    std::unique_ptr<Components> m_components;
 };
 
 } // namespace mdash

@@ -1,5 +1,7 @@
 #include "features/alerting/legacy/legacyalertsservice.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/rules/bulkedit.h"
 #include "features/alerting/rules/rulerows.h"
@@ -12,7 +14,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// With its weight: a legacy alert has one state, that of its worst instance.
+/// Returns the state with its severity. A legacy alert has the state of its worst instance.
 std::pair<int, QString> legacyStateOf(const AlertInstance &instance)
 {
     if (instance.state == AlertState::NoData)
@@ -24,8 +26,8 @@ std::pair<int, QString> legacyStateOf(const AlertInstance &instance)
 
 void summariseLegacyAlert(LegacyAlert &alert)
 {
-    const AlertRule &rule = alert.standing.rule;
-    const AlertRuleState &state = alert.standing.state;
+    const AlertRule &rule = alert.status.rule;
+    const AlertRuleState &state = alert.status.state;
     const std::string name = settingsOf(rule).value_or(RuleSettings()).alertName;
     alert.name = name.empty() ? rule.title : fromUtf8(name);
     const auto worst = std::ranges::max_element(state.instances, {}, legacyStateOf);
@@ -35,10 +37,10 @@ void summariseLegacyAlert(LegacyAlert &alert)
         alert.since = rule.updatedAt;
     } else if (worst == state.instances.end()) {
         alert.state = u"ok"_s;
-        alert.since = state.lastTick;
+        alert.since = epochMillisOf(state.lastTick);
     } else {
         alert.state = legacyStateOf(*worst).second;
-        alert.since = worst->since;
+        alert.since = epochMillisOf(worst->since);
         alert.values = worst->state == AlertState::Normal ? std::string() : worst->value;
     }
 }
@@ -48,27 +50,23 @@ void summariseLegacyAlert(LegacyAlert &alert)
 Result<std::vector<LegacyAlert>> LegacyAlertsService::select(const Principal &caller, AlertRulesStore::Filter filter)
 {
     filter.isOfPanel = true;
-    auto standings = m_states.rules(caller, filter);
-    if (!standings)
-        return tl::unexpected(standings.error());
-    auto alerts = m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
+    auto statuses = TRY(m_states.rules(caller, filter));
+    auto alerts = TRY(m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
         std::vector<LegacyAlert> found;
-        for (AlertRuleStanding &each : *standings) {
+        for (AlertRuleStatus &each : statuses) {
             if (const DashboardEntry *dashboard = content.dashboard(each.rule.dashboardUid)) {
                 const FolderEntry *folder = content.folder(dashboard->folderUid);
                 found.push_back({std::move(each), *dashboard, folder ? folder->id : FolderId{}});
             }
         }
         return found;
-    });
-    if (!alerts)
-        return alerts;
-    std::ranges::for_each(*alerts, summariseLegacyAlert);
-    std::ranges::stable_sort(*alerts, {}, &LegacyAlert::name);
-    // Anybody may link a rule to any dashboard, which must not show him its title.
+    }));
+    std::ranges::for_each(alerts, summariseLegacyAlert);
+    std::ranges::stable_sort(alerts, {}, &LegacyAlert::name);
+    // Anyone may link a rule to any dashboard, and that must not reveal the dashboard's title.
     std::vector<AlertRule> onDashboards;
-    onDashboards.reserve(alerts->size());
-    return m_folders.allowed(caller, *std::move(alerts), Right::View, [&](const LegacyAlert &each) {
+    onDashboards.reserve(alerts.size());
+    return m_folders.allowed(caller, std::move(alerts), Right::View, [&](const LegacyAlert &each) {
         return &onDashboards.emplace_back(AlertRule{.provenance = dashboardProvenance, .dashboardUid = each.dashboard.uid});
     });
 }
@@ -77,23 +75,19 @@ Result<std::vector<LegacyAlert>> LegacyAlertsService::list(const Principal &call
 {
     if (!dashboardId.isSet())
         return select(caller, {});
-    const auto uid = m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
+    const auto uid = TRY(m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
         const DashboardEntry *dashboard = content.dashboard(dashboardId);
         return dashboard ? dashboard->uid : QString();
-    });
-    if (!uid)
-        return tl::unexpected(uid.error());
-    return uid->isEmpty() ? std::vector<LegacyAlert>() : select(caller, {.dashboardUid = *uid});
+    }));
+    return uid.isEmpty() ? std::vector<LegacyAlert>() : select(caller, {.dashboardUid = uid});
 }
 
 Result<LegacyAlert> LegacyAlertsService::find(const Principal &caller, qint64 id)
 {
-    auto found = select(caller, {.id = id});
-    if (!found)
-        return tl::unexpected(found.error());
-    if (found->empty())
-        return fail(ErrorCode::NotFound, u"Alert not found"_s, u"alerting.ruleNotFound"_s);
-    return std::move(found->front());
+    auto found = TRY(select(caller, {.id = id}));
+    if (found.empty())
+        return fail(ErrorCode::NotFound, userText("legacyAlerts.notFound", u"Alert not found"_s), u"alerting.ruleNotFound"_s);
+    return std::move(found.front());
 }
 
 Result<std::string> LegacyAlertsService::blockOf(const AlertRule &rule)
@@ -110,22 +104,17 @@ Result<void> LegacyAlertsService::pause(const Principal &caller, const AlertRule
 
 Result<qint64> LegacyAlertsService::pauseAll(const Principal &caller, bool isPaused)
 {
-    const auto organisations = m_links.organisations();
-    if (!organisations)
-        return tl::unexpected(organisations.error());
+    const auto organisations = TRY(m_links.organisations());
     return m_database.transact([&](Transaction &transaction) -> Result<qint64> {
         qint64 changed = 0;
-        for (const OrgId orgId : *organisations) {
-            const auto change = m_store.nextChange(transaction, orgId);
-            auto rules = change.and_then([&](qint64) { return m_store.list(orgId, {.isOfPanel = true}); });
-            if (!rules)
-                return tl::unexpected(rules.error());
-            for (AlertRule &rule : *rules) {
+        for (const OrgId orgId : organisations) {
+            const auto change = TRY(m_store.nextChange(transaction, orgId));
+            auto rules = TRY(m_store.list(orgId, {.isOfPanel = true}));
+            for (AlertRule &rule : rules) {
                 const bool isProvisioned = !rule.provenance.isEmpty() && rule.provenance != dashboardProvenance;
                 if (isProvisioned || std::exchange(rule.isPaused, isPaused) == isPaused)
                     continue;
-                if (const auto done = m_store.update(rule, *change, caller.login); !done)
-                    return tl::unexpected(done.error());
+                TRY(m_store.update(rule, change, caller.login));
                 ++changed;
             }
         }
@@ -139,29 +128,25 @@ Result<QStringList> LegacyAlertsService::release(const Principal &caller, const 
         const auto exists = m_catalogue.read(m_content, caller.orgId,
                                              [&](const OrgContent &content) { return content.dashboard(dashboardUid) != nullptr; });
         if (!exists.value_or(true))
-            return fail(ErrorCode::NotFound, u"dashboardUid: there is no dashboard \"%1\""_s.arg(dashboardUid));
+            return fail(ErrorCode::NotFound, withLabel(u"dashboardUid"_s, userText("legacyAlerts.dashboardNotFound",
+                                                                                   u"there is no dashboard \"%1\""_s, dashboardUid)));
     }
     return m_database.transact([&](Transaction &transaction) -> Result<QStringList> {
-        const auto change = m_store.nextChange(transaction, caller.orgId);
-        auto all = change.and_then([&](qint64) { return m_store.list(caller.orgId, {.dashboardUid = dashboardUid, .isOfPanel = true}); });
-        if (!all)
-            return tl::unexpected(all.error());
-        std::erase_if(*all,
+        const auto change = TRY(m_store.nextChange(transaction, caller.orgId));
+        auto all = TRY(m_store.list(caller.orgId, {.dashboardUid = dashboardUid, .isOfPanel = true}));
+        std::erase_if(all,
                       [](const AlertRule &rule) { return rule.provenance != dashboardProvenance || !problemOfPanelAlert(rule).isEmpty(); });
-        for (AlertRule &rule : *all)
-            rule.provenance.clear(); // so the rights count that it will have
-        const auto rules = m_folders.allowed(caller, *all, Right::Edit, [](const AlertRule &rule) { return &rule; });
-        if (!rules)
-            return tl::unexpected(rules.error());
-        if (!dashboardUid.isEmpty() && rules->size() < all->size())
-            return fail(ErrorCode::Forbidden, u"Access denied to the rules of this dashboard's folder"_s);
-        for (const AlertRule &rule : *rules) {
-            const auto done =
-                m_quotas.requireRoom(caller, u"alert_rule"_s).and_then([&] { return m_store.release(caller.orgId, rule.uid, *change); });
-            if (!done)
-                return tl::unexpected(done.error());
+        for (AlertRule &rule : all)
+            rule.provenance.clear(); // checks the permissions that the rule will have afterwards
+        const auto rules = TRY(m_folders.allowed(caller, all, Right::Edit, [](const AlertRule &rule) { return &rule; }));
+        if (!dashboardUid.isEmpty() && rules.size() < all.size())
+            return fail(ErrorCode::Forbidden,
+                        userText("legacyAlerts.accessDenied", u"Access denied to the rules of this dashboard's folder"_s));
+        for (const AlertRule &rule : rules) {
+            TRY(m_quotas.requireRoom(caller, u"alert_rule"_s));
+            TRY(m_store.release(caller.orgId, rule.uid, change));
         }
-        return uidsOfRules(*rules);
+        return uidsOfRules(rules);
     });
 }
 

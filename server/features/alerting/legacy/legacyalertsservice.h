@@ -2,14 +2,14 @@
 
 #include "features/alerting/alerts/alertstatesservice.h"
 #include "features/alerting/legacy/panelalertsstore.h"
-#include "features/quotas/quotasservice.h"
+#include "features/identity/quotas/quotasservice.h"
 
 namespace mdash {
 
-/// A rule that is linked to a panel, as legacy alerting sees it. Its id is the rule's.
+/// A rule that is linked to a panel, viewed as a legacy alert. It has the rule's id.
 struct LegacyAlert
 {
-    AlertRuleStanding standing;
+    AlertRuleStatus status;
     DashboardEntry dashboard;
     FolderId folderId; // of the dashboard
     QString name{};
@@ -18,7 +18,7 @@ struct LegacyAlert
     std::string values{}; // as AlertInstance::value
 };
 
-/// Rules that are linked to panels, whether made of `alert` blocks or by people. One per worker.
+/// Rules that are linked to panels, whether generated from `alert` blocks or created by users. One per worker.
 class LegacyAlertsService
 {
 public:
@@ -27,18 +27,18 @@ public:
         : m_database(database), m_states(states), m_rules(rules), m_folders(folders), m_catalogue(catalogue), m_quotas(quotas)
     {}
 
-    /// By name; of all dashboards if @p dashboardId is not set.
+    /// Sorted by name. Covers all dashboards if @p dashboardId is not set.
     [[nodiscard]] Result<std::vector<LegacyAlert>> list(const Principal &caller, DashboardId dashboardId);
     /// Fails with NotFound.
     [[nodiscard]] Result<LegacyAlert> find(const Principal &caller, qint64 id);
-    /// The `alert` block that it was made of; else an empty object.
+    /// The `alert` block that the rule was generated from, or an empty object.
     [[nodiscard]] Result<std::string> blockOf(const AlertRule &rule);
 
     Result<void> pause(const Principal &caller, const AlertRule &rule, bool isPaused);
-    /// In all organisations, but for provisioned rules. Answers how many it has changed.
+    /// Applies to all organisations and skips provisioned rules. Returns the number of changed rules.
     Result<qint64> pauseAll(const Principal &caller, bool isPaused);
-    /// Rules that follow the dashboard, or any that the caller may edit, become people's as they are. Answers their uids. Fails
-    /// with Forbidden, and changes none, unless the quota of rules has room for all.
+    /// Turns the dashboard's generated rules, or all that the caller may edit, into ordinary rules without changing them. Returns their
+    /// UIDs. Fails with Forbidden and changes nothing unless the rule quota has room for all.
     Result<QStringList> release(const Principal &caller, const QString &dashboardUid);
 
 private:

@@ -1,10 +1,12 @@
 #include "features/alerting/legacy/panelalert.h"
 
 #include "api/bodyreader.h"
+#include "base/commontexts.h"
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/datasources/builtinsources.h"
-#include "features/queries/expressions/classicconditions.h"
+#include "features/datasources/datasources/builtinsources.h"
+#include "features/datasources/queries/expressions/classicconditions.h"
 #include "panels/upgrade/jsontree.h"
 
 #include <algorithm>
@@ -14,29 +16,31 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostPanelAlerts = 1'000, mostPanelConditions = 49, mostPanelAlertBytes = 256 << 10;
+constexpr std::size_t maxPanelAlerts = 1'000, maxPanelConditions = 49, maxPanelAlertBytes = 256 << 10;
 constexpr std::int64_t panelAlertPoints = 1'500;
 
-/// A template that gives @p text as it is.
+/// A template that outputs @p text literally.
 std::string asLiteralTemplate(std::string_view text)
 {
     return fromUtf8(text).replace("{{"_L1, R"({{ "{{" }})"_L1).toStdString();
 }
 
-/// `5m`, `now-5m`, `now` or a number of seconds; @p standard where @p value says nothing.
+/// Parses `5m`, `now-5m`, `now` or a number of seconds. Returns @p standard if @p value is not set.
 Result<std::chrono::seconds> legacySeconds(const JsonValue &value, const QString &name, std::chrono::seconds standard)
 {
-    constexpr std::chrono::seconds longest = std::chrono::days(3'650);
+    constexpr std::chrono::seconds maxDuration = std::chrono::days(3'650);
     const std::string text = value.isNull() || value.isString() ? std::string(value.string()) : value.json();
     if (text.empty())
         return standard;
     const auto duration = parseDuration(text == "now" ? "0s" : text.substr(text.starts_with("now-") ? 4 : 0));
-    if (!duration || *duration > longest)
-        return fail(ErrorCode::InvalidInput, u"%1: expected a duration such as 5m, got \"%2\""_s.arg(name, fromUtf8(text).left(40)));
+    if (!duration || *duration > maxDuration)
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(name, userText("legacyAlerts.invalidDuration", u"expected a duration such as 5m, got \"%1\""_s,
+                                             fromUtf8(text).left(40))));
     return std::chrono::ceil<std::chrono::seconds>(*duration);
 }
 
-/// `{"type","uid"}` of the source that @p ref names by uid or name, or of the default one.
+/// `{"type","uid"}` of the data source that @p ref names by UID or name, or of the default data source.
 Result<JsonTree> sourceOfPanelAlert(const SourceRef &ref, const std::vector<DataSource> &sources)
 {
     if (const auto builtIn = builtInDataSource({}, {{}, ref.uid}))
@@ -48,12 +52,16 @@ Result<JsonTree> sourceOfPanelAlert(const SourceRef &ref, const std::vector<Data
     if (found == sources.end() && name == "default"_L1)
         found = std::ranges::find(sources, true, &DataSource::isDefault);
     if (found == sources.end())
-        return fail(ErrorCode::InvalidInput, name.startsWith(u'$') ? u"datasource: %1 is a variable, which an alert cannot have"_s.arg(name)
-                                                                   : u"datasource: there is no data source \"%1\""_s.arg(name));
+        return fail(
+            ErrorCode::InvalidInput,
+            name.startsWith(u'$')
+                ? withLabel(u"datasource"_s,
+                            userText("legacyAlerts.variableUnsupported", u"%1 is a variable, and alerts do not support variables"_s, name))
+                : withLabel(u"datasource"_s, userText("legacyAlerts.dataSourceNotFound", u"there is no data source \"%1\""_s, name)));
     return JsonTree::object({{"type", found->type.toStdString()}, {"uid", found->uid.toStdString()}});
 }
 
-/// Gathers the queries that the conditions of a panel's alert ask: one for each target and range.
+/// Collects the queries that the conditions of a panel alert use, one for each target and time range.
 class PanelAlertQueries
 {
 public:
@@ -61,28 +69,32 @@ public:
 
     std::vector<AlertQuery> queries;
 
-    /// Answers the refId of the query that @p params mean: `["A", "5m", "now"]`.
+    /// Returns the refId of the query that @p params refer to, such as `["A", "5m", "now"]`.
     Result<std::string> add(std::vector<JsonValue> params)
     {
         params.resize(3);
         const auto target = std::ranges::find(m_panel.targets, params[0].string(), &Target::refId);
         if (target == m_panel.targets.end())
-            return fail(ErrorCode::InvalidInput, u"conditions: the panel has no query \"%1\""_s.arg(params[0].text()));
-        const auto from = legacySeconds(params[1], u"query.params[1]"_s, std::chrono::minutes(5));
-        const auto to = legacySeconds(params[2], u"query.params[2]"_s, {});
-        const auto source = sourceOfPanelAlert(target->datasource, m_sources);
-        if (!from || !to || !source)
-            return tl::unexpected(!from ? from.error() : !to ? to.error() : source.error());
-        if (*from < *to)
-            return fail(ErrorCode::InvalidInput, u"query.params: expected a range that begins before it ends"_s);
-        const auto [known, isNew] = m_refIds.try_emplace({target->refId, *from, *to}, freeRefId(target->refId));
+            return fail(
+                ErrorCode::InvalidInput,
+                withLabel(u"conditions"_s, userText("legacyAlerts.queryNotFound", u"the panel has no query \"%1\""_s, params[0].text())));
+        const auto from = TRY(legacySeconds(params[1], u"query.params[1]"_s, std::chrono::minutes(5)));
+        const auto to = TRY(legacySeconds(params[2], u"query.params[2]"_s, {}));
+        const auto source = TRY(sourceOfPanelAlert(target->datasource, m_sources));
+        if (from < to)
+            return fail(ErrorCode::InvalidInput,
+                        withLabel(u"query.params"_s,
+                                  userText("legacyAlerts.invalidTimeRange", u"expected a time range that starts before it ends"_s)));
+        const auto [known, isNew] = m_refIds.try_emplace({target->refId, from, to}, freeRefId(target->refId));
         if (isNew) {
-            queries.push_back({known->second, std::string((*source)["uid"].text()), std::string(target->model["queryType"].string()), *from,
-                               *to, modelOf(*target, *from - *to).set("refId", known->second).set("datasource", *source).json()});
+            queries.push_back({known->second, std::string(source["uid"].text()), std::string(target->model["queryType"].string()), from, to,
+                               modelOf(*target, from - to).set("refId", known->second).set("datasource", source).json()});
             m_bytes += queries.back().model.size();
         }
-        if (m_bytes > mostPanelAlertBytes)
-            return fail(ErrorCode::InvalidInput, u"targets: expected at most %1 bytes of queries"_s.arg(mostPanelAlertBytes));
+        if (m_bytes > maxPanelAlertBytes)
+            return fail(ErrorCode::InvalidInput,
+                        withLabel(u"targets"_s,
+                                  userText("legacyAlerts.queriesTooLarge", u"expected at most %1 bytes of queries"_s, maxPanelAlertBytes)));
         return known->second;
     }
 
@@ -97,11 +109,11 @@ public:
 private:
     [[nodiscard]] JsonTree modelOf(const Target &target, Millis range) const
     {
-        const Millis least = parseDuration(m_panel.minInterval.substr(m_panel.minInterval.starts_with('>') ? 1 : 0)).value_or(Millis(0));
+        const Millis minimum = parseDuration(m_panel.minInterval.substr(m_panel.minInterval.starts_with('>') ? 1 : 0)).value_or(Millis(0));
         const Millis spread = std::chrono::ceil<std::chrono::seconds>(range / panelAlertPoints);
         JsonTree model(target.model);
         model.remove("hide");
-        model.set("intervalMs", static_cast<std::int64_t>(std::max({least, spread, Millis(1'000)}).count()))
+        model.set("intervalMs", static_cast<std::int64_t>(std::max({minimum, spread, Millis(1'000)}).count()))
             .set("maxDataPoints", panelAlertPoints);
         return model;
     }
@@ -124,26 +136,24 @@ AlertQuery classicQueryOf(const std::string &refId, const JsonTree &conditions)
 
 Result<std::vector<AlertQuery>> queriesOfPanelAlert(const PanelModel &panel, const std::vector<DataSource> &sources)
 {
-    if (const std::size_t count = panel.alert["conditions"].size(); count > mostPanelConditions)
-        return fail(ErrorCode::InvalidInput, u"conditions: expected at most %1, got %2"_s.arg(mostPanelConditions).arg(count));
-    PanelAlertQueries asked(panel, sources);
+    if (const std::size_t count = panel.alert["conditions"].size(); count > maxPanelConditions)
+        return fail(ErrorCode::InvalidInput, withLabel(u"conditions"_s, userText("validation.tooMany", u"expected at most %1, got %2"_s,
+                                                                                 maxPanelConditions, count)));
+    PanelAlertQueries requested(panel, sources);
     JsonTree conditions = JsonTree::array();
     for (const JsonValue &each : panel.alert["conditions"].elements()) {
-        const auto refId = asked.add(each["query"]["params"].elements());
-        if (!refId)
-            return tl::unexpected(refId.error());
+        const auto refId = TRY(requested.add(each["query"]["params"].elements()));
         JsonTree condition(each), limits = JsonTree::array();
         for (const JsonTree &limit : condition["evaluator"]["params"].elements()) {
-            if (const auto number = limit.number()) // also written as texts, and as null where unused
+            if (const auto number = limit.number()) // may also be strings, or null if unused
                 limits.append(*number);
         }
-        condition.set("query", JsonTree::object({{"params", JsonTree::array({*refId})}})).at("evaluator").set("params", limits);
+        condition.set("query", JsonTree::object({{"params", JsonTree::array({refId})}})).at("evaluator").set("params", limits);
         conditions.append(std::move(condition));
     }
-    asked.queries.push_back(classicQueryOf(asked.freeRefId("conditions"), conditions));
-    return JsonDocument::parse(asked.queries.back().model)
-        .and_then([](const JsonDocument &model) { return readClassicConditions(model.root()); })
-        .map([&](const ClassicConditions &) { return std::move(asked.queries); });
+    requested.queries.push_back(classicQueryOf(requested.freeRefId("conditions"), conditions));
+    const JsonDocument model = TRY(JsonDocument::parse(requested.queries.back().model));
+    return readClassicConditions(model.root()).map([&](const ClassicConditions &) { return std::move(requested.queries); });
 }
 
 template<class State>
@@ -156,8 +166,10 @@ Result<void> readPanelAlert(AlertRule &rule, const PanelModel &panel, const std:
 {
     using TenSeconds = std::chrono::duration<qint64, std::deca>;
     const JsonValue &alert = panel.alert;
-    if (const std::size_t size = alert.json().size(); size > mostPanelAlertBytes)
-        return fail(ErrorCode::InvalidInput, u"alert: expected at most %1 bytes, got %2"_s.arg(mostPanelAlertBytes).arg(size));
+    if (const std::size_t size = alert.json().size(); size > maxPanelAlertBytes)
+        return fail(
+            ErrorCode::InvalidInput,
+            withLabel(u"alert"_s, userText("validation.tooManyBytes", u"expected at most %1 bytes, got %2"_s, maxPanelAlertBytes, size)));
     for (const auto &[name, value] : alert["alertRuleTags"].members()) {
         if (!name.empty())
             rule.labels[std::string(name)] =
@@ -165,24 +177,22 @@ Result<void> readPanelAlert(AlertRule &rule, const PanelModel &panel, const std:
     }
     if (const std::string_view message = alert["message"].string(); !message.empty())
         rule.annotations["message"] = asLiteralTemplate(message);
-    const auto frequency = legacySeconds(alert["frequency"], u"frequency"_s, rule.interval);
-    const auto pending = legacySeconds(alert["for"], u"for"_s, {});
-    if (!frequency || !pending)
-        return tl::unexpected(frequency ? pending.error() : frequency.error());
-    rule.interval = std::max(std::chrono::ceil<TenSeconds>(*frequency), TenSeconds(1));
-    rule.pendingFor = *pending;
+    const auto frequency = TRY(legacySeconds(alert["frequency"], u"frequency"_s, rule.interval));
+    const auto pending = TRY(legacySeconds(alert["for"], u"for"_s, {}));
+    rule.interval = std::max(std::chrono::ceil<TenSeconds>(frequency), TenSeconds(1));
+    rule.pendingFor = pending;
     rule.noDataState = legacyReaction(alert["noDataState"].string(), NoDataState::NoData);
     rule.execErrState = legacyReaction(alert["executionErrorState"].string(), ExecErrState::Alerting);
     return queriesOfPanelAlert(panel, sources).map([&](std::vector<AlertQuery> queries) { rule.data = std::move(queries); });
 }
 
-void gatherPanelsWithAlerts(const std::vector<PanelModel> &panels, std::vector<const PanelModel *> &found)
+void collectPanelsWithAlerts(const std::vector<PanelModel> &panels, std::vector<const PanelModel *> &found)
 {
     for (const PanelModel &panel : panels) {
         const bool hasAlert = panel.alert.isObject() && panel.alert.size() > 0 && asBoolean(panel.alert["enabled"]).value_or(true);
-        if (hasAlert && found.size() < mostPanelAlerts)
+        if (hasAlert && found.size() < maxPanelAlerts)
             found.push_back(&panel);
-        gatherPanelsWithAlerts(panel.panels, found);
+        collectPanelsWithAlerts(panel.panels, found);
     }
 }
 
@@ -191,15 +201,15 @@ void gatherPanelsWithAlerts(const std::vector<PanelModel> &panels, std::vector<c
 std::vector<const PanelModel *> panelsWithAlerts(const DashboardModel &dashboard)
 {
     std::vector<const PanelModel *> found;
-    gatherPanelsWithAlerts(dashboard.panels, found);
+    collectPanelsWithAlerts(dashboard.panels, found);
     return found;
 }
 
 QString asPartOfRuleName(QString text)
 {
-    constexpr qsizetype longest = 150;
-    if (text.size() > longest)
-        text.truncate(text.at(longest).isLowSurrogate() ? longest - 1 : longest);
+    constexpr qsizetype maxLength = 150;
+    if (text.size() > maxLength)
+        text.truncate(text.at(maxLength).isLowSurrogate() ? maxLength - 1 : maxLength);
     std::replace_if(
         text.begin(), text.end(), [](QChar each) { return each < u' '; }, QChar(u' '));
     return text.trimmed();

@@ -1,18 +1,18 @@
 #pragma once
 
 #include "features/alerting/rules/rulerows.h"
-#include "features/datasources/datasource.h"
+#include "features/datasources/datasources/datasource.h"
 #include "panels/dashboardmodel.h"
 
-// The `alert` block of a panel as a rule. Pure.
+// Converts the `alert` block of a panel to a rule. Pure functions.
 
 namespace mdash {
 
-/// Those of @p dashboard that have an alert, in closed rows too; at most 1,000.
+/// The panels of @p dashboard that have an alert, including those in collapsed rows. At most 1,000.
 [[nodiscard]] std::vector<const PanelModel *> panelsWithAlerts(const DashboardModel &dashboard);
 
-/// What the block defines; place, uid and receivers are left open. The last of its queries holds the conditions. Never fails: a block
-/// that is unsound gives a rule with panelAlertProblem, whose evaluation fails and tells nobody.
+/// The rule that the block defines, without folder, group, UID and receivers. Its last query holds the conditions. Never fails: an invalid
+/// block gives a rule with panelAlertProblem, whose evaluation fails without notifying anyone.
 [[nodiscard]] AlertRule ruleOfPanelAlert(const PanelModel &panel, const std::vector<DataSource> &sources);
 
 /// @p text on one line, short enough to be part of a rule's title or group.

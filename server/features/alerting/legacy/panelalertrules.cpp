@@ -1,14 +1,15 @@
 #include "features/alerting/legacy/panelalertrules.h"
 
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/legacy/channelrouting.h"
 #include "features/alerting/legacy/panelalert.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/confighistorystore.h"
 #include "features/alerting/rules/alertrulecheck.h"
-#include "features/content/dashboardsstore.h"
-#include "features/datasources/datasourcesstore.h"
+#include "features/dashboards/content/dashboardsstore.h"
+#include "features/datasources/datasources/datasourcesstore.h"
 #include "panels/upgrade/upgrade.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
@@ -17,7 +18,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-/// What holds for all alerts of one dashboard.
+/// Data shared by all alerts of one dashboard.
 struct PanelAlertRules::Pass
 {
     OrgId orgId;
@@ -29,8 +30,8 @@ struct PanelAlertRules::Pass
     std::vector<DataSource> sources{};
     std::vector<AlertChannel> channels{};
 
-    /// The same when the dashboard is deleted and made again.
-    [[nodiscard]] QString usualUid(qint64 panelId) const
+    /// Stays the same if the dashboard is deleted and recreated.
+    [[nodiscard]] QString defaultUid(qint64 panelId) const
     {
         return u"panel-"_s + QString::fromLatin1(sha256Hex(dashboard.uid.toUtf8() + ' ' + QByteArray::number(panelId)).left(16));
     }
@@ -43,7 +44,7 @@ struct PanelAlertRules::Pass
         rule.provenance = dashboardProvenance;
         rule.folderUid = dashboard.folderUid.isEmpty() ? QString(generalRuleFolder) : dashboard.folderUid;
         rule.group = u"%1 (every %2)"_s.arg(asPartOfRuleName(dashboard.title), fromUtf8(formatDuration(rule.interval)));
-        rule.groupIndex = 1; // so in the order in which they were made, and moving a panel changes no rule
+        rule.groupIndex = 1; // rules thus sort by creation, and moving a panel changes no rule
         rule.dashboardUid = dashboard.uid;
         rule.annotations["__dashboardUid__"] = dashboard.uid.toStdString();
         rule.annotations["__panelId__"] = std::to_string(panel.id);
@@ -52,88 +53,74 @@ struct PanelAlertRules::Pass
     }
 };
 
-Result<void> PanelAlertRules::readSurroundings(Pass &pass)
+Result<void> PanelAlertRules::readEnvironment(Pass &pass)
 {
-    const auto basis = m_links.basis(pass.orgId);
-    if (!basis)
-        return tl::unexpected(basis.error());
-    auto sources = DataSourcesStore(m_database).list(pass.orgId);
-    if (!sources)
-        return tl::unexpected(sources.error());
-    const auto newest = ConfigHistoryStore(m_database).list(pass.orgId, 1);
-    if (!newest)
-        return tl::unexpected(newest.error());
-    pass.basis = *basis;
-    pass.sources = *std::move(sources);
-    return m_channels.of(pass.orgId, newest->empty() ? NotificationDocument() : newest->front().document)
+    const auto basis = TRY(m_links.basis(pass.orgId));
+    auto sources = TRY(DataSourcesStore(m_database).list(pass.orgId));
+    const auto newest = TRY(ConfigHistoryStore(m_database).list(pass.orgId, 1));
+    pass.basis = basis;
+    pass.sources = std::move(sources);
+    return m_channels.of(pass.orgId, newest.empty() ? NotificationDocument() : newest.front().document)
         .map([&](std::vector<AlertChannel> channels) { pass.channels = std::move(channels); });
 }
 
-/// @p uid is empty if the panel has had no rule. Answers the one it has now.
+/// @p uid is empty if the panel has had no rule. Returns the UID of its current rule.
 Result<QString> PanelAlertRules::put(const Pass &pass, const PanelModel &panel, QString uid)
 {
     const bool isNew = uid.isEmpty();
     if (isNew)
-        uid = pass.usualUid(panel.id);
-    auto found = m_rules.find(pass.orgId, uid);
-    if (!found)
-        return tl::unexpected(found.error());
-    std::optional<AlertRule> &former = *found;
-    if (isNew && former && former->dashboardUid != pass.dashboard.uid) { // of a dashboard that once had this one's uid
+        uid = pass.defaultUid(panel.id);
+    auto found = TRY(m_rules.find(pass.orgId, uid));
+    std::optional<AlertRule> &previous = found;
+    if (isNew && previous && previous->dashboardUid != pass.dashboard.uid) { // belongs to a dashboard that once had this one's UID
         uid = randomUid();
-        former.reset();
+        previous.reset();
     }
-    if (former ? former->provenance != dashboardProvenance : !isNew)
+    if (previous ? previous->provenance != dashboardProvenance : !isNew)
         return uid; // imported, and perhaps deleted since
     AlertRule rule = pass.ruleOf(panel, uid);
-    rule.isPaused = former && former->isPaused;
-    if (!pass.isSave && former && problemOfPanelAlert(*former).isEmpty() && rule.annotations.erase(panelAlertProblem) > 0) {
-        // Its data source was renamed or deleted: it goes on, or fails as loudly as its block wants.
-        rule.data = former->data;
-        rule.condition = former->condition;
-        rule.execErrState = former->execErrState;
+    rule.isPaused = previous && previous->isPaused;
+    if (!pass.isSave && previous && problemOfPanelAlert(*previous).isEmpty() && rule.annotations.erase(panelAlertProblem) > 0) {
+        // Its data source was renamed or deleted. The rule keeps running, or fails with the error handling that its block configures.
+        rule.data = previous->data;
+        rule.condition = previous->condition;
+        rule.execErrState = previous->execErrState;
     }
-    for (const QString &addition : {u"panel %1"_s.arg(rule.panelId), uid}) { // by which release 2 made titles unique; it is in `rulename`
-        if (former && former->title == u"%1 (%2)"_s.arg(rule.title, addition))
-            rule.title = former->title;
+    // release 2 appended these to make titles unique; the title is in `rulename`
+    for (const QString &addition : {u"panel %1"_s.arg(rule.panelId), uid}) {
+        if (previous && previous->title == u"%1 (%2)"_s.arg(rule.title, addition))
+            rule.title = previous->title;
     }
-    if (!former)
+    if (!previous)
         return m_rules.insert(rule, pass.change, pass.by).map([&](qint64) { return uid; });
-    return isSameDefinition(rule, *former) ? Result<QString>(uid)
-                                           : m_rules.update(rule, pass.change, pass.by).map([&](bool) { return uid; });
+    return isSameDefinition(rule, *previous) ? Result<QString>(uid)
+                                             : m_rules.update(rule, pass.change, pass.by).map([&](bool) { return uid; });
 }
 
 Result<void> PanelAlertRules::removeRules(const Pass &pass, const std::map<qint64, QString> &uids)
 {
     for (const auto &[panelId, uid] : uids) {
-        const auto done = m_rules.find(pass.orgId, uid).and_then([&](const std::optional<AlertRule> &rule) {
-            return rule && rule->provenance == dashboardProvenance ? m_rules.remove(pass.orgId, rule->uid, pass.by) : Result<bool>(false);
-        });
-        if (!done)
-            return tl::unexpected(done.error());
+        const std::optional<AlertRule> rule = TRY(m_rules.find(pass.orgId, uid));
+        TRY(rule && rule->provenance == dashboardProvenance ? m_rules.remove(pass.orgId, rule->uid, pass.by) : Result<bool>(false));
     }
     return {};
 }
 
-/// Call with the next change number taken. What is no dashboard that we can read has no alerts.
+/// Call after taking the next change number. JSON that is not a readable dashboard has no alerts.
 Result<void> PanelAlertRules::write(Pass pass, std::string_view json)
 {
     const DashboardModelPtr model = upgradeDashboard(json).value_or(nullptr);
     const auto panels = model ? panelsWithAlerts(*model) : std::vector<const PanelModel *>();
-    auto uids = m_links.rulesOf(pass.dashboard.id);
-    if (!uids)
-        return tl::unexpected(uids.error());
-    auto gone = *uids;
+    auto uids = TRY(m_links.rulesOf(pass.dashboard.id));
+    auto gone = uids;
     for (const PanelModel *panel : panels)
         gone.erase(panel->id);
-    if (auto done = removeRules(pass, gone).and_then([&] { return panels.empty() ? Result<void>() : readSurroundings(pass); }); !done)
-        return done;
+    TRY(removeRules(pass, gone));
+    TRY(panels.empty() ? Result<void>() : readEnvironment(pass));
     std::vector<PanelAlertsStore::Link> links;
     for (const PanelModel *panel : panels) {
-        const auto uid = put(pass, *panel, (*uids)[panel->id]);
-        if (!uid)
-            return tl::unexpected(uid.error());
-        links.push_back({panel->id, *uid, panel->alert.json()});
+        const auto uid = TRY(put(pass, *panel, uids[panel->id]));
+        links.push_back({panel->id, uid, panel->alert.json()});
     }
     return m_links.replace(pass.orgId, pass.dashboard.id, links, pass.basis);
 }
@@ -141,68 +128,52 @@ Result<void> PanelAlertRules::write(Pass pass, std::string_view json)
 Result<void> PanelAlertRules::follow(Transaction &transaction, OrgId orgId, const DashboardEntry &dashboard, std::string_view json,
                                      const QString &by)
 {
-    return m_rules.nextChange(transaction, orgId).and_then([&](qint64 change) {
-        return write({orgId, dashboard, change, by, true}, json);
-    });
+    const qint64 change = TRY(m_rules.nextChange(transaction, orgId));
+    return write({orgId, dashboard, change, by, true}, json);
 }
 
 Result<void> PanelAlertRules::remove(Transaction &transaction, OrgId orgId, DashboardId id, const QString &by)
 {
-    return m_links.rulesOf(id).and_then([&](const std::map<qint64, QString> &uids) {
-        return uids.empty() ? Result<void>() : follow(transaction, orgId, {.id = id}, "{}", by);
-    });
+    const auto uids = TRY(m_links.rulesOf(id));
+    return uids.empty() ? Result<void>() : follow(transaction, orgId, {.id = id}, "{}", by);
 }
 
 Result<void> PanelAlertRules::reroute(OrgId orgId, const NotificationDocument &document, const QString &by)
 {
-    const auto change = raiseAlertChange(m_database, AlertChange::Rules);
-    const auto rules = change.and_then([&](qint64) { return m_rules.list(orgId, {.isOfPanel = true}); });
-    if (!rules)
-        return tl::unexpected(rules.error());
-    auto blocks = m_links.blocks(orgId);
-    const auto channels = m_channels.of(orgId, document);
-    if (!blocks || !channels)
-        return tl::unexpected(blocks ? channels.error() : blocks.error());
-    for (const AlertRule &former : *rules) {
-        const auto block = JsonDocument::parse((*blocks)[former.uid]);
-        if (former.provenance != dashboardProvenance || !block)
+    const auto change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
+    const auto rules = TRY(m_rules.list(orgId, {.isOfPanel = true}));
+    auto blocks = TRY(m_links.blocks(orgId));
+    const auto channels = TRY(m_channels.of(orgId, document));
+    for (const AlertRule &previous : rules) {
+        const auto block = JsonDocument::parse(blocks[previous.uid]);
+        if (previous.provenance != dashboardProvenance || !block)
             continue;
-        AlertRule rule = former;
-        routeToChannels(rule, block->root(), *channels);
-        if (const auto done = isSameDefinition(rule, former) ? Result<bool>(false) : m_rules.update(rule, *change, by); !done)
-            return tl::unexpected(done.error());
+        AlertRule rule = previous;
+        routeToChannels(rule, block->root(), channels);
+        TRY(isSameDefinition(rule, previous) ? Result<bool>(false) : m_rules.update(rule, change, by));
     }
     return {};
 }
 
-Result<void> PanelAlertRules::followStored(OrgId orgId, DashboardId id, qint64 change)
+Result<void> PanelAlertRules::syncStored(OrgId orgId, DashboardId id, qint64 change)
 {
     DashboardsStore dashboards(m_database);
-    const auto record = dashboards.find(orgId, id, UserId{});
+    const auto record = TRY(dashboards.find(orgId, id, UserId{}));
     if (!record)
-        return tl::unexpected(record.error());
-    if (!*record)
         return write({orgId, {.id = id}, change}, "{}");
-    return dashboards.data(id, (*record)->entry.version).and_then([&](const std::optional<std::string> &json) {
-        return json ? write({orgId, (*record)->entry, change}, *json) : Result<void>();
-    });
+    const auto json = TRY(dashboards.data(id, record->entry.version));
+    return json ? write({orgId, record->entry, change}, *json) : Result<void>();
 }
 
 Result<bool> PanelAlertRules::catchUp()
 {
-    const auto due = m_links.takeDue();
-    if (!due)
-        return tl::unexpected(due.error());
-    if (due->dashboards.empty())
-        return due->hasMore;
-    const auto change = raiseAlertChange(m_database, AlertChange::Rules);
-    if (!change)
-        return tl::unexpected(change.error());
-    for (const auto &[orgId, id] : due->dashboards) {
-        if (const auto done = followStored(orgId, id, *change); !done)
-            return tl::unexpected(done.error());
-    }
-    return due->hasMore;
+    const auto due = TRY(m_links.takeDue());
+    if (due.dashboards.empty())
+        return due.hasMore;
+    const auto change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
+    for (const auto &[orgId, id] : due.dashboards)
+        TRY(syncStored(orgId, id, change));
+    return due.hasMore;
 }
 
 } // namespace mdash

@@ -3,14 +3,14 @@
 #include "features/alerting/legacy/alertchannelsstore.h"
 #include "features/alerting/legacy/panelalertsstore.h"
 #include "features/alerting/rules/alertrulesstore.h"
-#include "features/dashboards/dashboardalerts.h"
+#include "features/dashboards/dashboards/dashboardalerts.h"
 
 namespace mdash {
 
 struct PanelModel;
 
-/// Keeps a rule for each `alert` block of a dashboard's panels, as the block and the channels say it. A rule that people have imported
-/// is left alone, and its block gets no other. Everything is called within a transaction. One per thread.
+/// Maintains one rule for each `alert` block of a dashboard's panels, as defined by the block and the channels. A rule that a user has
+/// imported is left alone, and its block gets no new rule. Call all functions within a transaction. One per thread.
 class PanelAlertRules final : public DashboardAlerts
 {
 public:
@@ -19,17 +19,17 @@ public:
     Result<void> follow(Transaction &transaction, OrgId orgId, const DashboardEntry &dashboard, std::string_view json,
                         const QString &by) override;
     Result<void> remove(Transaction &transaction, OrgId orgId, DashboardId id, const QString &by) override;
-    /// The rules are told to the channels as @p document has them.
+    /// Routes the rules to the channels in @p document.
     Result<void> reroute(OrgId orgId, const NotificationDocument &document, const QString &by);
-    /// Follows some dashboards that were saved by a node which knows no alerts, or whose data sources or contact points have changed.
-    /// Answers whether there may be more.
+    /// Updates the rules of a batch of dashboards that were saved by a node without alerting, or whose data sources or contact points have
+    /// changed. Returns whether more may remain.
     Result<bool> catchUp();
 
 private:
     struct Pass;
-    Result<void> followStored(OrgId orgId, DashboardId id, qint64 change);
+    Result<void> syncStored(OrgId orgId, DashboardId id, qint64 change);
     Result<void> write(Pass pass, std::string_view json);
-    Result<void> readSurroundings(Pass &pass);
+    Result<void> readEnvironment(Pass &pass);
     Result<void> removeRules(const Pass &pass, const std::map<qint64, QString> &uids);
     Result<QString> put(const Pass &pass, const PanelModel &panel, QString uid);
 

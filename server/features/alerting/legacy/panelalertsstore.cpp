@@ -1,5 +1,7 @@
 #include "features/alerting/legacy/panelalertsstore.h"
 
+#include "base/try.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -20,10 +22,9 @@ QString alertBasisOf(const QString &org)
 Result<std::map<qint64, QString>> PanelAlertsStore::rulesOf(DashboardId id)
 {
     std::map<qint64, QString> uids;
-    return m_database
-        .forEach(u"SELECT panel_id, rule_uid FROM dashboard_alert WHERE dashboard_id = ?"_s, {id},
-                 [&](const Row &row) { uids.emplace(row.integer(0), row.text(1)); })
-        .map([&] { return std::move(uids); });
+    TRY(m_database.forEach(u"SELECT panel_id, rule_uid FROM dashboard_alert WHERE dashboard_id = ?"_s, {id},
+                           [&](const Row &row) { uids.emplace(row.integer(0), row.text(1)); }));
+    return uids;
 }
 
 Result<std::map<QString, std::string>> PanelAlertsStore::blocks(OrgId orgId, const QString &ruleUid)
@@ -31,9 +32,9 @@ Result<std::map<QString, std::string>> PanelAlertsStore::blocks(OrgId orgId, con
     std::map<QString, std::string> found;
     const QString all = u"SELECT rule_uid, settings FROM dashboard_alert WHERE org_id = ?"_s;
     const auto read = [&](const Row &row) { found.emplace(row.text(0), row.utf8(1)); };
-    const auto done = ruleUid.isEmpty() ? m_database.forEach(all, {orgId}, read)
-                                        : m_database.forEach(all + u" AND rule_uid = ?"_s, {orgId, ruleUid}, read);
-    return done.map([&] { return std::move(found); });
+    TRY(ruleUid.isEmpty() ? m_database.forEach(all, {orgId}, read)
+                          : m_database.forEach(all + u" AND rule_uid = ?"_s, {orgId, ruleUid}, read));
+    return found;
 }
 
 Result<qint64> PanelAlertsStore::basis(OrgId orgId)
@@ -44,19 +45,21 @@ Result<qint64> PanelAlertsStore::basis(OrgId orgId)
 
 Result<void> PanelAlertsStore::replace(OrgId orgId, DashboardId id, const std::vector<Link> &links, qint64 basis)
 {
-    auto done = m_database.execute(u"DELETE FROM dashboard_alert WHERE dashboard_id = ?"_s, {id});
+    TRY(m_database.execute(u"DELETE FROM dashboard_alert WHERE dashboard_id = ?"_s, {id}));
     for (const Link &link : links) {
-        // A dashboard that went with its folder has left its row, and this one may have its uid.
-        done = done.and_then([&](qint64) {
-            return m_database.execute(u"DELETE FROM dashboard_alert WHERE org_id = ? AND rule_uid = ?"_s, {orgId, link.ruleUid});
-        });
-        done = done.and_then([&](qint64) {
-            return m_database.execute(
-                u"INSERT INTO dashboard_alert (dashboard_id, panel_id, org_id, rule_uid, settings, basis) VALUES (?, ?, ?, ?, ?, ?)"_s,
-                {id, link.panelId, orgId, link.ruleUid, SqlValue::text(link.block), basis});
-        });
+        // A dashboard that was deleted with its folder leaves its row behind, and this dashboard may have the same UID.
+        TRY(m_database.execute(u"DELETE FROM dashboard_alert WHERE org_id = ? AND rule_uid = ?"_s, {orgId, link.ruleUid}));
+        const ColumnValues row{
+            {"dashboard_id", id},
+            {"panel_id", link.panelId},
+            {"org_id", orgId},
+            {"rule_uid", link.ruleUid},
+            {"settings", SqlValue::text(link.block)},
+            {"basis", basis},
+        };
+        TRY(m_database.execute(row.insertInto(u"dashboard_alert"_s), row.values()));
     }
-    return done.map([](qint64) {});
+    return {};
 }
 
 Result<std::vector<OrgId>> PanelAlertsStore::organisations()
@@ -65,10 +68,10 @@ Result<std::vector<OrgId>> PanelAlertsStore::organisations()
                              [](const Row &row) { return row.id<OrgId>(0); });
 }
 
-/// Looks at the next dashboards after the one of @p seq and @p dashboardId. Many may have the same seq.
-Result<void> PanelAlertsStore::searchOn(OrgId orgId, qint64 seq, qint64 dashboardId, Due &due)
+/// Scans the next dashboards after the position @p seq, @p dashboardId. Many dashboards may have the same seq.
+Result<void> PanelAlertsStore::continueSearch(OrgId orgId, qint64 seq, qint64 dashboardId, Due &due)
 {
-    const auto done = m_database.forEach(
+    TRY(m_database.forEach(
         u"SELECT d.changed_seq, d.id, (SELECT COUNT(*) FROM dashboard_alert a WHERE a.dashboard_id = d.id) + (SELECT COUNT(*)"
         " FROM dashboard_version v WHERE v.dashboard_id = d.id AND v.version = d.version AND v.data LIKE '%\"alert\"%')"
         " FROM (SELECT changed_seq, id, version FROM dashboard WHERE org_id = ? AND changed_seq >= ? AND (changed_seq > ? OR id > ?)"
@@ -78,32 +81,27 @@ Result<void> PanelAlertsStore::searchOn(OrgId orgId, qint64 seq, qint64 dashboar
             dashboardId = row.integer(1);
             if (row.truth(2))
                 due.dashboards.emplace_back(orgId, DashboardId{dashboardId});
-        });
+        }));
     const QString note = m_database.dialect().upsert(u"dashboard_alert_search"_s, {u"org_id"_s}, {u"changed_seq"_s, u"dashboard_id"_s});
-    return done.and_then([&] { return m_database.execute(note, {orgId, seq, dashboardId}); }).map([](qint64) {});
+    TRY(m_database.execute(note, {orgId, seq, dashboardId}));
+    return {};
 }
 
 Result<PanelAlertsStore::Due> PanelAlertsStore::takeDue()
 {
-    const auto stale =
+    const auto stale = TRY(
         m_database.select(u"SELECT DISTINCT a.org_id, a.dashboard_id FROM dashboard_alert a"
                           " WHERE NOT EXISTS (SELECT 1 FROM dashboard d WHERE d.id = a.dashboard_id) OR a.basis <> %1 LIMIT ?"_s.arg(
                               alertBasisOf(u"a.org_id"_s)),
-                          {dashboardsInAlertBatch}, [](const Row &row) { return std::pair(row.id<OrgId>(0), row.id<DashboardId>(1)); });
-    if (!stale)
-        return tl::unexpected(stale.error());
-    const auto behind = m_database.select(
+                          {dashboardsInAlertBatch}, [](const Row &row) { return std::pair(row.id<OrgId>(0), row.id<DashboardId>(1)); }));
+    const auto behind = TRY(m_database.select(
         u"SELECT s.org_id, s.seq, s.last_id FROM (SELECT c.org_id, COALESCE(n.changed_seq, 0) AS seq, COALESCE(n.dashboard_id, 0) AS last_id"
         " FROM content_seq c LEFT JOIN dashboard_alert_search n ON n.org_id = c.org_id) AS s WHERE EXISTS (SELECT 1 FROM dashboard d"
         " WHERE d.org_id = s.org_id AND d.changed_seq >= s.seq AND (d.changed_seq > s.seq OR d.id > s.last_id)) LIMIT 1"_s,
-        {}, [](const Row &row) { return std::tuple(row.id<OrgId>(0), row.integer(1), row.integer(2)); });
-    if (!behind)
-        return tl::unexpected(behind.error());
-    Due due{*stale, std::ssize(*stale) == dashboardsInAlertBatch || !behind->empty()};
-    for (const auto &[orgId, seq, dashboardId] : *behind) {
-        if (const auto done = searchOn(orgId, seq, dashboardId, due); !done)
-            return tl::unexpected(done.error());
-    }
+        {}, [](const Row &row) { return std::tuple(row.id<OrgId>(0), row.integer(1), row.integer(2)); }));
+    Due due{stale, std::ssize(stale) == dashboardsInAlertBatch || !behind.empty()};
+    for (const auto &[orgId, seq, dashboardId] : behind)
+        TRY(continueSearch(orgId, seq, dashboardId, due));
     return due;
 }
 

@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// Rows of dashboard_alert and dashboard_alert_search: which panel's alert has become which rule.
+/// Rows of dashboard_alert and dashboard_alert_search, which link panel alerts to their rules.
 class PanelAlertsStore
 {
 public:
@@ -18,14 +18,14 @@ public:
         QString ruleUid;
         std::string block; // JSON of `alert`
     };
-    /// Uids by panel.
+    /// Rule UIDs by panel id.
     [[nodiscard]] Result<std::map<qint64, QString>> rulesOf(DashboardId id);
-    /// By uid of the rule; of all if @p ruleUid is empty.
+    /// By rule UID. An empty @p ruleUid means all rules.
     [[nodiscard]] Result<std::map<QString, std::string>> blocks(OrgId orgId, const QString &ruleUid = {});
-    /// A number that changes with the organisation's data sources and contact points. Ask it before those are read.
+    /// A number that changes with the organisation's data sources and contact points. Read it before reading those.
     [[nodiscard]] Result<qint64> basis(OrgId orgId);
     Result<void> replace(OrgId orgId, DashboardId id, const std::vector<Link> &links, qint64 basis);
-    /// Those that have rules which are linked to panels.
+    /// The organisations that have rules linked to panels.
     [[nodiscard]] Result<std::vector<OrgId>> organisations();
 
     struct Due
@@ -33,11 +33,12 @@ public:
         std::vector<std::pair<OrgId, DashboardId>> dashboards;
         bool hasMore = false;
     };
-    /// Some dashboards whose rules may be behind: deleted, of another basis, or changed since the last call, which is noted.
+    /// A batch of dashboards whose rules may be stale: deleted, with a different basis, or changed since the last call. Stores the scan
+    /// position.
     [[nodiscard]] Result<Due> takeDue();
 
 private:
-    Result<void> searchOn(OrgId orgId, qint64 seq, qint64 dashboardId, Due &due);
+    Result<void> continueSearch(OrgId orgId, qint64 seq, qint64 dashboardId, Due &due);
     Database &m_database;
 };
 

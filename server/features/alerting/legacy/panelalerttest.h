@@ -1,13 +1,13 @@
 #pragma once
 
 #include "features/alerting/rules/alertrule.h"
-#include "features/datasources/datasourcesstore.h"
-#include "features/queries/queryservice.h"
+#include "features/datasources/datasources/datasourcesstore.h"
+#include "features/datasources/queries/queryservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// `/api/alerts/test`: evaluates the alert of a panel once, in a dashboard that need not be saved. Nobody is told. One per worker.
+/// `/api/alerts/test`: evaluates a panel alert once, in a dashboard that need not be saved. Sends no notification. One per worker.
 class PanelAlertTest
 {
 public:

@@ -1,3 +1,3 @@
-# What is to be told of a group, what each integration knows, and the rows of messages on their way.
+# The flush decision, the notification log and the queue of outgoing notifications.
 mdash_add_feature(
-    STORE flush.cpp outboxstore.cpp toldset.cpp toldstore.cpp)
+    STORE flush.cpp outboxstore.cpp notifiedset.cpp notificationlogstore.cpp)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/epochtime.h"
 #include "base/id.h"
 
 #include <QString>
@@ -8,21 +9,21 @@
 
 namespace mdash {
 
-/// A message that this node is to send, from a row of alert_outbox. Times are ms of the database's clock.
-struct ClaimedMessage
+/// A notification that this node has claimed for sending, from a row of alert_outbox. Times are by the database's clock.
+struct ClaimedNotification
 {
-    std::string nkey;
+    std::string idempotencyKey;
     OrgId orgId;
     std::string groupId;
     QString integrationUid;
     qint64 seq = 0;
-    bool isSentOnce = false; // never again where nobody knows whether it arrived
+    bool isAtMostOnce = false; // never retried if the delivery status is unknown
     std::string payload;
-    int fence = 0; // of the claim: results under an older one count for nothing
-    int attempt = 0; // how often its body was let go before
-    int doubts = 0; // above 0 the receiver may have it already
-    qint64 decidedAt = 0, claimedAt = 0;
-    qint64 configVersion = 0; // newest of the organisation when it was claimed
+    int fence = 0; // fencing token of the claim; results with an older token are ignored
+    int attempt = 0; // how often its body was released before
+    int ambiguousAttempts = 0; // if above 0, the receiver may already have it
+    TimePoint decidedAt{}, claimedAt{};
+    qint64 configVersion = 0; // the organisation's latest at the time of the claim
 };
 
 } // namespace mdash

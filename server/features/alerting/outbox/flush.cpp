@@ -7,75 +7,154 @@
 #include <set>
 
 using namespace Qt::Literals::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace mdash {
 namespace {
 
-constexpr std::array messageStates{"queued"_L1,  "claimed"_L1, "sending"_L1,    "sent"_L1,
-                                   "unknown"_L1, "dead"_L1,    "superseded"_L1, "withheld"_L1};
+constexpr std::array notificationStates{"queued"_L1,  "claimed"_L1, "sending"_L1,    "sent"_L1,
+                                        "unknown"_L1, "dead"_L1,    "superseded"_L1, "withheld"_L1};
 constexpr std::array flushReasons{"fires"_L1, "resolved"_L1, "repeats"_L1,    "rerouted"_L1,  "unchanged"_L1, "waits"_L1,
                                   "muted"_L1, "inactive"_L1, "suppressed"_L1, "notWanted"_L1, "standsBy"_L1};
 
-/// What an integration is told of.
-struct Duty
+/// Which alerts an integration is notified of.
+struct RecipientRole
 {
-    bool hearsFiring = true; // a fallback that stands by hears only the end of what it was told
-    ToldSet inherited; // held by the one in whose place it is told
+    bool receivesFiring = true; // false for a fallback on standby, which only gets its alerts resolved
+    NotifiedSet inherited; // held by the integration that this one is the fallback for
 };
 
-/// Decides for one integration after the other; what all of them share is worked out once.
-class FlushDecision
+// clang-format off
+// Who is notified. Tables 1 to 4 are applied in turn to each integration of the group's contact point. In each, the first matching row wins.
+//
+// 1. What the receiver holds as firing follows from the last notification. An attempt is ambiguous if it may have arrived.
+//
+//    | last notification                           | the receiver holds                             | last notified at |
+//    |---------------------------------------------|------------------------------------------------|------------------|
+//    | none                                        | the stored set                                 | the stored time  |
+//    | claimed, sending                            | undecided, see table 3                         |                  |
+//    | sent, unknown, withheld (shadow mode)       | the alerts of that notification                | its decision     |
+//    | queued, dead, superseded; ambiguous attempt | both sets; an alert in only one is "uncertain" | the stored time  |
+//    | queued, dead, superseded                    | the stored set                                 | the stored time  |
+//
+//    Exception: a notification that was dead from the start (its integration cannot send) counts as sent in the comparisons of
+//    table 2 and for the repeat interval, until the configuration changes. It is thus logged once, not at every flush.
+//
+// 2. Each alert of the group is compared with that set.
+//
+//    | alert                 | condition                                     | effect                                        |
+//    |-----------------------|-----------------------------------------------|-----------------------------------------------|
+//    | not firing            | held, and resolved notifications are on       | listed as resolved                            |
+//    | not firing            | held, and they are off                        | dropped from the set without a notification   |
+//    | not firing            | not held                                      | none                                          |
+//    | silenced or inhibited | held                                          | not listed, but stays held                    |
+//    | silenced or inhibited | not held                                      | not listed; counts as suppressed              |
+//    | firing                | the integration is a fallback on standby      | listed as firing only if held; never new      |
+//    | firing                | not held, or uncertain                        | listed as firing; new                         |
+//    | firing                | acknowledged, worse since last notified       | listed as firing; new                         |
+//    | firing                | otherwise                                     | listed as firing                              |
+//
+//    An active fallback also lists as resolved what the failing integration held, if it resolved after the fallback was last notified.
+//
+// 3. The result.
+//
+//    | condition                                                              | notification | reason          |
+//    |------------------------------------------------------------------------|--------------|-----------------|
+//    | the last notification is claimed or sending                            | no           | Waits           |
+//    | a mute timing applies, or none of the active timings does              | no           | Muted, Inactive |
+//    | an alert is new                                                        | yes          | Fires           |
+//    | an alert is listed as resolved                                         | yes          | Resolved        |
+//    | an alert is listed as firing, the repeat interval is over (no standby) | yes          | Repeats         |
+//    | the integration is a fallback on standby                               | no           | FallbackIdle        |
+//    | an alert counts as suppressed                                          | no           | Suppressed      |
+//    | a resolved alert was dropped                                           | no           | ResolvedDisabled       |
+//    | otherwise                                                              | no           | Unchanged       |
+//
+// 4. If the last notification is still queued, and one of the first two rows of table 3 did not match:
+//
+//    | table 3 says | queued notification          | outcome                                                |
+//    |--------------|------------------------------|--------------------------------------------------------|
+//    | yes          | has the same firing alerts   | it is kept and no new one is written; reason Waits     |
+//    | yes          | has other firing alerts      | the new one supersedes it                              |
+//    | no           | had an ambiguous attempt     | it is retried until that is resolved; reason Waits     |
+//    | no           | had none                     | it is superseded without a successor                   |
+//
+// A fallback is on standby until the last notification of the integration that it backs up is dead, is unknown with no successor, or
+// has been undelivered for the fallback delay. Between scheduled flushes, only active fallbacks are decided.
+//
+// An integration that the route no longer uses gets one notification that resolves all it holds (reason Rerouted), if resolved
+// notifications are on. A resolved alert leaves the group once no integration holds it or is about to.
+// clang-format on
+
+/// Decides for each integration in turn. Data that they share is computed once.
+class FlushPlanner
 {
 public:
-    explicit FlushDecision(const FlushQuestion &question) : m_question(question)
+    explicit FlushPlanner(const FlushInput &input) : m_input(input)
     {
-        const Inhibitors inhibitors(question.config.inhibitRules, question.firingLabels);
-        for (const AlertInstance &instance : question.instances) {
-            m_hashes.push_back(toldHashOf(instance));
+        const Inhibitors inhibitors(input.config.inhibitRules, input.firingLabels);
+        for (const AlertInstance &instance : input.instances) {
+            m_hashes.push_back(instanceHashOf(instance));
             m_suppressedBy.push_back(instance.isFiring() ? suppressorsOf(instance, inhibitors) : QStringList());
         }
     }
 
-    [[nodiscard]] IntegrationFlush decideFor(const Integration &integration, const ToldIntegration &told, const Duty &duty);
-    [[nodiscard]] IntegrationFlush takeBack(const Integration &integration, const ToldIntegration &told);
-    [[nodiscard]] std::vector<std::size_t> settled() const;
+    [[nodiscard]] IntegrationFlush decideFor(const Integration &integration, const NotificationLogEntry &logEntry,
+                                             const RecipientRole &role);
+    [[nodiscard]] IntegrationFlush retract(const Integration &integration, const NotificationLogEntry &logEntry);
+    [[nodiscard]] std::vector<std::size_t> removable() const;
 
 private:
-    /// What an integration holds, and what a message is compared with.
-    struct Known
+    /// The alerts that a receiver holds as firing, and the baseline that the group is compared with.
+    struct ReceiverState
     {
-        ToldSet holds, compared;
-        qint64 toldAt = 0;
+        NotifiedSet active, compared;
+        TimePoint notifiedAt{};
     };
-    /// How the group differs from what an integration knows.
-    struct News
+    /// The difference between the group and the receiver's state.
+    struct GroupDiff
     {
-        MessageContent content;
-        ToldSet heldFromNow; // if no message is written
-        bool hasNew = false, hasUnwanted = false;
+        NotificationContent content;
+        NotifiedSet nextActive; // applies if no notification is created
+        bool hasNew = false, hasUnsentResolved = false;
         QStringList suppressors;
+
+        [[nodiscard]] FlushReason reasonToNotify() const
+        {
+            if (hasNew)
+                return FlushReason::Firing;
+            return content.resolved.empty() ? FlushReason::Repeat : FlushReason::Resolved;
+        }
+        [[nodiscard]] FlushReason reasonNotToNotify() const
+        {
+            if (!suppressors.isEmpty())
+                return FlushReason::Suppressed;
+            return hasUnsentResolved ? FlushReason::ResolvedDisabled : FlushReason::Unchanged;
+        }
     };
 
     [[nodiscard]] QStringList suppressorsOf(const AlertInstance &instance, const Inhibitors &inhibitors) const;
-    [[nodiscard]] bool hasWorsened(const AlertInstance &instance, qint64 after) const;
-    [[nodiscard]] QStringList whoAcknowledged() const;
-    [[nodiscard]] News newsFor(const Integration &integration, const Known &known, const Duty &duty) const;
-    [[nodiscard]] Known knownTo(const ToldIntegration &told) const;
-    void keep(const ToldSet &held);
-    void write(IntegrationFlush &flush, const ToldIntegration &told, MessageContent content, const Known &known);
-    void writeNothing(IntegrationFlush &flush, const ToldIntegration &told, const Known &known, const ToldSet &heldFromNow);
+    [[nodiscard]] bool hasWorsened(const AlertInstance &instance, TimePoint after) const;
+    [[nodiscard]] QStringList acknowledgementNotes() const;
+    [[nodiscard]] GroupDiff diffFor(const Integration &integration, const ReceiverState &receiverState, const RecipientRole &role) const;
+    [[nodiscard]] ReceiverState receiverStateOf(const NotificationLogEntry &logEntry) const;
+    void keep(const NotifiedSet &active);
+    void write(IntegrationFlush &flush, const NotificationLogEntry &logEntry, NotificationContent content,
+               const ReceiverState &receiverState);
+    void skipNotification(IntegrationFlush &flush, const NotificationLogEntry &logEntry, const ReceiverState &receiverState,
+                          const NotifiedSet &nextActive);
 
-    const FlushQuestion &m_question;
+    const FlushInput &m_input;
     std::vector<quint64> m_hashes;
     std::vector<QStringList> m_suppressedBy;
-    const std::optional<QuietTiming> m_timing = quietTiming(m_question.config, m_question.route, m_question.instant);
-    std::set<quint64> m_held; // by any integration, or soon
+    const std::optional<MutingInterval> m_muteTiming = mutingInterval(m_input.config, m_input.route, epochMillisOf(m_input.now));
+    std::set<quint64> m_active; // held by any integration, now or after this flush
 };
 
-QStringList FlushDecision::suppressorsOf(const AlertInstance &instance, const Inhibitors &inhibitors) const
+QStringList FlushPlanner::suppressorsOf(const AlertInstance &instance, const Inhibitors &inhibitors) const
 {
     QStringList names;
-    for (const Silence &silence : m_question.silences) {
+    for (const Silence &silence : m_input.silences) {
         if (silence.covers(instance))
             names.append(silence.id);
     }
@@ -84,263 +163,269 @@ QStringList FlushDecision::suppressorsOf(const AlertInstance &instance, const In
     return names;
 }
 
-bool FlushDecision::hasWorsened(const AlertInstance &instance, qint64 after) const
+bool FlushPlanner::hasWorsened(const AlertInstance &instance, TimePoint after) const
 {
-    return std::ranges::any_of(m_question.acknowledgements, [&](const Silence &each) {
-        return each.acknowledges(instance) && each.acknowledgement->hasWorsened && each.endsAt > after;
+    return std::ranges::any_of(m_input.acknowledgements, [&](const Silence &each) {
+        return each.acknowledges(instance) && each.acknowledgement->hasWorsened && fromEpochMillis(each.endsAt) > after;
     });
 }
 
-QStringList FlushDecision::whoAcknowledged() const
+QStringList FlushPlanner::acknowledgementNotes() const
 {
     QStringList notes;
-    for (const Silence &each : m_question.acknowledgements) {
-        const auto instance = std::ranges::find_if(m_question.instances, [&](const AlertInstance &one) { return each.acknowledges(one); });
-        if (instance == m_question.instances.end())
+    for (const Silence &each : m_input.acknowledgements) {
+        const auto instance = std::ranges::find_if(m_input.instances, [&](const AlertInstance &one) { return each.acknowledges(one); });
+        if (instance == m_input.instances.end())
             continue;
         const bool isWorse = each.acknowledgement->hasWorsened && instance->isFiring();
         notes.append(u"%1 was acknowledged by %2%3%4."_s.arg(alertNameOf(instance->labels), each.createdBy,
                                                              each.comment.isEmpty() ? QString() : u" (%1)"_s.arg(each.comment.left(200)),
-                                                             isWorse ? u" and has got worse since"_s : QString()));
+                                                             isWorse ? u" and has worsened since"_s : QString()));
     }
     notes.removeDuplicates();
     return notes;
 }
 
-FlushDecision::Known FlushDecision::knownTo(const ToldIntegration &told) const
+FlushPlanner::ReceiverState FlushPlanner::receiverStateOf(const NotificationLogEntry &logEntry) const
 {
-    const ToldSet held = told.held();
-    // Nobody could send it. The ledger says so once, not at each flush.
-    if (told.last && told.last->state == MessageState::Dead && told.last->fence == 0 &&
-        told.last->configVersion == m_question.config.version)
-        return {held, told.last->tells, told.last->decidedAt};
-    return {held, held, told.lastToldAt()};
+    const NotifiedSet active = logEntry.activeAlerts();
+    // The integration could not send it. That is logged once, not at every flush.
+    if (logEntry.last && logEntry.last->state == NotificationState::Failed && logEntry.last->fence == 0 &&
+        logEntry.last->configVersion == m_input.config.version)
+        return {active, logEntry.last->notifiedSet, logEntry.last->decidedAt};
+    return {active, active, logEntry.lastNotifiedAt()};
 }
 
-void FlushDecision::keep(const ToldSet &held)
+void FlushPlanner::keep(const NotifiedSet &active)
 {
-    for (const auto &entry : held.entries())
-        m_held.insert(entry.first);
+    for (const auto &entry : active.entries())
+        m_active.insert(entry.first);
 }
 
-void FlushDecision::write(IntegrationFlush &flush, const ToldIntegration &told, MessageContent content, const Known &known)
+void FlushPlanner::write(IntegrationFlush &flush, const NotificationLogEntry &logEntry, NotificationContent content,
+                         const ReceiverState &receiverState)
 {
-    const bool isQueued = told.last && told.last->state == MessageState::Queued;
-    keep(known.holds);
-    keep(content.tells);
-    if (isQueued && told.last->tells == content.tells) {
-        flush.reason = FlushReason::Waits;
+    const bool isQueued = logEntry.last && logEntry.last->state == NotificationState::Queued;
+    keep(receiverState.active);
+    keep(content.notifiedSet);
+    if (isQueued && logEntry.last->notifiedSet == content.notifiedSet) {
+        flush.reason = FlushReason::InFlight;
         return;
     }
     flush.supersedesLast = isQueued;
-    flush.told = known.holds;
-    flush.toldAt = known.toldAt;
+    flush.notified = receiverState.active;
+    flush.notifiedAt = receiverState.notifiedAt;
     flush.message = std::move(content);
-    flush.notes = whoAcknowledged();
+    flush.notes = acknowledgementNotes();
 }
 
-/// @p heldFromNow is what the integration holds without what it does not want to hear of.
-void FlushDecision::writeNothing(IntegrationFlush &flush, const ToldIntegration &told, const Known &known, const ToldSet &heldFromNow)
+/// @p nextActive is the set that the receiver holds, minus alerts that resolved while resolved notifications are off.
+void FlushPlanner::skipNotification(IntegrationFlush &flush, const NotificationLogEntry &logEntry, const ReceiverState &receiverState,
+                                    const NotifiedSet &nextActive)
 {
-    if (told.last && told.last->state == MessageState::Queued) {
-        if (told.last->doubts > 0) { // it may have arrived, so it is sent until that is sure
-            flush.reason = FlushReason::Waits;
-            keep(known.holds);
+    if (logEntry.last && logEntry.last->state == NotificationState::Queued) {
+        if (logEntry.last->ambiguousAttempts > 0) { // it may have arrived, so it is retried until delivery is confirmed
+            flush.reason = FlushReason::InFlight;
+            keep(receiverState.active);
             return;
         }
         flush.supersedesLast = true;
     }
-    keep(heldFromNow);
-    if (heldFromNow == known.holds)
+    keep(nextActive);
+    if (nextActive == receiverState.active)
         return;
-    flush.told = heldFromNow;
-    flush.toldAt = known.toldAt;
+    flush.notified = nextActive;
+    flush.notifiedAt = receiverState.notifiedAt;
 }
 
-FlushDecision::News FlushDecision::newsFor(const Integration &integration, const Known &known, const Duty &duty) const
+FlushPlanner::GroupDiff FlushPlanner::diffFor(const Integration &integration, const ReceiverState &receiverState,
+                                              const RecipientRole &role) const
 {
-    News news;
+    GroupDiff diff;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
-        const AlertInstance &instance = m_question.instances[i];
+        const AlertInstance &instance = m_input.instances[i];
         const quint64 hash = m_hashes[i];
-        const bool isHeld = known.holds.has(hash);
-        if (isHeld && (instance.isFiring() || integration.tellsResolved))
-            news.heldFromNow.add(hash, known.holds.isSure(hash));
+        const bool isHeld = receiverState.active.has(hash);
+        if (isHeld && (instance.isFiring() || integration.sendResolved))
+            diff.nextActive.add(hash, receiverState.active.isConfirmed(hash));
         if (!instance.isFiring()) {
-            const bool isInherited = duty.inherited.has(hash) && instance.resolvedAt > known.toldAt;
-            if ((known.compared.has(hash) || isInherited) && integration.tellsResolved)
-                news.content.resolved.push_back(i);
-            news.hasUnwanted |= isHeld && !integration.tellsResolved;
+            const bool isInherited = role.inherited.has(hash) && instance.resolvedAt > receiverState.notifiedAt;
+            if ((receiverState.compared.has(hash) || isInherited) && integration.sendResolved)
+                diff.content.resolved.push_back(i);
+            diff.hasUnsentResolved |= isHeld && !integration.sendResolved;
         } else if (!m_suppressedBy[i].isEmpty()) {
             if (isHeld)
-                news.content.tells.add(hash, known.holds.isSure(hash));
+                diff.content.notifiedSet.add(hash, receiverState.active.isConfirmed(hash));
             else
-                news.suppressors += m_suppressedBy[i];
-        } else if (duty.hearsFiring || isHeld) {
-            news.content.firing.push_back(i);
-            news.content.tells.add(hash, true);
-            news.hasNew |= duty.hearsFiring && (!known.compared.isSure(hash) || hasWorsened(instance, known.toldAt));
+                diff.suppressors += m_suppressedBy[i];
+        } else if (role.receivesFiring || isHeld) {
+            diff.content.firing.push_back(i);
+            diff.content.notifiedSet.add(hash, true);
+            diff.hasNew |=
+                role.receivesFiring && (!receiverState.compared.isConfirmed(hash) || hasWorsened(instance, receiverState.notifiedAt));
         }
     }
-    return news;
+    return diff;
 }
 
-IntegrationFlush FlushDecision::decideFor(const Integration &integration, const ToldIntegration &told, const Duty &duty)
+IntegrationFlush FlushPlanner::decideFor(const Integration &integration, const NotificationLogEntry &logEntry, const RecipientRole &role)
 {
     IntegrationFlush flush{.integrationUid = integration.uid};
-    if (told.isBusy()) {
-        keep(told.told);
-        keep(told.last->tells);
-        flush.reason = FlushReason::Waits;
+    if (logEntry.isInFlight()) {
+        keep(logEntry.notified);
+        keep(logEntry.last->notifiedSet);
+        flush.reason = FlushReason::InFlight;
         return flush;
     }
-    const Known known = knownTo(told);
-    if (m_timing) {
-        keep(known.holds);
-        if (told.last)
-            keep(told.last->tells);
-        flush.reason = m_timing->isMute ? FlushReason::Muted : FlushReason::Inactive;
-        flush.detail = {m_timing->name};
+    const ReceiverState receiverState = receiverStateOf(logEntry);
+    if (m_muteTiming) {
+        keep(receiverState.active);
+        if (logEntry.last)
+            keep(logEntry.last->notifiedSet);
+        flush.reason = m_muteTiming->isMute ? FlushReason::Muted : FlushReason::Inactive;
+        flush.detail = {m_muteTiming->name};
         return flush;
     }
-    News news = newsFor(integration, known, duty);
-    const bool isDue = duty.hearsFiring && !news.content.firing.empty() &&
-                       known.toldAt + m_question.route.repeatInterval.count() <= m_question.instant + latestLook;
-    if (news.hasNew || !news.content.resolved.empty() || isDue) {
-        flush.reason = news.hasNew ? FlushReason::Fires : news.content.resolved.empty() ? FlushReason::Repeats : FlushReason::Resolved;
-        write(flush, told, std::move(news.content), known);
+    GroupDiff diff = diffFor(integration, receiverState, role);
+    const bool isDue = role.receivesFiring && !diff.content.firing.empty() &&
+                       receiverState.notifiedAt + m_input.route.repeatInterval <= m_input.now + maxFlushDelay;
+    if (diff.hasNew || !diff.content.resolved.empty() || isDue) {
+        flush.reason = diff.reasonToNotify();
+        write(flush, logEntry, std::move(diff.content), receiverState);
         return flush;
     }
-    news.suppressors.removeDuplicates();
-    flush.reason = !duty.hearsFiring             ? FlushReason::StandsBy
-                   : !news.suppressors.isEmpty() ? FlushReason::Suppressed
-                   : news.hasUnwanted            ? FlushReason::NotWanted
-                                                 : FlushReason::Unchanged;
-    flush.detail = news.suppressors;
-    writeNothing(flush, told, known, news.heldFromNow);
+    diff.suppressors.removeDuplicates();
+    flush.reason = role.receivesFiring ? diff.reasonNotToNotify() : FlushReason::FallbackIdle;
+    flush.detail = diff.suppressors;
+    skipNotification(flush, logEntry, receiverState, diff.nextActive);
     return flush;
 }
 
-/// For an integration that the group's route no longer asks: what it holds as firing is none of its business any more.
-IntegrationFlush FlushDecision::takeBack(const Integration &integration, const ToldIntegration &told)
+/// For an integration that the group's route no longer uses: resolves all alerts that it holds as firing.
+IntegrationFlush FlushPlanner::retract(const Integration &integration, const NotificationLogEntry &logEntry)
 {
     IntegrationFlush flush{.integrationUid = integration.uid, .reason = FlushReason::Rerouted};
-    if (told.isBusy()) {
-        keep(told.told);
-        keep(told.last->tells);
-        flush.reason = FlushReason::Waits;
+    if (logEntry.isInFlight()) {
+        keep(logEntry.notified);
+        keep(logEntry.last->notifiedSet);
+        flush.reason = FlushReason::InFlight;
         return flush;
     }
-    const Known known = knownTo(told);
-    MessageContent content;
+    const ReceiverState receiverState = receiverStateOf(logEntry);
+    NotificationContent content;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
-        if (known.compared.has(m_hashes[i]))
+        if (receiverState.compared.has(m_hashes[i]))
             content.resolved.push_back(i);
     }
-    if (integration.tellsResolved && !content.resolved.empty())
-        write(flush, told, std::move(content), known);
+    if (integration.sendResolved && !content.resolved.empty())
+        write(flush, logEntry, std::move(content), receiverState);
     else
-        writeNothing(flush, told, known, {});
+        skipNotification(flush, logEntry, receiverState, {});
     return flush;
 }
 
-std::vector<std::size_t> FlushDecision::settled() const
+std::vector<std::size_t> FlushPlanner::removable() const
 {
     std::vector<std::size_t> places;
     for (std::size_t i = 0; i < m_hashes.size(); ++i) {
-        if (m_question.instances[i].state == AlertState::Normal && !m_held.contains(m_hashes[i]))
+        if (m_input.instances[i].state == AlertState::Normal && !m_active.contains(m_hashes[i]))
             places.push_back(i);
     }
     return places;
 }
 
-ToldIntegration toldTo(const FlushQuestion &question, const Integration &integration)
+NotificationLogEntry logEntryOf(const FlushInput &input, const Integration &integration)
 {
-    const auto known = std::ranges::find(question.told, integration.uid, &ToldIntegration::integrationUid);
-    return known == question.told.end() ? ToldIntegration{.integrationUid = integration.uid, .seq = question.gridFrom} : *known;
+    const auto known = std::ranges::find(input.logEntries, integration.uid, &NotificationLogEntry::integrationUid);
+    return known == input.logEntries.end()
+               ? NotificationLogEntry{.integrationUid = integration.uid, .seq = epochMillisOf(input.scheduleOrigin)}
+               : *known;
 }
 
-bool hasOpenMessage(const ToldIntegration &told)
+bool hasPendingNotification(const NotificationLogEntry &logEntry)
 {
-    return told.isBusy() || (told.last && told.last->state == MessageState::Queued);
+    return logEntry.isInFlight() || (logEntry.last && logEntry.last->state == NotificationState::Queued);
 }
 
-/// Why the fallback of @p integration is told, as the end of a sentence; empty if it is not.
-QString whyFallbackIsTold(const Integration &integration, const ToldIntegration &told, const IntegrationFlush &flush, qint64 instant)
+/// Why the fallback of @p integration is notified, as the end of a sentence. Empty if it is not notified.
+QString fallbackReason(const Integration &integration, const NotificationLogEntry &logEntry, const IntegrationFlush &flush,
+                       TimePoint timestamp)
 {
-    if (!integration.fallbackAfter || !told.last)
+    if (!integration.fallbackAfter || !logEntry.last)
         return {};
-    if (told.last->state == MessageState::Dead)
+    if (logEntry.last->state == NotificationState::Failed)
         return u"delivery failed"_s;
-    if (told.last->state == MessageState::Unknown && !flush.message)
+    if (logEntry.last->state == NotificationState::Unknown && !flush.message)
         return u"delivery status unknown"_s;
-    if (hasOpenMessage(told) && instant - told.last->waitingSince >= integration.fallbackAfter->count())
+    if (hasPendingNotification(logEntry) && timestamp - logEntry.last->waitingSince >= *integration.fallbackAfter)
         return u"not delivered for %1"_s.arg(QString::fromStdString(formatDuration(*integration.fallbackAfter)));
     return {};
 }
 
-/// One entry in @p answer for each of @p recipients.
-void decideForRecipients(FlushAnswer &answer, FlushDecision &decision, const FlushQuestion &question,
-                         const std::vector<Recipient> &recipients)
+/// Adds one entry to the plan for each of @p recipients.
+void decideForRecipients(FlushPlan &plan, FlushPlanner &decision, const FlushInput &input, const std::vector<Recipient> &recipients)
 {
     QStringList failures; // by recipient
-    for (const auto &[point, integration, standsBy] : recipients) {
-        const ToldIntegration told = toldTo(question, integration);
-        const bool stepsIn = standsBy && !failures[static_cast<qsizetype>(*standsBy)].isEmpty();
-        IntegrationFlush flush{.integrationUid = integration.uid, .reason = standsBy ? FlushReason::StandsBy : FlushReason::Waits};
-        // Between slots a fallback is told once: what it refuses is not decided anew each few seconds.
+    for (const auto &[point, integration, isFallback] : recipients) {
+        const NotificationLogEntry logEntry = logEntryOf(input, integration);
+        const bool stepsIn = isFallback && !failures[static_cast<qsizetype>(*isFallback)].isEmpty();
+        IntegrationFlush flush{.integrationUid = integration.uid, .reason = isFallback ? FlushReason::FallbackIdle : FlushReason::InFlight};
+        // Between scheduled flushes, a fallback is notified only once, so that a rejected notification is not recreated every few seconds.
         const bool isItsTurn =
-            question.instant >= question.slotAt ||
-            (stepsIn && (!told.last || told.last->decidedAt < question.slotAt - question.route.groupInterval.count() || told.isTold()));
+            input.now >= input.flushAt ||
+            (stepsIn && (!logEntry.last || logEntry.last->decidedAt < input.flushAt - input.route.groupInterval || logEntry.isNotified()));
         if (stepsIn && isItsTurn) {
-            const Recipient &failing = recipients[*standsBy];
-            flush = decision.decideFor(integration, told, {true, toldTo(question, failing.integration).told});
-            flush.inPlaceOf = failing.point.name;
+            const Recipient &failing = recipients[*isFallback];
+            flush = decision.decideFor(integration, logEntry, {true, logEntryOf(input, failing.integration).notified});
+            flush.fallbackFor = failing.point.name;
             flush.notes.prepend(u"Fallback for %1 (%2): %3."_s.arg(failing.point.name, QString::fromStdString(failing.integration.type),
-                                                                   failures[static_cast<qsizetype>(*standsBy)]));
+                                                                   failures[static_cast<qsizetype>(*isFallback)]));
         } else if (isItsTurn) {
-            flush = decision.decideFor(integration, told, {!standsBy, {}});
+            flush = decision.decideFor(integration, logEntry, {!isFallback, {}});
         }
-        const bool isOnDuty = !standsBy || stepsIn;
-        failures.append(isOnDuty ? whyFallbackIsTold(integration, told, flush, question.instant) : QString());
-        if (isOnDuty && integration.fallbackAfter && failures.last().isEmpty() && (flush.message || hasOpenMessage(told)))
-            answer.fallbackLookAt = question.instant + std::clamp<qint64>(integration.fallbackAfter->count(), 1'000, flushAgainAfter);
-        answer.integrations.push_back(std::move(flush));
+        const bool isOnDuty = !isFallback || stepsIn;
+        failures.append(isOnDuty ? fallbackReason(integration, logEntry, flush, input.now) : QString());
+        if (isOnDuty && integration.fallbackAfter && failures.last().isEmpty() && (flush.message || hasPendingNotification(logEntry)))
+            plan.fallbackCheckAt = input.now + std::clamp<Millis>(*integration.fallbackAfter, 1s, flushRetryDelay);
+        plan.integrations.push_back(std::move(flush));
     }
 }
 
 } // namespace
 
-qint64 nextSlot(const NotificationRoute &route, qint64 gridFrom, qint64 instant)
+TimePoint nextFlushTime(const NotificationRoute &route, TimePoint scheduleOrigin, TimePoint timestamp)
 {
-    const qint64 interval = std::max<qint64>(route.groupInterval.count(), 1'000);
-    return gridFrom + (instant < gridFrom ? 0 : (instant - gridFrom) / interval + 1) * interval;
+    const Millis interval = std::max<Millis>(route.groupInterval, 1s);
+    return scheduleOrigin + (timestamp < scheduleOrigin ? 0 : (timestamp - scheduleOrigin) / interval + 1) * interval;
 }
 
-void FlushQuestion::takeSilences(const std::vector<Silence> &all)
+void FlushInput::setSilences(const std::vector<Silence> &all)
 {
     for (const Silence &each : all) {
-        if (each.isActiveAt(instant))
+        if (each.isActiveAt(epochMillisOf(now)))
             silences.push_back(each);
-        if (each.acknowledgement && each.startsAt <= instant)
+        if (each.acknowledgement && fromEpochMillis(each.startsAt) <= now)
             acknowledgements.push_back(each);
     }
 }
 
 QString IntegrationFlush::kind() const
 {
-    return message && message->isResolved() ? u"resolved"_s : reason == FlushReason::Repeats ? u"repeat"_s : u"firing"_s;
+    if (message && message->isResolved())
+        return u"resolved"_s;
+    return reason == FlushReason::Repeat ? u"repeat"_s : u"firing"_s;
 }
 
-QLatin1StringView nameOf(MessageState state)
+QLatin1StringView nameOf(NotificationState state)
 {
-    return messageStates[static_cast<std::size_t>(state)];
+    return notificationStates[static_cast<std::size_t>(state)];
 }
 
-MessageState messageStateOf(QStringView name)
+NotificationState notificationStateOf(QStringView name)
 {
-    const auto found = std::ranges::find_if(messageStates, [name](QLatin1StringView each) { return each == name; });
-    return found == messageStates.end() ? MessageState::Dead : static_cast<MessageState>(found - messageStates.begin());
+    const auto found = std::ranges::find_if(notificationStates, [name](QLatin1StringView each) { return each == name; });
+    return found == notificationStates.end() ? NotificationState::Failed
+                                             : static_cast<NotificationState>(found - notificationStates.begin());
 }
 
 QLatin1StringView nameOf(FlushReason reason)
@@ -348,41 +433,41 @@ QLatin1StringView nameOf(FlushReason reason)
     return flushReasons[static_cast<std::size_t>(reason)];
 }
 
-ToldSet ToldIntegration::held() const
+NotifiedSet NotificationLogEntry::activeAlerts() const
 {
-    if (isTold())
-        return last->tells;
-    return last && last->doubts > 0 ? told.doubtedBy(last->tells) : told;
+    if (isNotified())
+        return last->notifiedSet;
+    return last && last->ambiguousAttempts > 0 ? notified.mergeUnconfirmed(last->notifiedSet) : notified;
 }
 
-FlushAnswer decide(const FlushQuestion &question)
+FlushPlan decide(const FlushInput &input)
 {
-    FlushAnswer answer;
-    FlushDecision decision(question);
-    const std::vector<Recipient> recipients = recipientsOf(question.config, question.route.receiver);
-    decideForRecipients(answer, decision, question, recipients);
-    if (question.instant < question.slotAt) {
-        answer.nextFlushAt = question.slotAt;
-        return answer;
+    FlushPlan plan;
+    FlushPlanner decision(input);
+    const std::vector<Recipient> recipients = recipientsOf(input.config, input.route.receiver);
+    decideForRecipients(plan, decision, input, recipients);
+    if (input.now < input.flushAt) {
+        plan.nextFlushAt = input.flushAt;
+        return plan;
     }
-    for (const ToldIntegration &other : question.told) {
+    for (const NotificationLogEntry &other : input.logEntries) {
         if (std::ranges::any_of(recipients, [&](const Recipient &each) { return each.integration.uid == other.integrationUid; }))
             continue;
-        if (const Integration *integration = findIntegration(question.config, other.integrationUid).second) {
-            IntegrationFlush flush = decision.takeBack(*integration, other);
-            if (flush.message || flush.told || flush.supersedesLast || flush.reason == FlushReason::Waits)
-                answer.integrations.push_back(std::move(flush));
-        } else if (other.last && other.last->state == MessageState::Queued) {
-            answer.removedIntegrations.append(other.integrationUid);
+        if (const Integration *integration = findIntegration(input.config, other.integrationUid).second) {
+            IntegrationFlush flush = decision.retract(*integration, other);
+            if (flush.message || flush.notified || flush.supersedesLast || flush.reason == FlushReason::InFlight)
+                plan.integrations.push_back(std::move(flush));
+        } else if (other.last && other.last->state == NotificationState::Queued) {
+            plan.removedIntegrations.append(other.integrationUid);
         }
     }
-    answer.settled = decision.settled();
-    answer.nextFlushAt = nextSlot(question.route, question.gridFrom, question.instant);
-    if (std::ranges::any_of(question.told, &ToldIntegration::isBusy))
-        answer.nextFlushAt = std::min(answer.nextFlushAt, question.instant + flushAgainAfter);
-    else if (answer.settled.size() == question.instances.size())
-        answer.nextFlushAt = neverFlushed;
-    return answer;
+    plan.removable = decision.removable();
+    plan.nextFlushAt = nextFlushTime(input.route, input.scheduleOrigin, input.now);
+    if (std::ranges::any_of(input.logEntries, &NotificationLogEntry::isInFlight))
+        plan.nextFlushAt = std::min(plan.nextFlushAt, input.now + flushRetryDelay);
+    else if (plan.removable.size() == input.instances.size())
+        plan.nextFlushAt = neverFlushed;
+    return plan;
 }
 
 } // namespace mdash

@@ -1,88 +1,94 @@
 #pragma once
 
-#include "features/alerting/outbox/toldset.h"
+#include "base/epochtime.h"
+#include "features/alerting/outbox/notifiedset.h"
 #include "features/alerting/routing/suppression.h"
 
 namespace mdash {
 
-/// Of a message: a row of alert_outbox. Superseded and Dead ones were not delivered, or nobody knows.
-enum class MessageState { Queued, Claimed, Sending, Sent, Unknown, Dead, Superseded, Withheld };
-[[nodiscard]] QLatin1StringView nameOf(MessageState state); // as stored and as the API says it
-[[nodiscard]] MessageState messageStateOf(QStringView name); // Dead for what is no name
+/// The state of a row of alert_outbox. Superseded and Failed notifications were not delivered, or their delivery status is unknown.
+enum class NotificationState { Queued, Claimed, Sending, Sent, Unknown, Failed, Superseded, Shadowed };
+[[nodiscard]] QLatin1StringView nameOf(NotificationState state); // as stored and as returned by the API
+[[nodiscard]] NotificationState notificationStateOf(QStringView name); // Failed for an unknown name
 
-/// The newest message that an integration had of a group.
-struct LastMessage
+/// The latest notification of a group for an integration.
+struct LastNotification
 {
-    std::string nkey;
-    MessageState state = MessageState::Queued;
-    int fence = 0; // how often somebody took it to send it; 0 and Dead: it cannot be sent as long as the configuration says so
-    int doubts = 0; // events after which it may have arrived although nobody knows
-    qint64 configVersion = 0, decidedAt = 0;
-    ToldSet tells;
-    qint64 waitingSince = 0; // when it was decided, or the first of those that it superseded
+    std::string idempotencyKey;
+    NotificationState state = NotificationState::Queued;
+    int fence = 0; // number of claims; 0 with Failed: it cannot be sent until the configuration changes
+    int ambiguousAttempts = 0; // attempts that may have delivered it without confirmation
+    qint64 configVersion = 0;
+    TimePoint decidedAt{};
+    NotifiedSet notifiedSet;
+    TimePoint waitingSince{}; // when it was created, or the first notification that it superseded
 };
 
-/// What one integration knows of a group: a row of alert_told and of the message it names.
-struct ToldIntegration
+/// What one integration has been notified of for a group: a row of alert_told and the notification that it refers to.
+struct NotificationLogEntry
 {
     QString integrationUid;
     qint64 seq = 0;
-    ToldSet told; // before the last message
-    qint64 toldAt = 0;
-    std::optional<LastMessage> last;
+    NotifiedSet notified; // the set before the last notification
+    TimePoint notifiedAt{};
+    std::optional<LastNotification> last;
 
-    /// The last message is sent now.
-    [[nodiscard]] bool isBusy() const { return last && (last->state == MessageState::Claimed || last->state == MessageState::Sending); }
-    /// It has arrived, or nobody will know; or the old system has told it, beside which this one is on trial.
-    [[nodiscard]] bool isTold() const
+    /// Whether the last notification is being sent.
+    [[nodiscard]] bool isInFlight() const
     {
-        return last && (last->state == MessageState::Sent || last->state == MessageState::Unknown || last->state == MessageState::Withheld);
+        return last && (last->state == NotificationState::Claimed || last->state == NotificationState::Sending);
     }
-    /// What the receiver holds as firing.
-    [[nodiscard]] ToldSet held() const;
-    [[nodiscard]] qint64 lastToldAt() const { return isTold() ? last->decidedAt : toldAt; }
+    /// Whether the last notification was delivered, has an unknown delivery status, or was left to the old system in shadow mode.
+    [[nodiscard]] bool isNotified() const
+    {
+        return last && (last->state == NotificationState::Sent || last->state == NotificationState::Unknown ||
+                        last->state == NotificationState::Shadowed);
+    }
+    /// The alerts that the receiver holds as firing.
+    [[nodiscard]] NotifiedSet activeAlerts() const;
+    [[nodiscard]] TimePoint lastNotifiedAt() const { return isNotified() ? last->decidedAt : notifiedAt; }
 };
 
-/// Everything that decide() looks at. What is referred to outlives the answer.
-struct FlushQuestion
+/// All inputs of decide(). The referenced objects must outlive the result.
+struct FlushInput
 {
     const NotificationConfig &config;
     const NotificationRoute &route;
     std::vector<AlertInstance> instances; // of the group
-    std::vector<ToldIntegration> told;
-    std::vector<Silence> silences; // that hold
+    std::vector<NotificationLogEntry> logEntries;
+    std::vector<Silence> silences; // active silences
     std::vector<Labels> firingLabels; // of the whole organisation; needed only with inhibit rules
-    qint64 gridFrom = 0; // flushes are at gridFrom + k * group interval
-    qint64 instant = 0;
-    qint64 slotAt = 0; // before it, only fallbacks are decided
-    std::vector<Silence> acknowledgements; // also those that have ended
+    TimePoint scheduleOrigin{}; // flushes are at scheduleOrigin + k * group interval
+    TimePoint now{};
+    TimePoint flushAt{}; // before this time, only fallbacks are decided
+    std::vector<Silence> acknowledgements; // including those that have ended
 
-    /// Sorts @p all into those that matter at the instant.
-    void takeSilences(const std::vector<Silence> &all);
+    /// Selects the relevant silences and acknowledgements from @p all.
+    void setSilences(const std::vector<Silence> &all);
 };
 
 enum class FlushReason {
-    // a message is written:
-    Fires,
+    // A notification is created:
+    Firing,
     Resolved,
-    Repeats,
+    Repeat,
     Rerouted,
-    // none is:
-    Unchanged, // it knows
-    Waits, // its last message is under way, or will be tried again
+    // No notification is created:
+    Unchanged, // the receiver is up to date
+    InFlight, // the last notification is in flight or will be retried
     Muted,
-    Inactive, // timings; `detail` names one
-    Suppressed, // all that is new is silenced or inhibited; `detail` names the silences
-    NotWanted, // something resolved, and it does not want to hear of that
-    StandsBy, // it is the fallback of one that does not fail
+    Inactive, // time intervals; `detail` names one
+    Suppressed, // all new alerts are silenced or inhibited; `detail` names the silences
+    ResolvedDisabled, // an alert resolved, but resolved notifications are off
+    FallbackIdle, // a fallback whose primary integration is not failing
 };
 [[nodiscard]] QLatin1StringView nameOf(FlushReason reason);
 
-/// A message to be written. Instances by their place in the question.
-struct MessageContent
+/// A notification to create. Instances are indexes into FlushInput::instances.
+struct NotificationContent
 {
     std::vector<std::size_t> firing, resolved;
-    ToldSet tells; // what the receiver holds once it has the message
+    NotifiedSet notifiedSet; // what the receiver holds after this notification
     [[nodiscard]] bool isResolved() const { return firing.empty(); }
 };
 
@@ -92,34 +98,35 @@ struct IntegrationFlush
     QString integrationUid;
     FlushReason reason = FlushReason::Unchanged;
     QStringList detail;
-    std::optional<MessageContent> message;
-    bool supersedesLast = false; // that message is queued and out of date
-    std::optional<ToldSet> told; // to be stored as what it knew before `message`
-    qint64 toldAt = 0;
-    QString inPlaceOf; // the contact point whose integration fails
-    QStringList notes; // what people read first in `message`
+    std::optional<NotificationContent> message;
+    bool supersedesLast = false; // the last notification is queued and out of date
+    std::optional<NotifiedSet> notified; // to be stored as the set before `message`
+    TimePoint notifiedAt{};
+    QString fallbackFor; // the contact point whose integration fails
+    QStringList notes; // shown first in `message`
 
-    /// Of `message`: "firing", "resolved" or "repeat".
+    /// The kind of `message`: "firing", "resolved" or "repeat".
     [[nodiscard]] QString kind() const;
 };
 
-struct FlushAnswer
+struct FlushPlan
 {
     std::vector<IntegrationFlush> integrations;
-    QStringList removedIntegrations; // no contact point has them any more: their queued messages end
-    std::vector<std::size_t> settled; // instances that resolved and that nobody holds as firing: they leave the group
-    qint64 nextFlushAt = 0;
-    std::optional<qint64> fallbackLookAt; // before that: a message is open that somebody stands by for
+    QStringList removedIntegrations; // no longer in any contact point; their queued notifications are cancelled
+    std::vector<std::size_t> removable; // resolved instances that no receiver holds as firing; they leave the group
+    TimePoint nextFlushAt{};
+    std::optional<TimePoint> fallbackCheckAt; // an earlier check, if a pending notification has a fallback
 };
 
-/// What is to be told of a group at an instant, to whom and why. Pure: each node gives the same answer to the same rows.
-[[nodiscard]] FlushAnswer decide(const FlushQuestion &question);
+/// Decides which notifications a group produces at a given time, for whom and why. Pure: every node gets the same result from the same
+/// rows. The decision tables are in flush.cpp.
+[[nodiscard]] FlushPlan decide(const FlushInput &input);
 
-/// The first slot of a group's grid after @p instant.
-[[nodiscard]] qint64 nextSlot(const NotificationRoute &route, qint64 gridFrom, qint64 instant);
+/// The first scheduled flush time of a group after the given time.
+[[nodiscard]] TimePoint nextFlushTime(const NotificationRoute &route, TimePoint scheduleOrigin, TimePoint timestamp);
 
-constexpr qint64 latestLook = 5'000; // ms by which nodes may be late for a slot; a repetition does not wait a whole interval for that
-constexpr qint64 flushAgainAfter = 5'000; // ms, while a message is under way
-constexpr qint64 neverFlushed = std::numeric_limits<qint64>::max(); // alert_group.next_flush_at of an idle group
+constexpr Millis maxFlushDelay{5'000}; // tolerance for late flushes, so that a repeat does not slip a whole interval
+constexpr Millis flushRetryDelay{5'000}; // while a notification is in flight
+constexpr TimePoint neverFlushed = TimePoint::max(); // alert_group.next_flush_at of an idle group
 
 } // namespace mdash

@@ -1,73 +1,76 @@
-#include "features/alerting/outbox/toldstore.h"
+#include "features/alerting/outbox/notificationlogstore.h"
 
+#include "base/try.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<std::vector<ToldIntegration>> ToldStore::of(const std::string &groupId)
+Result<std::vector<NotificationLogEntry>> NotificationLogStore::of(const std::string &groupId)
 {
-    return m_database.select(
-        u"SELECT t.integration_uid, t.seq, t.told, t.told_at, o.nkey, o.state, o.fence, o.amb, o.config_version, o.decided_at, o.tells,"
-        " o.waiting_since FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey"
-        " WHERE t.group_id = ? ORDER BY t.integration_uid"_s,
-        {SqlValue::text(groupId)}, [](const Row &row) {
-            ToldIntegration told{row.text(0), row.integer(1), ToldSet::fromBytes(row.bytes(2)), row.integer(3), std::nullopt};
-            if (!row.isNull(4))
-                told.last = LastMessage{row.utf8(4),
-                                        messageStateOf(row.text(5)),
-                                        static_cast<int>(row.integer(6)),
-                                        static_cast<int>(row.integer(7)),
-                                        row.integer(8),
-                                        row.integer(9),
-                                        ToldSet::fromBytes(row.bytes(10)),
-                                        row.integer(11) > 0 ? row.integer(11) : row.integer(9)};
-            return told;
-        });
+    static constexpr Columns columns({"t.integration_uid", "t.seq", "t.told", "t.told_at", "o.nkey", "o.state", "o.fence", "o.amb",
+                                      "o.config_version", "o.decided_at", "o.tells", "o.waiting_since"});
+    return m_database.select(columns.select(u"FROM alert_told t LEFT JOIN alert_outbox o ON o.nkey = t.open_nkey"
+                                            " WHERE t.group_id = ? ORDER BY t.integration_uid"_s),
+                             {SqlValue::text(groupId)}, [](const Row &row) {
+                                 const auto timeIn = [&](int column) { return fromEpochMillis(row.integer(column)); };
+                                 NotificationLogEntry logEntry{.integrationUid = row.text(columns["integration_uid"]),
+                                                               .seq = row.integer(columns["seq"]),
+                                                               .notified = NotifiedSet::fromBytes(row.bytes(columns["told"])),
+                                                               .notifiedAt = timeIn(columns["told_at"])};
+                                 if (!row.isNull(columns["nkey"]))
+                                     logEntry.last = LastNotification{.idempotencyKey = row.utf8(columns["nkey"]),
+                                                                      .state = notificationStateOf(row.text(columns["state"])),
+                                                                      .fence = static_cast<int>(row.integer(columns["fence"])),
+                                                                      .ambiguousAttempts = static_cast<int>(row.integer(columns["amb"])),
+                                                                      .configVersion = row.integer(columns["config_version"]),
+                                                                      .decidedAt = timeIn(columns["decided_at"]),
+                                                                      .notifiedSet = NotifiedSet::fromBytes(row.bytes(columns["tells"])),
+                                                                      .waitingSince = timeIn(row.integer(columns["waiting_since"]) > 0
+                                                                                                 ? columns["waiting_since"]
+                                                                                                 : columns["decided_at"])};
+                                 return logEntry;
+                             });
 }
 
-Result<void> ToldStore::write(const std::string &groupId, const QString &integrationUid, qint64 seq, const ToldSet &told, qint64 toldAt,
-                              const std::string &nkey)
+Result<void> NotificationLogStore::write(const std::string &groupId, const QString &integrationUid, qint64 seq, const NotifiedSet &notified,
+                                         TimePoint notifiedAt, const std::string &idempotencyKey)
 {
-    return m_database
-        .execute(m_database.dialect().upsert(u"alert_told"_s, {u"group_id"_s, u"integration_uid"_s},
-                                             {u"seq"_s, u"told"_s, u"told_at"_s, u"open_nkey"_s}),
-                 {SqlValue::text(groupId), integrationUid, seq, told.bytes(), toldAt,
-                  nkey.empty() ? SqlValue(std::nullopt) : SqlValue::text(nkey)})
-        .map([](qint64) {});
+    TRY(m_database.execute(m_database.dialect().upsert(u"alert_told"_s, {u"group_id"_s, u"integration_uid"_s},
+                                                       {u"seq"_s, u"told"_s, u"told_at"_s, u"open_nkey"_s}),
+                           {SqlValue::text(groupId), integrationUid, seq, notified.bytes(), epochMillisOf(notifiedAt),
+                            idempotencyKey.empty() ? SqlValue(std::nullopt) : SqlValue::text(idempotencyKey)}));
+    return {};
 }
 
-Result<void> ToldStore::move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
-                             const QStringList &leftOut)
+Result<void> NotificationLogStore::move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
+                                        const QStringList &skipped)
 {
-    const auto before = of(from);
-    const auto present = before ? of(to) : before;
-    const auto gridFrom = present ? m_database.selectOne(u"SELECT grid_from FROM alert_group WHERE group_id = ?"_s, {SqlValue::text(to)},
-                                                         [](const Row &row) { return row.integer(0); })
-                                  : tl::unexpected(present.error());
-    if (!gridFrom)
-        return tl::unexpected(gridFrom.error());
-    for (const ToldIntegration &known : *before) {
-        if (leftOut.contains(known.integrationUid))
+    const auto before = TRY(of(from));
+    const auto present = TRY(of(to));
+    const auto scheduleOrigin = TRY(m_database.selectOne(u"SELECT grid_from FROM alert_group WHERE group_id = ?"_s, {SqlValue::text(to)},
+                                                         [](const Row &row) { return row.integer(0); }));
+    for (const NotificationLogEntry &known : before) {
+        if (skipped.contains(known.integrationUid))
             continue;
-        const auto there = std::ranges::find(*present, known.integrationUid, &ToldIntegration::integrationUid);
-        const bool isNew = there == present->end();
-        if (!isNew && there->last && !there->isTold())
-            continue; // a message is on its way that does not speak of them
-        ToldSet told = isNew ? ToldSet() : there->held();
-        const ToldSet held = known.held(), former = told;
+        const auto there = std::ranges::find(present, known.integrationUid, &NotificationLogEntry::integrationUid);
+        const bool isNew = there == present.end();
+        if (!isNew && there->last && !there->isNotified())
+            continue; // a pending notification does not include these instances
+        NotifiedSet notified = isNew ? NotifiedSet() : there->activeAlerts();
+        const NotifiedSet active = known.activeAlerts(), previous = notified;
         for (const quint64 instance : instances) {
-            if (held.has(instance))
-                told.add(instance, held.isSure(instance));
+            if (active.has(instance))
+                notified.add(instance, active.isConfirmed(instance));
         }
-        // The new group waits for a message that is on its way, as the old one would have.
-        const std::string underWay = isNew && known.isBusy() ? known.last->nkey : std::string();
-        if (told == former && underWay.empty())
+        // The new group waits for an in-flight notification, as the old one would have.
+        const std::string underWay = isNew && known.isInFlight() ? known.last->idempotencyKey : std::string();
+        if (notified == previous && underWay.empty())
             continue;
-        const qint64 toldAt = std::max(known.lastToldAt(), isNew ? 0 : there->lastToldAt());
-        if (const auto done = write(to, known.integrationUid, isNew ? gridFrom->value_or(0) : there->seq, told, toldAt, underWay); !done)
-            return done;
+        const TimePoint notifiedAt = std::max(known.lastNotifiedAt(), isNew ? TimePoint() : there->lastNotifiedAt());
+        TRY(write(to, known.integrationUid, isNew ? scheduleOrigin.value_or(0) : there->seq, notified, notifiedAt, underWay));
     }
     return {};
 }

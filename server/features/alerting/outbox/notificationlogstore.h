@@ -5,21 +5,21 @@
 
 namespace mdash {
 
-/// Rows of alert_told with the messages that they name. Call in transactions that have locked the groups.
-class ToldStore
+/// Rows of alert_told with the notifications that they refer to. Call in transactions that have locked the groups.
+class NotificationLogStore
 {
 public:
-    explicit ToldStore(Database &database) : m_database(database) {}
+    explicit NotificationLogStore(Database &database) : m_database(database) {}
 
-    [[nodiscard]] Result<std::vector<ToldIntegration>> of(const std::string &groupId);
-    /// @p nkey is that of the message that follows; empty if @p told is what the integration holds now.
-    Result<void> write(const std::string &groupId, const QString &integrationUid, qint64 seq, const ToldSet &told, qint64 toldAt,
-                       const std::string &nkey);
+    [[nodiscard]] Result<std::vector<NotificationLogEntry>> of(const std::string &groupId);
+    /// @p idempotencyKey identifies the notification that follows the given set. It is empty if that set is what the receiver holds now.
+    Result<void> write(const std::string &groupId, const QString &integrationUid, qint64 seq, const NotifiedSet &notified,
+                       TimePoint notifiedAt, const std::string &idempotencyKey);
 
-    /// Instances that new policies put into another group take along what integrations know of them, so that nobody is told anew.
-    /// Those that are told of them by yet another group are @p leftOut.
+    /// Carries the log entries of instances along when a policy change moves them to another group, so that they are not notified again.
+    /// Skips the listed integrations, which a third group notifies of these instances.
     Result<void> move(const std::string &from, const std::string &to, const std::vector<quint64> &instances,
-                      const QStringList &leftOut = {});
+                      const QStringList &skipped = {});
 
 private:
     Database &m_database;

@@ -1,4 +1,4 @@
-#include "features/alerting/outbox/toldset.h"
+#include "features/alerting/outbox/notifiedset.h"
 
 #include "platform/crypto/digest.h"
 
@@ -9,44 +9,44 @@ namespace {
 
 constexpr qsizetype hashBytes = 8;
 constexpr qsizetype entryBytes = hashBytes + 1;
-constexpr char sure = 's', maybe = 'm';
+constexpr char confirmed = 's', unconfirmed = 'm';
 
 } // namespace
 
-quint64 toldHashOf(const QString &ruleUid, std::string_view labelsHash)
+quint64 instanceHashOf(const QString &ruleUid, std::string_view labelsHash)
 {
     const QByteArray digest = sha256(ruleUid.toUtf8() + '\n' + QByteArray(labelsHash.data(), static_cast<qsizetype>(labelsHash.size())));
     return qFromBigEndian<quint64>(digest.constData());
 }
 
-ToldSet ToldSet::fromBytes(QByteArrayView bytes)
+NotifiedSet NotifiedSet::fromBytes(QByteArrayView bytes)
 {
-    ToldSet set;
+    NotifiedSet set;
     for (; bytes.size() >= entryBytes; bytes = bytes.sliced(entryBytes)) {
-        const char sureness = bytes[hashBytes];
-        if (sureness != sure && sureness != maybe)
+        const char flag = bytes[hashBytes];
+        if (flag != confirmed && flag != unconfirmed)
             break;
-        set.add(qFromBigEndian<quint64>(bytes.data()), sureness == sure);
+        set.add(qFromBigEndian<quint64>(bytes.data()), flag == confirmed);
     }
     return set;
 }
 
-QByteArray ToldSet::bytes() const
+QByteArray NotifiedSet::bytes() const
 {
-    QByteArray bytes(""); // not null, which no column takes
-    for (const auto &[instance, isSure] : m_sureness) {
+    QByteArray bytes(""); // must not be null, which the columns reject
+    for (const auto &[instance, isConfirmed] : m_confirmed) {
         const quint64 bigEndian = qToBigEndian(instance);
-        bytes.append(reinterpret_cast<const char *>(&bigEndian), hashBytes).append(isSure ? sure : maybe);
+        bytes.append(reinterpret_cast<const char *>(&bigEndian), hashBytes).append(isConfirmed ? confirmed : unconfirmed);
     }
     return bytes;
 }
 
-ToldSet ToldSet::doubtedBy(const ToldSet &tells) const
+NotifiedSet NotifiedSet::mergeUnconfirmed(const NotifiedSet &notifiedSet) const
 {
-    ToldSet both;
-    for (const auto &[instance, isSure] : m_sureness)
-        both.add(instance, isSure && tells.has(instance));
-    for (const auto &[instance, isSure] : tells.m_sureness) {
+    NotifiedSet both;
+    for (const auto &[instance, isConfirmed] : m_confirmed)
+        both.add(instance, isConfirmed && notifiedSet.has(instance));
+    for (const auto &[instance, isConfirmed] : notifiedSet.m_confirmed) {
         if (!has(instance))
             both.add(instance, false);
     }

@@ -8,41 +8,42 @@
 
 namespace mdash {
 
-/// The same on each node: told sets name instances by it.
-[[nodiscard]] quint64 toldHashOf(const QString &ruleUid, std::string_view labelsHash);
-[[nodiscard]] inline quint64 toldHashOf(const AlertInstance &instance)
+/// Identifies an instance in a NotifiedSet. The same on every node.
+[[nodiscard]] quint64 instanceHashOf(const QString &ruleUid, std::string_view labelsHash);
+[[nodiscard]] inline quint64 instanceHashOf(const AlertInstance &instance)
 {
-    return toldHashOf(instance.ruleUid, instance.labelsHash);
+    return instanceHashOf(instance.ruleUid, instance.labelsHash);
 }
 
-/// The instances of a group that a receiver holds as firing, surely or maybe: after a message of which nobody knows whether it arrived
-/// both can be true. As alert_told.told and alert_outbox.tells have it: sorted, 8 bytes of the hash and 1 byte.
-class ToldSet
+/// The instances of a group that a receiver holds as firing. Each is confirmed, or unconfirmed after a notification with unknown delivery
+/// status. Stored in alert_told.told and alert_outbox.tells as sorted entries of an 8-byte hash and a 1-byte flag.
+class NotifiedSet
 {
 public:
-    /// Bytes that are no such set give the entries before the damage.
-    [[nodiscard]] static ToldSet fromBytes(QByteArrayView bytes);
+    /// For corrupt input, returns the entries before the corruption.
+    [[nodiscard]] static NotifiedSet fromBytes(QByteArrayView bytes);
     [[nodiscard]] QByteArray bytes() const;
 
-    void add(quint64 instance, bool isSure) { m_sureness[instance] = isSure; }
-    void remove(quint64 instance) { m_sureness.erase(instance); }
-    /// Surely or maybe.
-    [[nodiscard]] bool has(quint64 instance) const { return m_sureness.contains(instance); }
-    [[nodiscard]] bool isSure(quint64 instance) const
+    void add(quint64 instance, bool isConfirmed) { m_confirmed[instance] = isConfirmed; }
+    void remove(quint64 instance) { m_confirmed.erase(instance); }
+    /// Whether the instance is in the set, confirmed or not.
+    [[nodiscard]] bool has(quint64 instance) const { return m_confirmed.contains(instance); }
+    [[nodiscard]] bool isConfirmed(quint64 instance) const
     {
-        const auto found = m_sureness.find(instance);
-        return found != m_sureness.end() && found->second;
+        const auto found = m_confirmed.find(instance);
+        return found != m_confirmed.end() && found->second;
     }
-    [[nodiscard]] bool isEmpty() const { return m_sureness.empty(); }
-    [[nodiscard]] const std::map<quint64, bool> &entries() const { return m_sureness; }
+    [[nodiscard]] bool isEmpty() const { return m_confirmed.empty(); }
+    [[nodiscard]] const std::map<quint64, bool> &entries() const { return m_confirmed; }
 
-    /// What the receiver holds if a message that would have told @p tells has arrived, or not: sure is what both say.
-    [[nodiscard]] ToldSet doubtedBy(const ToldSet &tells) const;
+    /// The set after a notification with the given set that may or may not have arrived. Only instances confirmed in both sets stay
+    /// confirmed.
+    [[nodiscard]] NotifiedSet mergeUnconfirmed(const NotifiedSet &notifiedSet) const;
 
-    friend bool operator==(const ToldSet &, const ToldSet &) = default;
+    friend bool operator==(const NotifiedSet &, const NotifiedSet &) = default;
 
 private:
-    std::map<quint64, bool> m_sureness;
+    std::map<quint64, bool> m_confirmed;
 };
 
 } // namespace mdash

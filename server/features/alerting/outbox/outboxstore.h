@@ -1,48 +1,48 @@
 #pragma once
 
-#include "features/alerting/outbox/claimedmessage.h"
+#include "features/alerting/outbox/claimednotification.h"
 #include "features/alerting/outbox/flush.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// What is known of an attempt to deliver a message once it is over.
+/// The result of a finished delivery attempt.
 enum class DeliveryResult {
     Delivered,
-    NotDelivered, // surely: no byte of the body left, or the receiver said that it did not take it
-    Rejected, // and never will be
-    Unsure,
+    NotDelivered, // certainly not: no byte of the body was sent, or the receiver did not accept it
+    Rejected, // permanently; a retry would fail too
+    Ambiguous,
 };
 
 struct DeliveryReport
 {
     DeliveryResult result = DeliveryResult::NotDelivered;
-    QString detail; // a sentence; empty if all went well
-    qint64 armedAt = 0; // when the body was let go, by the database's clock as this node reckons it; 0: it was not
-    qint64 endedAt = 0;
+    UserText detail; // error message; empty on success
+    std::optional<TimePoint> armedAt{}; // when the request body was released, by this node's estimate of the database's clock
+    TimePoint endedAt{};
     Millis retryAfter{0};
-    bool isTimeout = false; // the receiver took too long
-    QString reason{}; // as Error::reason
+    bool isTimeout = false; // the receiver did not respond in time
+    UserText reason{}; // as Error::reason
 };
 
-/// A message that somebody may take: it waits, or whoever had it is late.
-struct WaitingMessage
+/// A notification that can be claimed: it is queued, or its claim has expired.
+struct PendingNotification
 {
-    std::string nkey;
+    std::string idempotencyKey;
     QString integrationUid;
-    MessageState state = MessageState::Queued;
-    QString owner; // of the claim that is over
+    NotificationState state = NotificationState::Queued;
+    QString owner; // of the expired claim
     int fence = 0, attempt = 0;
-    bool isSentOnce = false;
+    bool isAtMostOnce = false;
 };
 
-/// The steps of sending on rows of alert_outbox. Each is one statement whose WHERE says whether the node may still take it, so that a node
-/// that was frozen, or whose lease is over, changes nothing.
+/// The delivery steps on rows of alert_outbox. Each is one statement whose WHERE clause checks that the node may still take the step, so a
+/// node that hung or lost its lease changes nothing.
 class OutboxStore
 {
 public:
-    static constexpr int mostFound = 50;
-    static constexpr Millis claimTime{8'000}; // to connect
+    static constexpr int maxFound = 50;
+    static constexpr Millis claimDuration{8'000}; // time allowed for connecting
 
     /// @p owner is "node id/incarnation". @p queue names the tables: `alert`, or `report` for report_outbox and report_attempt.
     OutboxStore(Database &database, QString owner, const QString &queue = QStringLiteral("alert"))
@@ -50,32 +50,34 @@ public:
           m_attempts(queue + QStringLiteral("_attempt"))
     {}
 
-    /// Messages that are due, oldest first, without those of @p busyIntegrations; also those whose owner is late if @p takesOver.
-    [[nodiscard]] Result<std::vector<WaitingMessage>> findDue(const QStringList &busyIntegrations, bool takesOver);
-    /// What earlier lives of this node had taken: they are surely over.
-    [[nodiscard]] Result<std::vector<WaitingMessage>> findOfFormerLives();
-    /// Nullopt if somebody else was faster, or if the message may have been sent and must not be sent again: then it ends as unknown.
-    [[nodiscard]] Result<std::optional<ClaimedMessage>> claim(const WaitingMessage &message);
-    /// Keeps a claim for @p lease from now, while its message is prepared. False if the claim is over.
-    [[nodiscard]] Result<bool> renew(const ClaimedMessage &message, Millis lease);
-    /// The body is about to leave, and the node has @p lease for it. False if the claim is over: no byte may leave.
-    [[nodiscard]] Result<bool> arm(const ClaimedMessage &message, Millis lease);
-    /// Writes the result and the attempt. False if the claim is over; then only the attempt is written.
-    Result<bool> finish(const ClaimedMessage &message, const DeliveryReport &report);
-    /// A message that was delivered under claim @p fence of this node, in whatever life.
-    Result<bool> finishDelivered(const std::string &nkey, int fence);
+    /// Due notifications, oldest first, except those of @p busyIntegrations. Includes those with an expired claim if @p mayTakeOver.
+    [[nodiscard]] Result<std::vector<PendingNotification>> findDue(const QStringList &busyIntegrations, bool mayTakeOver);
+    /// Notifications claimed by previous incarnations of this node, which have certainly stopped.
+    [[nodiscard]] Result<std::vector<PendingNotification>> findOfPreviousIncarnations();
+    /// Returns nullopt if another node was faster. Also returns nullopt, and sets the state to unknown, if the notification may have been
+    /// sent and must not be resent.
+    [[nodiscard]] Result<std::optional<ClaimedNotification>> claim(const PendingNotification &message);
+    /// Extends a claim to @p lease from now while the notification is being prepared. Returns false if the claim has been lost.
+    [[nodiscard]] Result<bool> renew(const ClaimedNotification &message, Millis lease);
+    /// Records that the body is about to be sent, and allows @p lease for that. Returns false if the claim has been lost; then no byte may
+    /// be sent.
+    [[nodiscard]] Result<bool> arm(const ClaimedNotification &message, Millis lease);
+    /// Writes the result and the attempt. If the claim has been lost, writes only the attempt and returns false.
+    Result<bool> finish(const ClaimedNotification &message, const DeliveryReport &report);
+    /// Marks a notification as delivered under claim @p fence by any incarnation of this node.
+    Result<bool> finishDelivered(const std::string &idempotencyKey, int fence);
 
 private:
-    [[nodiscard]] Result<std::vector<WaitingMessage>> find(const QString &where, const SqlValues &values);
-    Result<void> writeLostAttempt(const WaitingMessage &message);
-    Result<bool> update(const ClaimedMessage &message, const DeliveryReport &report);
+    [[nodiscard]] Result<std::vector<PendingNotification>> find(const QString &where, const SqlValues &values);
+    Result<void> writeLostAttempt(const PendingNotification &message);
+    Result<bool> update(const ClaimedNotification &message, const DeliveryReport &report);
 
     Database &m_database;
     const QString m_owner;
     const QString m_messages, m_attempts; // tables
 };
 
-/// How long a message waits after its @p tries-th failure: 1 s, doubling to a minute, a fifth more or less.
-[[nodiscard]] Millis deliveryBackoff(int tries);
+/// The delay after a notification has failed the given number of times: 1 s, doubling up to a minute, with ±20% jitter.
+[[nodiscard]] Millis deliveryBackoff(int attempts);
 
 } // namespace mdash

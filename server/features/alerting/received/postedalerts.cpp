@@ -15,17 +15,17 @@ qint64 readPostedTime(BodyReader &body, std::string_view name)
     const QString text = body.text(name);
     const QDateTime time = QDateTime::fromString(text, Qt::ISODateWithMs);
     if (!text.isEmpty() && !time.isValid())
-        body.refuse(name, u"a time such as 2030-01-31T12:00:00Z"_s);
+        body.refuse(name, userText("expected.futureTimestamp", u"a time such as 2030-01-31T12:00:00Z"_s));
     return time.isValid() ? std::max<qint64>(0, time.toMSecsSinceEpoch()) : 0;
 }
 
-void checkPostedSize(BodyReader &body, std::string_view name, const Labels &texts, std::size_t mostKibibytes)
+void checkPostedSize(BodyReader &body, std::string_view name, const Labels &texts, std::size_t maxKibibytes)
 {
     std::size_t size = 0;
     for (const auto &[key, value] : texts)
         size += key.size() + value.size();
-    if (size > mostKibibytes << 10)
-        body.note(name, u"expected at most %1 KiB, got %2 bytes"_s.arg(mostKibibytes).arg(size));
+    if (size > maxKibibytes << 10)
+        body.note(name, userText("alerts.tooLarge", u"expected at most %1 KiB, got %2 bytes"_s, maxKibibytes, size));
 }
 
 ReceivedAlert readPostedAlert(BodyReader &body)
@@ -34,13 +34,13 @@ ReceivedAlert readPostedAlert(BodyReader &body)
                         readPostedTime(body, "endsAt")};
     std::erase_if(alert.labels, [](const auto &each) { return each.second.empty() || each.first.starts_with("__"); });
     if (alert.labels.empty())
-        body.refuse("labels", u"at least one label"_s);
+        body.refuse("labels", userText("expected.oneLabel", u"at least one label"_s));
     for (const auto &[name, value] : alert.labels) {
         if ((name + value).find('\0') != std::string::npos)
-            body.refuse("labels", u"texts without NUL"_s);
+            body.refuse("labels", userText("expected.stringsWithoutNul", u"strings without NUL characters"_s));
     }
     if (alert.endsAt > 0 && alert.endsAt < alert.startsAt)
-        body.refuse("endsAt", u"a time that is not before startsAt"_s);
+        body.refuse("endsAt", userText("expected.notBeforeStartsAt", u"a time that is not before startsAt"_s));
     alert.annotations.erase("__generatorURL__");
     if (const QString link = body.text("generatorURL"); link.startsWith("http://"_L1) || link.startsWith("https://"_L1))
         alert.annotations["__generatorURL__"] = link.toStdString();
@@ -53,14 +53,14 @@ ReceivedAlert readPostedAlert(BodyReader &body)
 
 PostedAlerts readPostedAlerts(const JsonValue &list)
 {
-    constexpr std::size_t most = 20'000;
-    if (!list.isArray() || list.size() > most)
-        return {
-            {},
-            u"expected a list of at most %1 alerts, got %2"_s.arg(most).arg(list.isArray() ? QString::number(list.size()) : u"no list"_s)};
+    constexpr std::size_t limit = 20'000;
+    if (!list.isArray() || list.size() > limit)
+        return {{},
+                list.isArray() ? userText("alerts.tooMany", u"expected a list of at most %1 alerts, got %2"_s, limit, list.size())
+                               : userText("alerts.notAList", u"expected a list of at most %1 alerts, got something else"_s, limit)};
     PostedAlerts posted;
-    for (int place = 0; const JsonValue &each : list.elements()) {
-        BodyReader body(each, u"[%1]"_s.arg(place++));
+    for (int position = 0; const JsonValue &each : list.elements()) {
+        BodyReader body(each, u"[%1]"_s.arg(position++));
         ReceivedAlert alert = readPostedAlert(body);
         if (body.problem().isEmpty())
             posted.alerts.push_back(std::move(alert));

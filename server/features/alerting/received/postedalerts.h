@@ -5,11 +5,12 @@
 
 namespace mdash {
 
-/// The good alerts of a list count also if others are wrong: Prometheus sends those of all its rules together, and does not try again.
+/// The valid alerts of a list are accepted even if others are invalid, because Prometheus sends the alerts of all its rules together and
+/// does not retry.
 struct PostedAlerts
 {
     std::vector<ReceivedAlert> alerts;
-    QString problem; // with the first one that is wrong
+    UserText problem; // describes the first invalid alert
 };
 
 /// Reads `[{labels, annotations, startsAt, endsAt, generatorURL}]`.

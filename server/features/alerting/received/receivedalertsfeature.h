@@ -7,43 +7,46 @@ namespace mdash {
 
 struct ReceivedAlertsWorker;
 
-/// Has a worker look after received alerts: each second while there are any, else seldom.
-class ReceivedAlertsNode
+/// Schedules checks of received alerts on a worker: every second while there are any, otherwise rarely.
+class ReceivedAlertsNode final : public NodePartWithWorker<ReceivedAlertsWorker>
 {
 public:
-    using Worker = ReceivedAlertsWorker;
     explicit ReceivedAlertsNode(NodeBase &node) : m_node(node) {}
 
-    void attach(PostTo<Worker> post) { m_post = std::move(post); }
-    void start() { m_isStarted = true; }
-    void stop() { m_isStarted = false; }
-    void tick();
-    void forget()
+    void attach(PostTo<Worker> post) override { m_post = std::move(post); }
+    Result<void> start() override
+    {
+        m_isStarted = true;
+        return {};
+    }
+    void stop() override { m_isStarted = false; }
+    void tick() override;
+    void forget() override
     {
         m_upSince = 0;
-        ++era;
+        ++generation;
     }
-    /// Any thread.
+    /// Callable from any thread.
     void wake() { m_ticksLeft = 0; }
 
-    std::atomic<int> era{0}; // grows when what is kept by version must go
+    std::atomic<int> generation{0}; // incremented when data cached by version must be dropped
 
 private:
-    void look(Worker &worker);
+    void check(Worker &worker);
 
     NodeBase &m_node;
     PostTo<Worker> m_post;
     bool m_isStarted = false;
     std::atomic<int> m_ticksLeft{0};
-    std::atomic<bool> m_isLooking{false};
-    std::atomic<qint64> m_upSince{0}; // since when this node has been able to receive; 0: it is not known to be
+    std::atomic<bool> m_isPolling{false};
+    std::atomic<qint64> m_upSince{0}; // since when this node has been able to receive alerts; 0: unknown
 };
 
-struct ReceivedAlertsWorker
+struct ReceivedAlertsWorker final : WorkerPart
 {
-    using Needs = Uses<ReceivedAlertsNode, AlertingWorker>;
-    ReceivedAlertsWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router) { routes.declare(router); }
+    using Dependencies = Uses<ReceivedAlertsNode, AlertingWorker>;
+    ReceivedAlertsWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override { routes.declare(router); }
 
     ReceivedAlertsService service;
     ReceivedAlertsRoutes routes;

@@ -1,5 +1,6 @@
 #include "features/alerting/received/receivedalertsroutes.h"
 
+#include "base/try.h"
 #include "features/alerting/received/postedalerts.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -14,22 +15,20 @@ void ReceivedAlertsRoutes::declare(Router &router)
 
 Result<Response> ReceivedAlertsRoutes::post(const Request &request, const Principal &caller)
 {
-    return receive(request, caller.orgId, ReceivedAlertsService::Address::Usual);
+    return receive(request, caller.orgId, ReceivedAlertsService::Address::Default);
 }
 
 Result<Response> ReceivedAlertsRoutes::receive(const Request &request, OrgId orgId, ReceivedAlertsService::Address address)
 {
-    const auto body = request.json();
-    if (!body)
-        return tl::unexpected(body.error());
-    const PostedAlerts posted = readPostedAlerts(body->root());
+    const auto body = TRY(request.json());
+    const PostedAlerts posted = readPostedAlerts(body.root());
     if (!posted.alerts.empty()) {
-        if (const auto done = m_service.receive(orgId, posted.alerts, address); !done)
-            return tl::unexpected(done.error());
+        TRY(m_service.receive(orgId, posted.alerts, address));
         m_onReceived();
     }
     if (!posted.problem.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"%1 (alerts received: %2)"_s.arg(posted.problem, QString::number(posted.alerts.size())));
+        return fail(ErrorCode::InvalidInput,
+                    userText("alerts.withReceivedCount", u"%1 (alerts received: %2)"_s, posted.problem, posted.alerts.size()));
     return Response::message("alerts received");
 }
 

@@ -1,6 +1,7 @@
 #include "features/alerting/received/receivedalertsservice.h"
 
 #include "base/duration.h"
+#include "base/try.h"
 #include "features/alerting/evaluation/alertrecorder.h"
 #include "features/alerting/import/alertoriginstore.h"
 #include "features/alerting/import/rulesmerge.h"
@@ -11,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 mostReceivedAlerts = 200'000; // of an organisation
+constexpr qint64 maxReceivedAlerts = 200'000; // per organisation
 
 std::string receivedLabel(const Labels &labels, const char *name)
 {
@@ -36,21 +37,20 @@ ReceivedAlerts completedPosts(const std::vector<ReceivedAlert> &posted, const QS
 
 Result<void> ReceivedAlertsService::readConfig(OrgId orgId)
 {
-    if (const int era = m_era; std::exchange(m_knownEra, era) != era)
+    if (const int generation = m_generation; std::exchange(m_knownGeneration, generation) != generation)
         m_known.clear();
     Known &known = m_known[orgId];
     const auto version = m_configs.version(orgId);
     if (!version || (known.config && known.config->version == *version))
         return version.map([](qint64) {});
-    const auto config = m_configs.find(orgId);
-    return config.and_then([&](const NotificationConfigPtr &) { return m_configs.document(orgId); })
-        .map([&](const NotificationDocument &document) {
-            const auto timeout = JsonDocument::parse(document.otherSettings).and_then([](const JsonDocument &others) {
-                return parseDuration(others.root()["global"]["resolve_timeout"].string());
-            });
-            known.resolveTimeout = timeout && timeout->count() > 0 ? timeout->count() : 300'000;
-            known.config = *config;
+    const auto config = TRY(m_configs.find(orgId));
+    return m_configs.document(orgId).map([&](const NotificationDocument &document) {
+        const auto timeout = JsonDocument::parse(document.otherSettings).and_then([](const JsonDocument &others) {
+            return parseDuration(others.root()["global"]["resolve_timeout"].string());
         });
+        known.resolveTimeout = timeout && timeout->count() > 0 ? timeout->count() : 300'000;
+        known.config = config;
+    });
 }
 
 Result<void> ReceivedAlertsService::readRules(OrgId orgId)
@@ -60,20 +60,21 @@ Result<void> ReceivedAlertsService::readRules(OrgId orgId)
     if (!change || *change == known.rulesChange)
         return change.map([](qint64) {});
     return m_rules.list(orgId, {}).map([&](const std::vector<AlertRule> &rules) {
-        constexpr qint64 takeOver = 20'000; // of a node's rules by another
+        constexpr qint64 takeOver = 20'000; // ms for another node to take over a node's rules
         known.rulesChange = *change;
         known.rules.clear();
         for (const AlertRule &rule : rules) {
             if (rule.isPaused || !rule.labels.contains(originLabel))
                 continue;
-            Namesakes &namesakes = known.rules[{rule.labels.at(originLabel), importedAlertName(rule)}];
-            namesakes.uids.append(rule.uid);
-            namesakes.patience = std::max<qint64>(namesakes.patience, 2 * Millis(rule.interval).count() + takeOver);
+            SameNameRules &sameNameRules = known.rules[{rule.labels.at(originLabel), importedAlertName(rule)}];
+            sameNameRules.uids.append(rule.uid);
+            sameNameRules.timeout = std::max<qint64>(sameNameRules.timeout, 2 * Millis(rule.interval).count() + takeOver);
         }
     });
 }
 
-/// An alert that has the name of an imported rule waits whether that rule finds it too, and gets no instance while it does.
+/// An alert with the name of an imported rule is held back to see whether that rule produces it too. It gets no instance as long as the
+/// rule does.
 Result<void> ReceivedAlertsService::hold(OrgId orgId, const ReceivedAlerts &stored, ReceivedAlerts &alerts, qint64 now)
 {
     std::map<std::pair<std::string, std::string>, std::vector<ReceivedAlert *>> undecided;
@@ -83,23 +84,20 @@ Result<void> ReceivedAlertsService::hold(OrgId orgId, const ReceivedAlerts &stor
         if (alert.endsAt > now && (before == stored.end() || (alert.heldUntil > 0 && alert.heldUntil <= now)))
             undecided[{receivedLabel(alert.labels, originLabel), receivedLabel(alert.labels, "alertname")}].push_back(&alert);
     }
-    if (auto read = undecided.empty() ? Result<void>() : readRules(orgId); !read)
-        return read;
+    TRY(undecided.empty() ? Result<void>() : readRules(orgId));
     const auto &rules = m_known[orgId].rules;
     for (const auto &[name, named] : undecided) {
-        const Namesakes namesakes = rules.contains(name) ? rules.at(name) : Namesakes();
+        const SameNameRules sameNameRules = rules.contains(name) ? rules.at(name) : SameNameRules();
         const bool hasWaited = std::ranges::any_of(named, [](const ReceivedAlert *each) { return each->heldUntil > 0; });
-        AlertTwins twins;
-        for (const QString &uid : hasWaited ? namesakes.uids : QStringList()) {
-            const auto active = m_store.activeOfRule(orgId, uid, now - namesakes.patience);
-            if (!active)
-                return tl::unexpected(active.error());
-            for (const Labels &labels : *active)
-                twins.add(labels);
+        DuplicateAlertIndex duplicates;
+        for (const QString &uid : hasWaited ? sameNameRules.uids : QStringList()) {
+            const auto active = TRY(m_store.activeOfRule(orgId, uid, now - sameNameRules.timeout));
+            for (const Labels &labels : active)
+                duplicates.add(labels);
         }
         for (ReceivedAlert *alert : named) {
-            const bool waits = !namesakes.uids.isEmpty() && (alert->heldUntil == 0 || twins.of(alert->labels));
-            alert->heldUntil = waits ? now + namesakes.patience : 0;
+            const bool waits = !sameNameRules.uids.isEmpty() && (alert->heldUntil == 0 || duplicates.of(alert->labels));
+            alert->heldUntil = waits ? now + sameNameRules.timeout : 0;
         }
     }
     return {};
@@ -107,16 +105,14 @@ Result<void> ReceivedAlertsService::hold(OrgId orgId, const ReceivedAlerts &stor
 
 Result<AlertOrigins> ReceivedAlertsService::begin(OrgId orgId)
 {
-    return AlertOriginStore(m_database).lock(orgId).and_then([&](const AlertOrigins &origins) {
-        return readConfig(orgId).map([&] { return origins; });
-    });
+    const AlertOrigins origins = TRY(AlertOriginStore(m_database).lock(orgId));
+    return readConfig(orgId).map([&] { return origins; });
 }
 
 Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, const ReceivedAlerts &stored, ReceivedAlerts alerts)
 {
-    if (auto held = hold(orgId, stored, alerts, origins.now); !held)
-        return held;
-    ReceivedStep step{origins.now, std::max(origins.now, origins.lastTick + 1)}; // the history has one row an instant
+    TRY(hold(orgId, stored, alerts, origins.now));
+    ReceivedStep step{origins.now, std::max(origins.now, origins.lastTick + 1)}; // the history has one row per timestamp
     for (auto &[hash, alert] : alerts) {
         const auto before = stored.find(hash);
         step.follow(hash, before == stored.end() ? nullptr : &before->second, std::move(alert));
@@ -125,7 +121,8 @@ Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, co
     AlertRecord record;
     record.orgId = orgId;
     record.ruleUid = receivedRuleUid;
-    record.tick = origins.lastTick = step.tick;
+    origins.lastTick = step.tick;
+    record.tick = fromEpochMillis(step.tick);
     record.transitions = std::move(step.transitions);
     record.isRegrouped = std::exchange(origins.configVersion, config.version) != config.version;
     for (AlertInstance &instance : step.instances) {
@@ -134,53 +131,47 @@ Result<void> ReceivedAlertsService::write(OrgId orgId, AlertOrigins &origins, co
     }
     if (step.changed.empty() && step.ended.empty() && !record.isRegrouped)
         return {};
-    return m_store.put(orgId, step.changed)
-        .and_then([&] { return m_store.remove(orgId, step.ended); })
-        .and_then([&] { return AlertRecorder(m_database, {}).write(record, config); })
-        .and_then([&] { return AlertOriginStore(m_database).write(orgId, origins); });
+    TRY(m_store.put(orgId, step.changed));
+    TRY(m_store.remove(orgId, step.ended));
+    TRY(AlertRecorder(m_database, {}).write(record, config));
+    return AlertOriginStore(m_database).write(orgId, origins);
 }
 
 Result<void> ReceivedAlertsService::receive(OrgId orgId, const std::vector<ReceivedAlert> &posted, Address address)
 {
-    qint64 refused = 0;
+    qint64 rejected = 0;
     auto done = m_database.transact([&](Transaction &) -> Result<void> {
-        auto origins = begin(orgId);
-        if (!origins)
-            return tl::unexpected(origins.error());
-        if (address == Address::OfTrial && !origins->hasTrial())
-            return fail(ErrorCode::NotFound, u"the trial has ended"_s);
-        const QString origin = address == Address::OfTrial ? origins->ofTrial() : origins->ofPosts();
-        if (origin == origins->ofKept())
-            origins->postedAt = origins->now;
-        ReceivedAlerts alerts = completedPosts(posted, origin, origins->now, m_known[orgId].resolveTimeout);
-        const auto stored = m_store.find(orgId, alerts);
-        const auto isNew = [&](const auto &each) { return each.second.endsAt > origins->now && !stored->contains(each.first); };
-        const auto count =
-            stored.and_then([&](const ReceivedAlerts &) { return std::ranges::any_of(alerts, isNew) ? m_store.count(orgId) : 0; });
-        if (!count)
-            return tl::unexpected(count.error());
-        refused = *count >= mostReceivedAlerts ? static_cast<qint64>(std::erase_if(alerts, isNew)) : 0;
-        return write(orgId, *origins, *stored, std::move(alerts));
+        auto origins = TRY(begin(orgId));
+        if (address == Address::OfShadow && !origins.hasShadowRun())
+            return fail(ErrorCode::NotFound, userText("shadow.ended", u"shadow mode has ended"_s));
+        const QString origin = address == Address::OfShadow ? origins.ofShadow() : origins.ofPosts();
+        if (origin == origins.ofKept())
+            origins.postedAt = origins.now;
+        ReceivedAlerts alerts = completedPosts(posted, origin, origins.now, m_known[orgId].resolveTimeout);
+        const auto stored = TRY(m_store.find(orgId, alerts));
+        const auto isNew = [&](const auto &each) { return each.second.endsAt > origins.now && !stored.contains(each.first); };
+        const auto count = TRY(std::ranges::any_of(alerts, isNew) ? m_store.count(orgId) : 0);
+        rejected = count >= maxReceivedAlerts ? static_cast<qint64>(std::erase_if(alerts, isNew)) : 0;
+        return write(orgId, origins, stored, std::move(alerts));
     });
-    if (done && refused > 0)
-        return fail(ErrorCode::TooManyRequests, u"%1 new alerts are refused: %2 are firing already"_s.arg(refused).arg(mostReceivedAlerts));
+    if (done && rejected > 0)
+        return fail(ErrorCode::TooManyRequests,
+                    userText("alerts.limitReached", u"%1 new alerts were rejected: %2 are already firing"_s, rejected, maxReceivedAlerts));
     return done;
 }
 
-Result<bool> ReceivedAlertsService::look(qint64 dueFrom)
+Result<bool> ReceivedAlertsService::check(qint64 dueFrom)
 {
-    constexpr qint64 mostAtOnce = 5'000;
-    const auto all = m_store.organisations(dueFrom);
-    if (!all)
-        return tl::unexpected(all.error());
-    Result<bool> watches = !all->empty();
-    for (const ReceivedAlertsStore::Receiving &each : *all) {
-        if (!each.needsLook)
+    constexpr qint64 maxConcurrent = 5'000;
+    const auto all = TRY(m_store.organisations(dueFrom));
+    Result<bool> watches = !all.empty();
+    for (const ReceivedAlertsStore::Receiving &each : all) {
+        if (!each.needsCheck)
             continue;
-        const auto done = m_database.transact([&](Transaction &) {
-            auto origins = begin(each.orgId);
-            const auto due = origins ? m_store.due(each.orgId, dueFrom, origins->now, mostAtOnce) : tl::unexpected(origins.error());
-            return due.and_then([&](const ReceivedAlerts &alerts) { return write(each.orgId, *origins, alerts, alerts); });
+        const auto done = m_database.transact([&](Transaction &) -> Result<void> {
+            auto origins = TRY(begin(each.orgId));
+            const ReceivedAlerts alerts = TRY(m_store.due(each.orgId, dueFrom, origins.now, maxConcurrent));
+            return write(each.orgId, origins, alerts, alerts);
         });
         if (!done)
             watches = tl::unexpected(done.error());
@@ -188,16 +179,14 @@ Result<bool> ReceivedAlertsService::look(qint64 dueFrom)
     return watches;
 }
 
-Result<void> ReceivedAlertsService::endTrial(OrgId orgId, AlertOrigins &origins)
+Result<void> ReceivedAlertsService::endShadow(OrgId orgId, AlertOrigins &origins)
 {
-    return readConfig(orgId)
-        .and_then([&] { return m_store.due(orgId, 0, std::numeric_limits<qint64>::max(), 2 * mostReceivedAlerts); })
-        .and_then([&](ReceivedAlerts alerts) {
-            std::erase_if(alerts, [&](const auto &each) { return !hasOrigin(each.second.labels, origins.ofTrial()); });
-            for (auto &[hash, alert] : alerts)
-                alert.endsAt = origins.now;
-            return write(orgId, origins, alerts, alerts);
-        });
+    TRY(readConfig(orgId));
+    ReceivedAlerts alerts = TRY(m_store.due(orgId, 0, std::numeric_limits<qint64>::max(), 2 * maxReceivedAlerts));
+    std::erase_if(alerts, [&](const auto &each) { return !hasOrigin(each.second.labels, origins.ofShadow()); });
+    for (auto &[hash, alert] : alerts)
+        alert.endsAt = origins.now;
+    return write(orgId, origins, alerts, alerts);
 }
 
 } // namespace mdash

@@ -10,37 +10,38 @@ namespace mdash {
 
 struct AlertOrigins;
 
-/// Makes instances of the alerts that other programs post, and ends them. Any node may at any time: they take turns by the lock of the
+/// Creates and resolves the instances of alerts that other programs post. Any node may do so at any time, serialised by the lock on the
 /// organisation's row in alert_origin. One per worker.
 class ReceivedAlertsService
 {
 public:
-    /// @p era grows when the database may have lost versions.
-    ReceivedAlertsService(Database &database, NotificationConfigStore &configs, AlertRulesStore &rules, const std::atomic<int> &era)
-        : m_database(database), m_store(database), m_configs(configs), m_rules(rules), m_era(era)
+    /// @p generation is incremented when the database may have lost versions.
+    ReceivedAlertsService(Database &database, NotificationConfigStore &configs, AlertRulesStore &rules, const std::atomic<int> &generation)
+        : m_database(database), m_store(database), m_configs(configs), m_rules(rules), m_generation(generation)
     {}
 
-    enum class Address { Usual, OfTrial };
+    enum class Address { Default, OfShadow };
     Result<void> receive(OrgId orgId, const std::vector<ReceivedAlert> &posted, Address address);
-    /// Ends what is over since @p dueFrom or later, and regroups where policies changed. False if there is nothing to watch.
-    Result<bool> look(qint64 dueFrom);
-    /// Ends the alerts of the trial. In a transaction that has locked @p origins.
-    Result<void> endTrial(OrgId orgId, AlertOrigins &origins);
+    /// Resolves alerts that expired at @p dueFrom or later, and regroups alerts whose policies changed. Returns false if there is nothing
+    /// to watch.
+    Result<bool> check(qint64 dueFrom);
+    /// Resolves the alerts of the shadow run. Call in a transaction that has locked @p origins.
+    Result<void> endShadow(OrgId orgId, AlertOrigins &origins);
 
 private:
-    /// Imported rules whose alerts have one name.
-    struct Namesakes
+    /// Imported rules whose alerts have the same name.
+    struct SameNameRules
     {
         QStringList uids;
-        qint64 patience = 0; // ms in which they see what the old system sees
+        qint64 timeout = 0; // ms within which they detect what the old system detects
     };
-    /// What is kept of an organisation while its versions hold.
+    /// Cached data of an organisation, valid while its versions are unchanged.
     struct Known
     {
         NotificationConfigPtr config;
         qint64 resolveTimeout = 0;
         qint64 rulesChange = -1;
-        std::map<std::pair<std::string, std::string>, Namesakes> rules; // by origin and alertname
+        std::map<std::pair<std::string, std::string>, SameNameRules> rules; // by origin and alertname
     };
 
     Result<AlertOrigins> begin(OrgId orgId);
@@ -53,8 +54,8 @@ private:
     ReceivedAlertsStore m_store;
     NotificationConfigStore &m_configs;
     AlertRulesStore &m_rules;
-    const std::atomic<int> &m_era;
-    int m_knownEra = 0;
+    const std::atomic<int> &m_generation;
+    int m_knownGeneration = 0;
     std::map<OrgId, Known> m_known;
 };
 

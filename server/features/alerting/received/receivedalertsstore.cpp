@@ -1,7 +1,9 @@
 #include "features/alerting/received/receivedalertsstore.h"
 
-#include "features/alerting/evaluation/severalrows.h"
+#include "base/try.h"
+#include "features/alerting/evaluation/batchwrite.h"
 #include "features/alerting/states/alertinstance.h"
+#include "platform/storage/columns.h"
 
 #include <bit>
 
@@ -10,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Calls @p use with conditions and their values that together name the rows of @p alerts.
+/// Calls @p use with SQL conditions and their values, which together select the rows of @p alerts.
 Result<void> inReceivedBatches(OrgId orgId, const ReceivedAlerts &alerts,
                                const std::function<Result<void>(const QString &, const SqlValues &)> &use)
 {
@@ -19,9 +21,8 @@ Result<void> inReceivedBatches(OrgId orgId, const ReceivedAlerts &alerts,
         SqlValues values{orgId};
         for (; next != alerts.end() && values.size() <= batch; ++next)
             values.push_back(SqlValue::text(next->first));
-        values.resize(std::bit_ceil(values.size() - 1) + 1, QString()); // few statements to prepare
-        if (auto done = use(u"org_id = ? AND labels_hash IN (?%1)"_s.arg(u", ?"_s.repeated(std::ssize(values) - 2)), values); !done)
-            return done;
+        values.resize(std::bit_ceil(values.size() - 1) + 1, QString()); // pads to a power of two to limit the number of prepared statements
+        TRY(use(u"org_id = ? AND labels_hash IN (?%1)"_s.arg(u", ?"_s.repeated(std::ssize(values) - 2)), values));
     }
     return {};
 }
@@ -30,26 +31,30 @@ Result<void> inReceivedBatches(OrgId orgId, const ReceivedAlerts &alerts,
 
 Result<void> ReceivedAlertsStore::read(ReceivedAlerts &into, const QString &condition, const SqlValues &values)
 {
-    const QString select = u"SELECT labels_hash, labels, annotations, starts_at, ends_at, held_until FROM alert_received WHERE "_s;
+    static constexpr Columns columns({"labels_hash", "labels", "annotations", "starts_at", "ends_at", "held_until"});
+    const QString select = columns.select(u"FROM alert_received WHERE "_s);
     return m_database.forEach(select + condition, values, [&](const Row &row) {
-        into[row.utf8(0)] = {readLabels(row.utf8(1)), readLabels(row.utf8(2)), row.integer(3), row.integer(4), row.integer(5)};
+        into[row.utf8(columns["labels_hash"])] = {.labels = readLabels(row.utf8(columns["labels"])),
+                                                  .annotations = readLabels(row.utf8(columns["annotations"])),
+                                                  .startsAt = row.integer(columns["starts_at"]),
+                                                  .endsAt = row.integer(columns["ends_at"]),
+                                                  .heldUntil = row.integer(columns["held_until"])};
     });
 }
 
 Result<ReceivedAlerts> ReceivedAlertsStore::find(OrgId orgId, const ReceivedAlerts &wanted)
 {
     ReceivedAlerts found;
-    return inReceivedBatches(orgId, wanted,
-                             [&](const QString &condition, const SqlValues &values) { return read(found, condition, values); })
-        .map([&] { return std::move(found); });
+    TRY(inReceivedBatches(orgId, wanted,
+                          [&](const QString &condition, const SqlValues &values) { return read(found, condition, values); }));
+    return found;
 }
 
-Result<ReceivedAlerts> ReceivedAlertsStore::due(OrgId orgId, qint64 from, qint64 to, qint64 most)
+Result<ReceivedAlerts> ReceivedAlertsStore::due(OrgId orgId, qint64 from, qint64 to, qint64 limit)
 {
     ReceivedAlerts found;
-    return read(found, u"org_id = ? AND look_at >= ? AND look_at <= ? ORDER BY look_at LIMIT ?"_s, {orgId, from, to, most}).map([&] {
-        return std::move(found);
-    });
+    TRY(read(found, u"org_id = ? AND look_at >= ? AND look_at <= ? ORDER BY look_at LIMIT ?"_s, {orgId, from, to, limit}));
+    return found;
 }
 
 Result<qint64> ReceivedAlertsStore::count(OrgId orgId)
@@ -61,15 +66,20 @@ Result<qint64> ReceivedAlertsStore::count(OrgId orgId)
 
 Result<void> ReceivedAlertsStore::put(OrgId orgId, const ReceivedAlerts &alerts)
 {
-    std::vector<SqlValues> rows;
+    std::vector<ColumnValues> rows;
     for (const auto &[hash, one] : alerts) {
-        rows.push_back({orgId, SqlValue::text(hash), SqlValue::text(writeLabels(one.labels)), SqlValue::text(writeLabels(one.annotations)),
-                        one.startsAt, one.endsAt, one.heldUntil, one.heldUntil > 0 ? std::min(one.heldUntil, one.endsAt) : one.endsAt});
+        rows.push_back({
+            {"org_id", orgId},
+            {"labels_hash", SqlValue::text(hash)},
+            {"labels", SqlValue::text(writeLabels(one.labels))},
+            {"annotations", SqlValue::text(writeLabels(one.annotations))},
+            {"starts_at", one.startsAt},
+            {"ends_at", one.endsAt},
+            {"held_until", one.heldUntil},
+            {"look_at", one.heldUntil > 0 ? std::min(one.heldUntil, one.endsAt) : one.endsAt},
+        });
     }
-    return writeRows(m_database, rows, [](const Dialect &dialect, qsizetype number) {
-        return dialect.upsert(u"alert_received"_s, {u"org_id"_s, u"labels_hash"_s},
-                              {u"labels"_s, u"annotations"_s, u"starts_at"_s, u"ends_at"_s, u"held_until"_s, u"look_at"_s}, number);
-    });
+    return writeRows(m_database, u"alert_received"_s, {.keyColumns = 2, .updatesExisting = true}, rows);
 }
 
 Result<void> ReceivedAlertsStore::remove(OrgId orgId, const ReceivedAlerts &alerts)

@@ -5,12 +5,12 @@
 
 namespace mdash {
 
-/// An alert that another program posted: a row of alert_received. Times are ms; 0: not said.
+/// An alert that another program posted: a row of alert_received. Times are ms, and 0 means not set.
 struct ReceivedAlert
 {
     Labels labels, annotations;
     qint64 startsAt = 0, endsAt = 0;
-    qint64 heldUntil = 0; // 0: it has an instance. Else an imported rule tells of it, or may until then
+    qint64 heldUntil = 0; // 0: it has an instance; otherwise left to an imported rule until this time
 };
 using ReceivedAlerts = std::map<std::string, ReceivedAlert>; // by hash of the labels
 
@@ -19,10 +19,10 @@ class ReceivedAlertsStore
 public:
     explicit ReceivedAlertsStore(Database &database) : m_database(database) {}
 
-    /// Those of @p wanted that are stored, as they are.
+    /// The stored versions of the @p wanted alerts that exist.
     [[nodiscard]] Result<ReceivedAlerts> find(OrgId orgId, const ReceivedAlerts &wanted);
-    /// The first @p most that end, or whose hold does, in that time.
-    [[nodiscard]] Result<ReceivedAlerts> due(OrgId orgId, qint64 from, qint64 to, qint64 most);
+    /// The first alerts, up to the limit, that expire or whose hold expires in the given period.
+    [[nodiscard]] Result<ReceivedAlerts> due(OrgId orgId, qint64 from, qint64 to, qint64 limit);
     [[nodiscard]] Result<qint64> count(OrgId orgId);
     Result<void> put(OrgId orgId, const ReceivedAlerts &alerts);
     Result<void> remove(OrgId orgId, const ReceivedAlerts &alerts);
@@ -32,9 +32,9 @@ public:
     struct Receiving
     {
         OrgId orgId;
-        bool needsLook = false; // something is due, or grouped by older policies
+        bool needsCheck = false; // an alert is due, or was grouped by older policies
     };
-    /// Organisations that have received alerts, or members of groups that were such. What was due before @p dueFrom does not count.
+    /// Organisations that have received alerts, or group members that were received alerts. Ignores what was due before @p dueFrom.
     [[nodiscard]] Result<std::vector<Receiving>> organisations(qint64 dueFrom);
 
 private:

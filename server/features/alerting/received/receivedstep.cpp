@@ -18,10 +18,10 @@ void ReceivedStep::follow(const std::string &hash, const ReceivedAlert *before, 
         instance.labels = alert.labels;
         instance.annotations = alert.annotations;
         instance.state = stateOf(fires);
-        instance.startsAt = alert.startsAt;
-        instance.since = fires ? alert.startsAt : tick;
-        instance.resolvedAt = fires ? std::nullopt : std::optional(std::max(alert.endsAt, alert.startsAt));
-        instance.lastTick = tick;
+        instance.startsAt = fromEpochMillis(alert.startsAt);
+        instance.since = fromEpochMillis(fires ? alert.startsAt : tick);
+        instance.resolvedAt = fires ? std::nullopt : std::optional(fromEpochMillis(std::max(alert.endsAt, alert.startsAt)));
+        instance.lastTick = fromEpochMillis(tick);
     }
     if (isOver && before)
         ended.emplace(hash, std::move(alert));

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "features/alerting/evaluation/alertprogress.h"
+#include "features/alerting/evaluation/alertstateupdate.h"
 #include "features/alerting/received/receivedalertsstore.h"
 
 namespace mdash {
 
-/// What has to be written when received alerts are as somebody says at an instant. Plain value.
+/// The writes needed to bring received alerts to their reported state at one time. A plain value.
 struct ReceivedStep
 {
     qint64 now = 0, tick = 0;

@@ -1,5 +1,7 @@
 #include "features/alerting/routing/alertchange.h"
 
+#include "base/try.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
@@ -22,14 +24,13 @@ Result<qint64> lastAlertChange(Database &database, AlertChange kind)
 Result<qint64> nextAlertChange(Database &database, Transaction &transaction, AlertChange kind, OrgId orgId)
 {
     transaction.publish(kind == AlertChange::Rules ? u"alert_rule"_s : u"alert_config"_s, QString::number(orgId.value));
-    return raiseAlertChange(database, kind);
+    return incrementAlertChange(database, kind);
 }
 
-Result<qint64> raiseAlertChange(Database &database, AlertChange kind)
+Result<qint64> incrementAlertChange(Database &database, AlertChange kind)
 {
-    return database.execute(u"UPDATE alert_change SET last_no = last_no + 1 WHERE kind = ?"_s, {rowOf(kind)}).and_then([&](qint64) {
-        return lastAlertChange(database, kind);
-    });
+    TRY(database.execute(u"UPDATE alert_change SET last_no = last_no + 1 WHERE kind = ?"_s, {rowOf(kind)}));
+    return lastAlertChange(database, kind);
 }
 
 } // namespace mdash

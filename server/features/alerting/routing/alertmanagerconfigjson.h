@@ -5,25 +5,25 @@
 
 namespace mdash {
 
-/// An Alertmanager's configuration with contact points of ours, as `/api/alertmanager/grafana/config/api/v1/alerts` has it.
+/// An Alertmanager configuration with our contact points, in the format of `/api/alertmanager/grafana/config/api/v1/alerts`.
 struct AlertmanagerConfig
 {
     NotificationDocument document; // without contact points
     std::vector<std::pair<QString, std::vector<IntegrationDraft>>> contactPoints; // by name
-    std::optional<qint64> knownVersion{}; // that was edited
-    QStringList warnings; // about its matchers
+    std::optional<qint64> knownVersion{}; // the version that was edited
+    UserTextList warnings; // about its matchers
 };
 
 void writeAlertmanagerConfig(JsonWriter &json, const NotificationDocument &document, SettingsView view);
-/// The same into an open object, without the version.
+/// Writes the same fields into an open object, without the version.
 void writeAlertmanagerMembers(JsonWriter &json, const NotificationDocument &document, SettingsView view);
-/// Fails with InvalidInput that names the member.
+/// Fails with InvalidInput that names the field.
 [[nodiscard]] Result<AlertmanagerConfig> readAlertmanagerConfig(const JsonValue &object);
 
 /// `[{name, …, time_intervals}]`
-void writeMuteTiming(JsonWriter &json, const MuteTiming &timing);
-/// Fails with InvalidInput that names the member.
-/// Leaves the intervals to checkTimeIntervals(), since those that are stored already need not pass it.
+void writeMuteTiming(JsonWriter &json, const MuteTiming &muteTiming);
+/// Fails with InvalidInput that names the field. Does not call checkTimeIntervals(), because intervals that are already stored need not
+/// pass it.
 [[nodiscard]] Result<MuteTiming> readMuteTiming(const JsonValue &object, const QString &place = {});
 
 } // namespace mdash

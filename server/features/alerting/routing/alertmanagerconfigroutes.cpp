@@ -2,8 +2,11 @@
 
 #include "api/warnings.h"
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "features/alerting/routing/alertmanagerconfigjson.h"
 #include "features/alerting/routing/templatewarnings.h"
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
@@ -29,20 +32,17 @@ Result<Response> AlertmanagerConfigRoutes::get(const Request &, const Principal 
 
 Result<Response> AlertmanagerConfigRoutes::replace(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then([](const JsonDocument &body) { return readAlertmanagerConfig(body.root()); })
-        .and_then([&](AlertmanagerConfig config) {
-            if (!request.queryBoolean("checkVersion")) // backups are posted as they were read
-                config.knownVersion.reset();
-            TemplateLibrary templates(templateFilesOf(config.document));
-            for (const auto &[name, drafts] : config.contactPoints) {
-                for (const IntegrationDraft &draft : drafts)
-                    config.warnings += integrationWarnings(draft.integration) + templateWarnings(draft.integration, templates);
-            }
-            return m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion).map([&] {
-                return Response::json(messageWithWarnings("configuration created", config.warnings), 202);
-            });
-        });
+    const JsonDocument body = TRY(request.json());
+    AlertmanagerConfig config = TRY(readAlertmanagerConfig(body.root()));
+    if (!request.queryBoolean("checkVersion")) // backups are posted back unchanged, with their old version
+        config.knownVersion.reset();
+    TemplateLibrary templates(templateFilesOf(config.document));
+    for (const auto &[name, drafts] : config.contactPoints) {
+        for (const IntegrationDraft &draft : drafts)
+            config.warnings += integrationWarnings(draft.integration) + templateWarnings(draft.integration, templates);
+    }
+    TRY(m_notifications.replaceAll(caller, config.document, std::move(config.contactPoints), config.knownVersion));
+    return Response::json(messageWithWarnings("configuration created", config.warnings), 202);
 }
 
 Result<Response> AlertmanagerConfigRoutes::reset(const Request &, const Principal &caller)
@@ -53,14 +53,12 @@ Result<Response> AlertmanagerConfigRoutes::reset(const Request &, const Principa
 
 Result<Response> AlertmanagerConfigRoutes::history(const Request &request, const Principal &caller)
 {
-    constexpr qint64 mostVersions = 100;
+    constexpr qint64 maxVersions = 100;
     const qint64 limit = request.queryInteger("limit", 0);
-    const auto entries = m_history.list(caller.orgId, limit > 0 ? std::min(limit, mostVersions) : mostVersions);
-    if (!entries)
-        return tl::unexpected(entries.error());
+    const auto entries = TRY(m_history.list(caller.orgId, limit > 0 ? std::min(limit, maxVersions) : maxVersions));
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginArray();
-        for (const ConfigHistoryStore::Entry &each : *entries) {
+        for (const ConfigHistoryStore::Entry &each : entries) {
             json.beginObject().member("id", each.document.version).member("last_applied", formatTimestamp(each.updatedAt));
             writeAlertmanagerMembers(json.member("updatedBy", each.updatedBy), each.document, settingsViewOf(caller));
             json.endObject();
@@ -71,15 +69,12 @@ Result<Response> AlertmanagerConfigRoutes::history(const Request &request, const
 
 Result<Response> AlertmanagerConfigRoutes::activate(const Request &request, const Principal &caller)
 {
-    const auto version = request.idParam("id");
-    const auto entries = version.and_then([&](qint64 last) { return m_history.list(caller.orgId, 1, last); });
-    if (!entries)
-        return tl::unexpected(entries.error());
-    if (entries->empty() || entries->front().document.version != *version)
-        return fail(ErrorCode::NotFound, QStringLiteral("the configuration has no version %1").arg(*version));
-    return m_notifications.goBackTo(caller, entries->front().document).map([] {
-        return Response::json(R"({"message":"configuration activated"})", 202);
-    });
+    const auto version = TRY(request.idParam("id"));
+    const auto entries = TRY(m_history.list(caller.orgId, 1, version));
+    if (entries.empty() || entries.front().document.version != version)
+        return fail(ErrorCode::NotFound, userText("routing.versionNotFound", u"the configuration has no version %1"_s, version));
+    TRY(m_notifications.rollBackTo(caller, entries.front().document));
+    return Response::json(R"({"message":"configuration activated"})", 202);
 }
 
 } // namespace mdash

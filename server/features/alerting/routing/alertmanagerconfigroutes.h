@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// `/api/alertmanager/grafana/config/api/v1/alerts`: contact points, policies and timings as one document, for people's editors. One per
+/// `/api/alertmanager/grafana/config/api/v1/alerts`: contact points, policies and mute timings as one document, for editors. One per
 /// worker.
 class AlertmanagerConfigRoutes
 {

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Reads the versions that alert_config keeps; their secrets stay sealed.
+/// Reads the versions stored in alert_config. Their secrets stay encrypted.
 class ConfigHistoryStore
 {
 public:
@@ -17,8 +17,8 @@ public:
         qint64 updatedAt = 0;
         QString updatedBy;
     };
-    /// Newest first: at most @p most, of the versions up to @p last.
-    [[nodiscard]] Result<std::vector<Entry>> list(OrgId orgId, qint64 most, qint64 last = std::numeric_limits<qint64>::max());
+    /// The versions up to @p last, newest first, limited to the given number.
+    [[nodiscard]] Result<std::vector<Entry>> list(OrgId orgId, qint64 limit, qint64 last = std::numeric_limits<qint64>::max());
 
 private:
     Database &m_database;

@@ -1,7 +1,9 @@
 #include "features/alerting/routing/integrationcheck.h"
 
 #include "base/asciitext.h"
+#include "base/commontexts.h"
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
 #include "features/alerting/templates/templatelibrary.h"
@@ -13,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Templates of which the service knows only some results. A text without template syntax must be one of them.
+/// Template settings for which the service accepts only certain values. A text without template syntax must be one of them.
 constexpr struct
 {
     std::string_view type, name, words;
@@ -25,10 +27,10 @@ constexpr struct
     {"victorops", "messageType", "CRITICAL WARNING INFO ACKNOWLEDGEMENT RECOVERY"},
 };
 
-tl::unexpected<Error> wrongSetting(std::string_view name, const QString &expected, std::string_view got)
+tl::unexpected<Error> invalidSetting(std::string_view name, const UserText &expected, std::string_view got)
 {
-    return fail(ErrorCode::InvalidInput,
-                u"%1: expected %2, got \"%3\""_s.arg(fromUtf8(name), expected, fromUtf8(withoutUrlCredentials(got)).left(100)));
+    return fail(ErrorCode::InvalidInput, withLabel(name, userText("validation.expectedGotValue", u"expected %1, got \"%2\""_s, expected,
+                                                                  fromUtf8(withoutUrlCredentials(got)).left(100))));
 }
 
 Result<void> checkSettingWord(std::string_view name, std::string_view text, std::string_view words)
@@ -36,7 +38,7 @@ Result<void> checkSettingWord(std::string_view name, std::string_view text, std:
     const QStringList all = fromUtf8(words).split(u' ');
     if (hasTemplate(text) || all.contains(fromUtf8(text), Qt::CaseInsensitive))
         return {};
-    return wrongSetting(name, all.join(" or "_L1), text);
+    return invalidSetting(name, joinWithOr(all), text);
 }
 
 bool hasTemplatedHost(std::string_view url)
@@ -51,53 +53,54 @@ Result<void> checkResponders(const SettingPairs &responders)
 {
     for (const auto &[kind, name] : responders) {
         const std::string type = kind.ends_with(" id") ? kind.substr(0, kind.size() - 3) : kind;
-        if (auto good = checkSettingWord("responders.type", type, "team teams user escalation schedule"); !good)
-            return good;
+        TRY(checkSettingWord("responders.type", type, "team teams user escalation schedule"));
         if (name.empty())
-            return wrongSetting("responders", u"an id, a name or a username"_s, name);
+            return invalidSetting("responders", userText("expected.responder", u"an id, a name or a username"_s), name);
     }
     return {};
 }
 
 Result<void> checkSettingPairs(const IntegrationOption &option, const SettingPairs &pairs)
 {
-    constexpr std::size_t mostPairs = 100;
-    if (pairs.size() > mostPairs)
+    constexpr std::size_t maxPairs = 100;
+    if (pairs.size() > maxPairs)
         return fail(ErrorCode::InvalidInput,
-                    u"%1: expected at most %2, got %3"_s.arg(fromUtf8(option.name)).arg(mostPairs).arg(pairs.size()));
+                    withLabel(option.name, userText("validation.tooMany", u"expected at most %1, got %2"_s, maxPairs, pairs.size())));
     for (const auto &[name, text] : pairs) {
         const QString place = fromUtf8(option.name + '.' + name);
-        if (auto good = option.kind == IntegrationOption::Kind::TemplatePairs ? checkTemplate(place, text) : Result<void>(); !good)
-            return good;
+        if (option.kind == IntegrationOption::Kind::TemplatePairs)
+            TRY(checkTemplate(place, text));
         const bool isHeader = !name.empty() && std::ranges::all_of(name, [](char c) { return isWord(c) || c == '-' || c == '.'; }) &&
                               text.find_first_of("\r\n") == std::string::npos;
         if ((option.name == "headers" || isProxySetting(option.name)) && !isHeader)
-            return fail(ErrorCode::InvalidInput, place + u": expected a name such as X-Team and a value of one line"_s);
+            return fail(
+                ErrorCode::InvalidInput,
+                withLabel(place, userText("routing.invalidHeader", u"expected a header name such as X-Team and a single-line value"_s)));
     }
     return option.name == "responders" ? checkResponders(pairs) : Result<void>();
 }
 
-/// Empty if @p text is that.
-QString expectedOfSetting(const IntegrationOption &option, const std::string &text)
+/// Describes the expected value, or is empty if @p text is valid.
+UserText expectedOfSetting(const IntegrationOption &option, const std::string &text)
 {
     using enum IntegrationOption::Kind;
-    constexpr std::size_t mostDigits = 18;
-    if (option.kind == Number && (text.find_first_not_of("0123456789") != std::string::npos || text.size() > mostDigits))
-        return u"a whole number from 0"_s;
+    constexpr std::size_t maxDigits = 18;
+    if (option.kind == Number && (text.find_first_not_of("0123456789") != std::string::npos || text.size() > maxDigits))
+        return userText("expected.nonNegativeInteger", u"a whole number of 0 or more"_s);
     if (option.kind == Duration && !parseDuration(text))
-        return u"a duration such as 5m"_s;
+        return userText("expected.duration5m", u"a duration such as 5m"_s);
     if (option.kind == Switch && lowered(text) != "true" && lowered(text) != "false")
-        return u"true or false"_s;
-    if (option.name.ends_with("proxy_url") && !isWebAddress(text) && !text.starts_with("socks5://") && !text.starts_with("socks5h://"))
-        return u"a URL that begins with http://, https:// or socks5://"_s;
-    if (option.name.ends_with("token_url") && !isWebAddress(text))
-        return u"an address that begins with http:// or https://"_s;
+        return userText("expected.boolean", u"true or false"_s);
+    if (option.name.ends_with("proxy_url") && !isHttpUrl(text) && !text.starts_with("socks5://") && !text.starts_with("socks5h://"))
+        return userText("expected.proxyUrl", u"a URL that starts with http://, https:// or socks5://"_s);
+    if (option.name.ends_with("token_url") && !isHttpUrl(text))
+        return userText("expected.httpUrl", u"a URL that starts with http:// or https://"_s);
     QStringList choices;
     std::ranges::transform(option.choices, std::back_inserter(choices), fromUtf8);
-    return choices.contains(fromUtf8(text)) ? QString() : choices.join(" or "_L1);
+    return choices.contains(fromUtf8(text)) ? UserText() : joinWithOr(choices);
 }
 
-/// Does not repeat the value, which may be a secret.
+/// The error does not quote the value, which may be a secret.
 Result<void> checkJsonTypeOfSetting(const IntegrationOption &option, const JsonValue &value)
 {
     using enum IntegrationOption::Kind;
@@ -105,11 +108,14 @@ Result<void> checkJsonTypeOfSetting(const IntegrationOption &option, const JsonV
     if (option.kind == Pairs || option.kind == TemplatePairs) {
         const bool isPairs = value.isNull() || value.isString() || value.isObject() ||
                              (value.isArray() && (option.name == "responders" || value.size() == 0));
-        return isPairs ? Result<void>() : fail(ErrorCode::InvalidInput, u"%1: expected an object of names and values"_s.arg(name));
+        return isPairs ? Result<void>()
+                       : fail(ErrorCode::InvalidInput,
+                              withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
     }
     const bool takesList = (option.kind == Lines && !option.isSecret) || option.name == "mentionUsers" || option.name == "mentionGroups";
     if (value.isObject() || (value.isArray() && !(takesList && std::ranges::all_of(value.elements(), &JsonValue::isString))))
-        return fail(ErrorCode::InvalidInput, u"%1: expected a single value, got an object or a list"_s.arg(name));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(name, userText("validation.notScalar", u"expected a single value, got an object or a list"_s)));
     return {};
 }
 
@@ -117,7 +123,7 @@ Result<void> checkSettingValue(const IntegrationSettings &settings, const Integr
 {
     using enum IntegrationOption::Kind;
     const std::string text = settings.text(option.name);
-    if (option.kind == AddressTemplate && hasTemplate(text))
+    if (option.kind == UrlTemplate && hasTemplate(text))
         return checkTemplate(fromUtf8(option.name), text);
     if (option.isSecret)
         return {};
@@ -129,15 +135,15 @@ Result<void> checkSettingValue(const IntegrationSettings &settings, const Integr
     }
     if (option.isTemplate())
         return checkTemplate(fromUtf8(option.name), settings.value(option.name).string());
-    const QString expected = expectedOfSetting(option, text);
-    return expected.isEmpty() ? Result<void>() : wrongSetting(option.name, expected, text);
+    const UserText expected = expectedOfSetting(option, text);
+    return expected.isEmpty() ? Result<void>() : invalidSetting(option.name, expected, text);
 }
 
 Result<void> checkWebhookSettings(const IntegrationSettings &settings)
 {
     const std::string url = settings.text("url");
-    if (url != noopUrl && !hasTemplatedHost(url) && !isWebAddress(url.substr(0, url.find("{{"))))
-        return wrongSetting("url", u"an address such as https://example.org/hook"_s, url);
+    if (url != noopUrl && !hasTemplatedHost(url) && !isHttpUrl(url.substr(0, url.find("{{"))))
+        return invalidSetting("url", userText("expected.webhookUrl", u"a URL such as https://example.org/hook"_s), url);
     return {};
 }
 
@@ -147,10 +153,10 @@ Result<void> checkSettingValues(const IntegrationSettings &settings)
 {
     const IntegrationType &type = settings.type();
     for (const IntegrationOption &option : type.options) {
-        if (auto good = type.isDeliverable ? checkJsonTypeOfSetting(option, settings.value(option.name)) : Result<void>(); !good)
-            return good;
-        if (auto good = settings.isSet(option.name) ? checkSettingValue(settings, option) : Result<void>(); !good)
-            return good;
+        if (type.isDeliverable)
+            TRY(checkJsonTypeOfSetting(option, settings.value(option.name)));
+        if (settings.isSet(option.name))
+            TRY(checkSettingValue(settings, option));
     }
     return type.type == "webhook" ? checkWebhookSettings(settings) : Result<void>();
 }
@@ -158,11 +164,13 @@ Result<void> checkSettingValues(const IntegrationSettings &settings)
 Result<void> checkHostIsFixed(const IntegrationSettings &settings)
 {
     for (const IntegrationOption &option : settings.type().options) {
-        if (option.kind == IntegrationOption::Kind::AddressTemplate && hasTemplatedHost(settings.text(option.name)) &&
+        if (option.kind == IntegrationOption::Kind::UrlTemplate && hasTemplatedHost(settings.text(option.name)) &&
             settings.hasCredentials())
-            return fail(ErrorCode::InvalidInput,
-                        u"%1: expected a fixed host and a / before the first template, because the integration has secrets"_s.arg(
-                            fromUtf8(option.name)));
+            return fail(
+                ErrorCode::InvalidInput,
+                withLabel(option.name,
+                          userText("routing.templatedHost",
+                                   u"expected a fixed host and a / before the first template, because the integration has secrets"_s)));
     }
     return {};
 }

@@ -4,8 +4,8 @@
 
 namespace mdash {
 
-/// For a new or changed integration: whether each setting has a value of its kind, and whether they fit together. Fails with InvalidInput
-/// that names the setting, and the line of a template.
+/// Checks that each setting of a new or changed integration has a valid value and that the settings are consistent. Fails with InvalidInput
+/// that names the setting and, for a template, the line.
 [[nodiscard]] Result<void> checkSettingValues(const IntegrationSettings &settings);
 
 /// Fails with InvalidInput if labels could decide which host gets the integration's credentials.

@@ -1,11 +1,13 @@
 #include "features/alerting/routing/integrationdraft.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "base/urlcredentials.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/integrationcheck.h"
 #include "features/alerting/routing/integrationtree.h"
 #include "features/alerting/routing/integrationview.h"
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -30,7 +32,7 @@ void takeSecret(IntegrationDraft &draft, std::string_view name, std::string_view
         draft.secrets.emplace(name, Secret(QByteArray(value.data(), static_cast<qsizetype>(value.size()))));
 }
 
-/// @p object without its secrets, which go to @p draft.
+/// Returns @p object without its secrets, which are moved to @p draft.
 std::string takeSettings(IntegrationDraft &draft, const IntegrationType &type, const JsonValue &object)
 {
     return changedSettings(type, object, [&](const std::string &name, const JsonValue &value) -> std::optional<std::string> {
@@ -41,9 +43,10 @@ std::string takeSettings(IntegrationDraft &draft, const IntegrationType &type, c
     });
 }
 
-tl::unexpected<Error> badIntegration(const StoredIntegration &integration, const QString &problem)
+tl::unexpected<Error> badIntegration(const StoredIntegration &integration, const UserText &problem)
 {
-    return fail(ErrorCode::InvalidInput, u"invalid object specification: %1 integration: %2"_s.arg(fromUtf8(integration.type), problem));
+    return fail(ErrorCode::InvalidInput,
+                userText("routing.invalidIntegration", u"invalid object specification: %1 integration: %2"_s, integration.type, problem));
 }
 
 IntegrationSettings settingsOfStored(const StoredIntegration &integration)
@@ -76,18 +79,17 @@ bool usesSameProxyAndTokenUrl(const StoredIntegration &now, const StoredIntegrat
            settingsOfStored(now).text(tokenUrl) == settingsOfStored(stored).text(tokenUrl);
 }
 
-/// Whether requests of @p now, which @p draft becomes, go where those of @p stored went.
-bool goesToSamePlace(const IntegrationDraft &draft, const StoredIntegration &now, const StoredIntegration &stored)
+/// Whether @p now, the result of @p draft, sends its requests to the same destination as @p stored.
+bool hasSameDestination(const IntegrationDraft &draft, const StoredIntegration &now, const StoredIntegration &stored)
 {
     constexpr std::string_view addresses[] = {"url", "apiUrl", "api_url", "endpointUrl", "brokerUrl", "kafkaRestProxy", "webhook_url"};
     const IntegrationSettings after = settingsOfStored(now), before = settingsOfStored(stored);
-    const bool keepsSecretAddress =
-        draft.kept.contains("url") || draft.integration.secrets.contains("url") || !stored.secrets.contains("url");
-    return now.type == stored.type && keepsSecretAddress && !draft.secrets.contains("url") &&
+    const bool keepsSecretUrl = draft.kept.contains("url") || draft.integration.secrets.contains("url") || !stored.secrets.contains("url");
+    return now.type == stored.type && keepsSecretUrl && !draft.secrets.contains("url") &&
            std::ranges::all_of(addresses, [&](std::string_view name) { return after.text(name) == before.text(name); });
 }
 
-/// Puts the stored values in the place of those that are sent back as they were shown. Returns their names.
+/// Replaces values that were sent back in redacted form with the stored ones. Returns their names.
 Result<std::set<std::string>> restoreRedactedValues(StoredIntegration &integration, const StoredIntegration *stored)
 {
     const IntegrationType &type = integrationTypeOf(integration.type);
@@ -106,7 +108,8 @@ Result<std::set<std::string>> restoreRedactedValues(StoredIntegration &integrati
         return whole[name];
     });
     if (!lost.empty())
-        return badIntegration(integration, u"%1: expected the credentials in place of [REDACTED]"_s.arg(fromUtf8(lost).left(100)));
+        return badIntegration(integration, withLabel(fromUtf8(lost).left(100), userText("routing.redactedCredentials",
+                                                                                        u"replace [REDACTED] with the credentials"_s)));
     return restored;
 }
 
@@ -127,7 +130,7 @@ std::set<std::string> addKeptSecrets(StoredIntegration &integration, const Integ
     return added;
 }
 
-/// Takes from @p stored what was hidden from the person who sends @p draft.
+/// Copies from @p stored the values that were hidden from the user who sent @p draft.
 Result<void> keepHiddenValues(StoredIntegration &integration, const IntegrationDraft &draft, const StoredIntegration *stored,
                               const IntegrationPermissions &permissions)
 {
@@ -143,9 +146,10 @@ Result<void> keepHiddenValues(StoredIntegration &integration, const IntegrationD
     if (!permissions.isAdministrator)
         std::ranges::copy_if(*restored, std::inserter(kept, kept.end()), std::not_fn(isProxySetting));
     const bool mayKeep =
-        usesSameProxyAndTokenUrl(integration, *stored) && (permissions.mayMoveSecrets || goesToSamePlace(draft, integration, *stored));
+        usesSameProxyAndTokenUrl(integration, *stored) && (permissions.mayMoveSecrets || hasSameDestination(draft, integration, *stored));
     if (!kept.empty() && !mayKeep)
-        return badIntegration(integration, u"%1: expected it anew, since the address has changed"_s.arg(fromUtf8(*kept.begin())));
+        return badIntegration(
+            integration, withLabel(*kept.begin(), userText("routing.secretRequired", u"re-enter the secret, because the URL changed"_s)));
     return {};
 }
 
@@ -154,122 +158,122 @@ Result<void> checkProxyIsKept(const StoredIntegration &integration, const Stored
     const auto wanted = proxySettingsOf(integration);
     if (wanted.empty() || (stored && wanted == proxySettingsOf(*stored)))
         return {};
-    return fail(ErrorCode::Forbidden, u"%1: only administrators may set a proxy"_s.arg(fromUtf8(wanted.rbegin()->first)));
+    return fail(ErrorCode::Forbidden,
+                withLabel(wanted.rbegin()->first, userText("routing.proxyNeedsAdmin", u"only administrators may set a proxy"_s)));
 }
 
 /// Empty if nothing is missing.
-QString missingSetting(const StoredIntegration &integration, const IntegrationSettings &settings, bool isChanged)
+UserText missingSetting(const StoredIntegration &integration, const IntegrationSettings &settings, bool isChanged)
 {
     const auto isGiven = [&](const std::string &name) { return integration.secrets.contains(name) || settings.isSet(name); };
     const std::string oauth2[] = {"http_config.oauth2.token_url", "http_config.oauth2.client_id", "http_config.oauth2.client_secret"};
     const bool hasOAuth2 = isChanged && std::ranges::any_of(oauth2, isGiven);
     for (const IntegrationOption &option : settings.type().options) {
         if ((option.isRequired || (hasOAuth2 && std::ranges::count(oauth2, option.name) > 0)) && !isGiven(option.name))
-            return u"%1: expected a value, got none"_s.arg(fromUtf8(option.name));
+            return withLabel(option.name, userText("validation.valueMissing", u"expected a value, got none"_s));
     }
     if (integration.type == "slack" && !isGiven("url") && !isGiven("token"))
-        return u"expected the url of a Slack webhook, or a token and a recipient"_s;
+        return userText("integrations.slackTargetMissing", u"expected a Slack webhook URL, or a token and a recipient"_s);
     if (isChanged && integration.type == "slack" && settings.isOn("editInPlace") && !isGiven("token"))
-        return u"editInPlace: expected a token, since a webhook cannot edit its messages"_s;
+        return withLabel(u"editInPlace"_s,
+                         userText("routing.editNeedsToken", u"expected a token, because a webhook cannot edit its messages"_s));
     return {};
 }
 
-/// Unless it @p isChanged: what an earlier release accepted must not stand in the way of other changes.
+/// Lenient unless @p isChanged, because settings that an earlier release accepted must not block other changes.
 Result<void> checkSettings(const StoredIntegration &integration, const IntegrationDraft &draft, bool isChanged)
 {
     Integration checked{.type = integration.type, .settings = integration.settings, .secrets = draft.secrets};
     for (const auto &[name, encrypted] : integration.secrets)
-        checked.secrets.try_emplace(name); // kept ones count, though they are not read
+        checked.secrets.try_emplace(name); // kept secrets count as set, although they are not decrypted
     const IntegrationSettings settings(checked);
     if (isChanged && settings.type().options.empty() && !draft.mayHaveAnyType)
-        return fail(ErrorCode::InvalidInput, u"invalid object specification: type: expected one of %1, got \"%2\""_s.arg(
-                                                 typeNames().join(u", "_s), fromUtf8(integration.type)));
-    if (const QString missing = missingSetting(integration, settings, isChanged); !missing.isEmpty())
+        return fail(ErrorCode::InvalidInput,
+                    userText("routing.unknownIntegrationType", u"invalid object specification: type: expected one of %1, got \"%2\""_s,
+                             typeNames().join(u", "_s), integration.type));
+    if (const UserText missing = missingSetting(integration, settings, isChanged); !missing.isEmpty())
         return badIntegration(integration, missing);
     if (!isChanged && draft.secrets.empty())
         return {};
     for (const auto &[name, json] : isChanged ? leavesOfStored(integration) : SettingLeaves()) {
         if (settings.type().isGroup(name) && json != "null" && json != R"("")")
-            return badIntegration(integration, u"%1: expected an object of names and values"_s.arg(fromUtf8(name)));
+            return badIntegration(integration,
+                                  withLabel(name, userText("validation.notKeyValueObject", u"expected an object of names and values"_s)));
     }
     return (isChanged ? checkSettingValues(settings) : Result<void>())
         .and_then([&] { return checkHostIsFixed(settings); })
         .map_error([&](const Error &error) { return badIntegration(integration, error.detail).value(); });
 }
 
-void readSecureSettings(IntegrationDraft &draft, const IntegrationType &type, BodyReader &body, bool keepsWhatIsUnsaid)
+void readSecureSettings(IntegrationDraft &draft, const IntegrationType &type, BodyReader &body, bool keepsOmittedFields)
 {
     const JsonValue secure = body.object("secureSettings"), fields = body.object("secureFields");
     for (const auto &[name, value] : secure.members()) {
         if (const auto text = asText(value))
             takeSecret(draft, name, text->toStdString());
         else if (!value.isNull())
-            body.note("secureSettings", u"%1: expected a single value, got an object or a list"_s.arg(fromUtf8(name).left(100)));
+            body.note("secureSettings", withLabel(fromUtf8(name).left(100),
+                                                  userText("validation.notScalar", u"expected a single value, got an object or a list"_s)));
     }
-    const auto keepUnlessSaid = [&](const std::string &name) {
-        if (keepsWhatIsUnsaid && !draft.secrets.contains(name) && !secure[name].exists())
+    const auto keepUnlessSet = [&](const std::string &name) {
+        if (keepsOmittedFields && !draft.secrets.contains(name) && !secure[name].exists())
             draft.kept.insert(name);
     };
     for (const IntegrationOption &option : type.options) {
         if (option.isSecret && !fields.exists())
-            keepUnlessSaid(option.name);
+            keepUnlessSet(option.name);
     }
     for (const auto &[name, isSet] : fields.members()) {
         if (asBoolean(isSet).value_or(false))
-            keepUnlessSaid(std::string(name));
+            keepUnlessSet(std::string(name));
     }
 }
 
 } // namespace
 
-IntegrationDraft readIntegrationDraft(BodyReader &body, bool keepsWhatIsUnsaid)
+IntegrationDraft readIntegrationDraft(BodyReader &body, bool keepsOmittedFields)
 {
-    constexpr std::size_t longestType = 60;
+    constexpr std::size_t maxTypeLength = 60;
     IntegrationDraft draft;
     StoredIntegration &integration = draft.integration;
     integration.uid = body.text("uid");
     integration.type = body.text("type").toStdString();
     integration.origin = IntegrationOrigin::Created;
     const auto disablesResolved = asBoolean(body.value("disableResolveMessage"));
-    integration.tellsResolved = !(disablesResolved ? *disablesResolved : body.boolean("disableResolveMessage"));
+    integration.sendResolved = !(disablesResolved ? *disablesResolved : body.boolean("disableResolveMessage"));
     if (!integration.uid.isEmpty()) {
         if (const auto problem = problemWithUid(integration.uid))
             body.note("uid", *problem);
     }
-    if (integration.type.empty() || integration.type.size() > longestType) {
-        body.refuse("type", u"one of %1"_s.arg(typeNames().join(u", "_s)));
+    if (integration.type.empty() || integration.type.size() > maxTypeLength) {
+        body.refuse("type", userText("expected.oneOf", u"one of %1"_s, typeNames().join(u", "_s)));
         return draft;
     }
     const IntegrationType &type = integrationTypeOf(integration.type);
     integration.settings = takeSettings(draft, type, body.object("settings"));
-    readSecureSettings(draft, type, body, keepsWhatIsUnsaid);
+    readSecureSettings(draft, type, body, keepsOmittedFields);
     return draft;
 }
 
 Result<void> keepSameSecrets(NotificationConfigStore &store, OrgId orgId, IntegrationDraft &draft, const StoredIntegration *stored)
 {
-    for (const auto &[name, sealed] : stored ? stored->secrets : std::map<std::string, QByteArray>()) {
+    for (const auto &[name, encrypted] : stored ? stored->secrets : std::map<std::string, QByteArray>()) {
         const auto sent = draft.secrets.find(name);
         if (sent == draft.secrets.end())
             continue;
-        const auto secret = store.open(orgId, stored->uid, name, sealed);
-        if (!secret)
-            return tl::unexpected(secret.error());
-        if (secret->reveal() != sent->second.reveal())
+        const auto secret = TRY(store.open(orgId, stored->uid, name, encrypted));
+        if (secret.reveal() != sent->second.reveal())
             continue;
-        draft.integration.secrets[name] = sealed;
+        draft.integration.secrets[name] = encrypted;
         draft.secrets.erase(sent);
     }
     return {};
 }
 
-Result<void> sealSecrets(NotificationConfigStore &store, OrgId orgId, IntegrationDraft &draft)
+Result<void> encryptSecrets(NotificationConfigStore &store, OrgId orgId, IntegrationDraft &draft)
 {
     for (const auto &[name, secret] : draft.secrets) {
-        auto sealed = store.seal(orgId, draft.integration.uid, name, secret);
-        if (!sealed)
-            return tl::unexpected(sealed.error());
-        draft.integration.secrets[name] = *std::move(sealed);
+        draft.integration.secrets[name] = TRY(store.encrypt(orgId, draft.integration.uid, name, secret));
     }
     return {};
 }
@@ -279,18 +283,16 @@ Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredI
 {
     StoredIntegration integration = draft.integration;
     const bool isSameType = stored && stored->type == integration.type;
-    integration.isWithheld = integration.isWithheld || (stored && stored->isWithheld);
+    integration.isShadowed = integration.isShadowed || (stored && stored->isShadowed);
     integration.origin = isSameType ? stored->origin : integration.origin;
-    return keepHiddenValues(integration, draft, stored, permissions)
-        .and_then(
-            [&] { return permissions.isAdministrator ? Result<void>() : checkProxyIsKept(integration, isSameType ? stored : nullptr); })
-        .and_then([&] {
-            const bool isChanged = !isSameType || leavesOfStored(integration) != leavesOfStored(*stored);
-            if (!isChanged)
-                integration.settings = stored->settings;
-            return checkSettings(integration, draft, isChanged);
-        })
-        .map([&] { return integration; });
+    TRY(keepHiddenValues(integration, draft, stored, permissions));
+    if (!permissions.isAdministrator)
+        TRY(checkProxyIsKept(integration, isSameType ? stored : nullptr));
+    const bool isChanged = !isSameType || leavesOfStored(integration) != leavesOfStored(*stored);
+    if (!isChanged)
+        integration.settings = stored->settings;
+    TRY(checkSettings(integration, draft, isChanged));
+    return integration;
 }
 
 } // namespace mdash

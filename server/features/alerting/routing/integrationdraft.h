@@ -7,33 +7,34 @@
 
 namespace mdash {
 
-/// An integration as people send it, its secrets taken out of the settings.
+/// An integration as a client sends it, with the secrets separated from the settings.
 struct IntegrationDraft
 {
     StoredIntegration integration; // without secrets
     std::map<std::string, Secret> secrets;
-    std::set<std::string> kept; // secrets that stay as they are stored
-    bool mayHaveAnyType = false; // of a file, whose other content must not be lost over a type that only a newer Grafana has
+    std::set<std::string> kept; // secrets that keep their stored value
+    bool mayHaveAnyType = false; // for files, which must not fail over a type that only a newer Grafana has
 };
 
-/// What the person who saves or tests an integration may do.
+/// The permissions of the user who saves or tests an integration.
 struct IntegrationPermissions
 {
     bool isAdministrator = false; // may set a proxy
-    bool mayMoveSecrets = isAdministrator; // to another URL without entering them again; never to another proxy or token URL
+    bool mayMoveSecrets = isAdministrator; // may change the URL without re-entering secrets; never the proxy or token URL
 };
 
-/// Reads the members uid, type, settings, secureSettings, disableResolveMessage. Problems are noted in @p body. With
-/// @p keepsWhatIsUnsaid secrets that are not mentioned stay, unless the member secureFields lacks them.
-[[nodiscard]] IntegrationDraft readIntegrationDraft(BodyReader &body, bool keepsWhatIsUnsaid);
+/// Reads the fields uid, type, settings, secureSettings and disableResolveMessage. Errors are recorded in @p body. With @p
+/// keepsOmittedFields, omitted secrets are kept unless they are missing from the field secureFields.
+[[nodiscard]] IntegrationDraft readIntegrationDraft(BodyReader &body, bool keepsOmittedFields);
 
-/// Secrets of @p draft that are as @p stored has them stay as they are sealed, so that the same again is no change.
+/// Secrets of @p draft that equal those of @p stored keep their ciphertext, so that saving the same values is not a change.
 Result<void> keepSameSecrets(NotificationConfigStore &store, OrgId orgId, IntegrationDraft &draft, const StoredIntegration *stored);
-/// Seals the secrets of @p draft. Call it before NotificationConfigStore::change().
-Result<void> sealSecrets(NotificationConfigStore &store, OrgId orgId, IntegrationDraft &draft);
+/// Encrypts the secrets of @p draft. Call it before NotificationConfigStore::change().
+Result<void> encryptSecrets(NotificationConfigStore &store, OrgId orgId, IntegrationDraft &draft);
 
-/// What is to be stored: @p draft with the secrets and redacted values of @p stored that it keeps; null for a new one. Fails with
-/// InvalidInput if a setting is missing or wrong, or if kept secrets would go to another address; with Forbidden for a proxy.
+/// Returns the integration to store: @p draft with the secrets and redacted values that it keeps from @p stored, which is null for a new
+/// integration. Fails with InvalidInput if a setting is missing or invalid, or if kept secrets would go to another URL. Fails with
+/// Forbidden if the caller may not set the proxy.
 [[nodiscard]] Result<StoredIntegration> completed(const IntegrationDraft &draft, const StoredIntegration *stored,
                                                   const IntegrationPermissions &permissions);
 

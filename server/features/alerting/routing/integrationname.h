@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// What tells @p integration from the others of its contact point: "Email", or "Webhook 2" among several webhooks. @p point is a
+/// A name that distinguishes @p integration within its contact point: "Email", or "Webhook 2" among several webhooks. @p point is a
 /// ContactPoint or a StoredContactPoint.
 template<class Point, class Entry>
 [[nodiscard]] QString integrationNameOf(const Point &point, const Entry &integration)

@@ -12,7 +12,7 @@ namespace mdash {
 
 namespace {
 
-/// A list of strings gives them with commas between.
+/// A list of strings is joined with commas.
 std::string settingText(const JsonValue &value)
 {
     if (const auto elements = value.elements(); value.isArray() && std::ranges::all_of(elements, &JsonValue::isString)) {
@@ -44,7 +44,7 @@ JsonValue settingValueIn(const JsonValue &object, std::string_view name)
     return found;
 }
 
-/// What must not be shown of a URL. With @p isSecret, that includes its path.
+/// The parts of a URL that must not be shown. With @p isSecret, these include its path.
 QStringList credentialsInUrl(const std::string &text, bool isSecret)
 {
     const QUrl url(fromUtf8(text));
@@ -69,7 +69,7 @@ SettingPairs settingPairsIn(const JsonValue &value)
     SettingPairs pairs;
     for (const auto &[name, member] : value.members())
         pairs.emplace_back(name, settingText(member));
-    for (const JsonValue &responder : value.elements()) { // Opsgenie's: {"type": "team", "name": "ops"}
+    for (const JsonValue &responder : value.elements()) { // Opsgenie's format: {"type": "team", "name": "ops"}
         const std::string type(responder["type"].string()), id = settingText(responder["id"]), user = settingText(responder["username"]);
         pairs.emplace_back(id.empty() ? type : type + " id", !id.empty() ? id : !user.empty() ? user : settingText(responder["name"]));
     }
@@ -99,7 +99,7 @@ Secret IntegrationSettings::secret(std::string_view name) const
 
 std::string IntegrationSettings::given(std::string_view name) const
 {
-    // Only secret options are looked for among the secrets: else a template could be hidden there, and appear in the ledger.
+    // Only secret options are looked up among the secrets. Otherwise a template could be hidden there and appear in the notification log.
     const IntegrationOption *option = m_type->option(name);
     return std::string(trimmed(option && option->isSecret ? secret(name).reveal().toStdString() : settingText(value(name))));
 }
@@ -146,21 +146,20 @@ bool IntegrationSettings::hasCredentials() const
 {
     const auto holdsOne = [this](const IntegrationOption &option) {
         const std::string set = given(option.name);
-        return option.isSecret ? !set.empty()
-                               : option.kind == IntegrationOption::Kind::AddressTemplate && withoutUrlCredentials(set) != set;
+        return option.isSecret ? !set.empty() : option.kind == IntegrationOption::Kind::UrlTemplate && withoutUrlCredentials(set) != set;
     };
     return !m_secrets.empty() || hasCredentialPair(pairs("headers")) || std::ranges::any_of(m_type->options, holdsOne);
 }
 
 QString IntegrationSettings::withoutSecrets(QString text, const std::string &expandedUrl) const
 {
-    constexpr qsizetype shortest = 4; // less would be found in every word
-    const bool isUrlSecret = m_type->isSecret("url") || m_type->type == "teams"; // its connectors have their key in the path
+    constexpr qsizetype minimum = 4; // a shorter secret would match ordinary words
+    const bool isUrlSecret = m_type->isSecret("url") || m_type->type == "teams"; // Teams connectors have their key in the path
     QStringList parts = credentialsInUrl(expandedUrl, isUrlSecret);
     for (const IntegrationOption &option : m_type->options) {
         if (option.isSecret)
             parts << fromUtf8(given(option.name));
-        if (option.isAddress())
+        if (option.isUrl())
             parts << credentialsInUrl(given(option.name), isUrlSecret && option.name == "url");
         for (const auto &[name, content] : option.kind == IntegrationOption::Kind::Pairs ? pairs(option.name) : SettingPairs()) {
             if (isCredentialName(name))
@@ -169,7 +168,7 @@ QString IntegrationSettings::withoutSecrets(QString text, const std::string &exp
     }
     std::sort(parts.begin(), parts.end(), [](const QString &a, const QString &b) { return a.size() > b.size(); });
     for (const QString &part : std::as_const(parts)) {
-        if (part.size() >= shortest)
+        if (part.size() >= minimum)
             text.replace(part, fromUtf8(redacted));
     }
     return fromUtf8(withoutUrlCredentials(text.toStdString()));
@@ -180,7 +179,7 @@ bool hasTemplate(std::string_view text)
     return text.find("{{") != text.npos;
 }
 
-bool isWebAddress(std::string_view text)
+bool isHttpUrl(std::string_view text)
 {
     const QUrl url(fromUtf8(text));
     return url.isValid() && !url.host().isEmpty() && (url.scheme() == "http"_L1 || url.scheme() == "https"_L1);

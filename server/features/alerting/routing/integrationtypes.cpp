@@ -1,9 +1,12 @@
 #include "features/alerting/routing/integrationtypes.h"
 
 #include "base/urlcredentials.h"
+#include "base/usertext.h"
 
 #include <algorithm>
 #include <span>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
@@ -15,174 +18,219 @@ using enum IntegrationOption::Kind;
 
 struct OptionRow
 {
-    std::string_view name; // ! is required, * is a secret
+    std::string_view name; // ! marks a required option, * a secret
     IntegrationOption::Kind kind = Text;
-    std::string_view label, standard, description, choices;
+    UserText label;
+    std::string_view standard;
+    UserText description;
+    std::string_view choices;
 };
 
-constexpr OptionRow title{"title", Template, "Title", defaultTitleTemplate};
-constexpr OptionRow message{"message", LongTemplate, "Message", defaultMessageTemplate};
-constexpr OptionRow description{"description", LongTemplate, "Description", defaultMessageTemplate};
-constexpr OptionRow secretHook{"url*!", AddressTemplate, "Webhook URL"};
-constexpr OptionRow matchRe{"matchRe", Lines, "Matchers from match_re", "",
-                            "One label=regex a line. Alertmanager spells these differently in its group keys."};
+const OptionRow title{"title", Template, userText("integrationOptions.title", u"Title"_s), defaultTitleTemplate};
+const OptionRow message{"message", LongTemplate, userText("integrationOptions.message", u"Message"_s), defaultMessageTemplate};
+const OptionRow description{"description", LongTemplate, userText("integrationOptions.description", u"Description"_s),
+                            defaultMessageTemplate};
+const OptionRow secretHook{"url*!", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)};
+const OptionRow matchRe{
+    "matchRe", Lines, userText("integrationOptions.matchRe", u"Matchers from match_re"_s), "",
+    userText("integrationOptions.matchReHelp", u"One label=regex per line. Alertmanager formats these differently in its group keys."_s)};
 
-constexpr OptionRow ofAll[] = {
-    {"delivery", Choice, "Delivery", "at_least_once", "Whether a notification is retried when its delivery status is unknown.",
+const OptionRow ofAll[] = {
+    {"delivery", Choice, userText("integrationOptions.delivery", u"Delivery"_s), "at_least_once",
+     userText("integrationOptions.deliveryHelp", u"Whether a notification is retried when its delivery status is unknown."_s),
      "at_least_once at_most_once"},
-    {"fallbackAfter", Duration, "Fall back after", "",
-     "For example 5m. The next integration is the fallback, and gets only notifications that are not delivered by then."},
-    {"fallbackTo", Text, "Fall back to", "", "A contact point that is notified instead of the next integration."},
+    {"fallbackAfter", Duration, userText("integrationOptions.fallbackAfter", u"Fall back after"_s), "",
+     userText("integrationOptions.fallbackAfterHelp",
+              u"For example 5m. The next integration is the fallback, and gets only notifications that are not delivered by then."_s)},
+    {"fallbackTo", Text, userText("integrationOptions.fallbackTo", u"Fall back to"_s), "",
+     userText("integrationOptions.fallbackToHelp", u"A contact point that is notified instead of the next integration."_s)},
 };
-constexpr OptionRow ofHttp[] = {
-    {"http_config.proxy_url", Address, "Proxy URL", "", "Only administrators may set a proxy."},
-    {"http_config.no_proxy", Text, "Hosts without proxy", "", "Separated by commas."},
-    {"http_config.proxy_connect_header", Pairs, "Proxy headers", "", "One name: value a line."},
-    {"http_config.follow_redirects", Switch, "Follow redirects", "true"},
+const OptionRow ofHttp[] = {
+    {"http_config.proxy_url", Url, userText("integrationOptions.proxyUrl", u"Proxy URL"_s), "",
+     userText("integrationOptions.proxyUrlHelp", u"Only administrators may set a proxy."_s)},
+    {"http_config.no_proxy", Text, userText("integrationOptions.noProxy", u"No proxy for"_s), "",
+     userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
+    {"http_config.proxy_connect_header", Pairs, userText("integrationOptions.proxyHeaders", u"Proxy headers"_s), "",
+     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+    {"http_config.follow_redirects", Switch, userText("integrationOptions.followRedirects", u"Follow redirects"_s), "true"},
 };
-constexpr OptionRow alertmanager[] = {
-    {"url!", Address, "URL", "", "Separate the members of a cluster with commas."},
-    {"basicAuthUser", Text, "User"},
-    {"basicAuthPassword*", Text, "Password"},
+const OptionRow alertmanager[] = {
+    {"url!", Url, u"URL"_s, "", userText("integrationOptions.alertmanagerUrlHelp", u"For a cluster, separate the URLs with commas."_s)},
+    {"basicAuthUser", Text, userText("integrationOptions.user", u"User"_s)},
+    {"basicAuthPassword*", Text, userText("integrationOptions.password", u"Password"_s)},
 };
-constexpr OptionRow discord[] = {
+const OptionRow discord[] = {
     secretHook,
     title,
     message,
-    {"avatar_url", Template, "Avatar URL"},
-    {"use_discord_username", Switch, "Use the name that the webhook has in Discord"},
-    {"use_embed_description", Switch, "Put the message into the embed"},
+    {"avatar_url", Template, userText("integrationOptions.avatarUrl", u"Avatar URL"_s)},
+    {"use_discord_username", Switch, userText("integrationOptions.useDiscordUsername", u"Use the webhook's Discord username"_s)},
+    {"use_embed_description", Switch, userText("integrationOptions.messageInEmbed", u"Put the message in the embed"_s)},
 };
-constexpr OptionRow email[] = {
-    {"addresses!", Lines, "Addresses", "", "Separated by commas, semicolons or lines."},
-    {"singleEmail", Switch, "One e-mail for all addresses"},
-    {"subject", Template, "Subject", defaultTitleTemplate},
+const OptionRow email[] = {
+    {"addresses!", Lines, userText("integrationOptions.addresses", u"Addresses"_s), "",
+     userText("integrationOptions.addressesHelp", u"Separated by commas, semicolons or line breaks."_s)},
+    {"singleEmail", Switch, userText("integrationOptions.singleEmail", u"Send a single e-mail to all addresses"_s)},
+    {"subject", Template, userText("integrationOptions.subject", u"Subject"_s), defaultTitleTemplate},
     message,
-    {"html", LongTemplate, "HTML", "", "Replaces the HTML part. Inserted values are escaped."},
+    {"html", LongTemplate, u"HTML"_s, "",
+     userText("integrationOptions.htmlHelp", u"Replaces the HTML part. Inserted values are escaped."_s)},
 };
-constexpr OptionRow googleChat[] = {secretHook, title, message, {"hide_open_button", Switch, "Hide the link button"}};
-constexpr OptionRow opsgenie[] = {
-    {"apiKey*!", Text, "API key"},
-    {"apiUrl", AddressTemplate, "API URL", "https://api.opsgenie.com/v2/alerts"},
-    {"message", Template, "Message", defaultTitleTemplate},
+const OptionRow googleChat[] = {
+    secretHook, title, message, {"hide_open_button", Switch, userText("integrationOptions.hideLinkButton", u"Hide the link button"_s)}};
+const OptionRow opsgenie[] = {
+    {"apiKey*!", Text, userText("integrationOptions.apiKey", u"API key"_s)},
+    {"apiUrl", UrlTemplate, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.opsgenie.com/v2/alerts"},
+    {"message", Template, userText("integrationOptions.message", u"Message"_s), defaultTitleTemplate},
     description,
-    {"autoClose", Switch, "Close the alert when it resolves", "true"},
-    {"priority", Template, "Priority", "", "P1 to P5."},
-    {"overridePriority", Switch, "Take the priority from the label og_priority", "true"},
-    {"sendTagsAs", Choice, "Send labels as", "tags", "", "tags details both"},
-    {"responders", TemplatePairs, "Responders", "", "One a line, such as team: ops. Kinds are team, user, escalation and schedule."},
+    {"autoClose", Switch, userText("integrationOptions.autoClose", u"Close the alert when it resolves"_s), "true"},
+    {"priority", Template, userText("integrationOptions.priority", u"Priority"_s), "",
+     userText("integrationOptions.opsgeniePriorityHelp", u"P1 to P5."_s)},
+    {"overridePriority", Switch, userText("integrationOptions.overridePriority", u"Override the priority with the label og_priority"_s),
+     "true"},
+    {"sendTagsAs", Choice, userText("integrationOptions.sendLabelsAs", u"Send labels as"_s), "tags", {}, "tags details both"},
+    {"responders", TemplatePairs, userText("integrationOptions.responders", u"Responders"_s), "",
+     userText("integrationOptions.respondersHelp",
+              u"One per line, such as team: ops. The types are team, user, escalation and schedule."_s)},
     matchRe,
 };
-constexpr OptionRow pagerDuty[] = {
-    {"integrationKey*!", Text, "Integration key"},
-    {"severity", Template, "Severity", "critical", "critical, error, warning or info."},
-    {"summary", Template, "Summary", defaultTitleTemplate},
-    {"class", Template, "Class", "default"},
-    {"component", Template, "Component", "Metrics Dashboard"},
-    {"group", Template, "Group", "default"},
-    {"source", Template, "Source", "{{ .ExternalURL }}"},
-    {"client", Template, "Client", "Metrics Dashboard"},
-    {"client_url", Template, "Client URL", "{{ .ExternalURL }}"},
-    {"details", TemplatePairs, "Details",
+const OptionRow pagerDuty[] = {
+    {"integrationKey*!", Text, userText("integrationOptions.integrationKey", u"Integration key"_s)},
+    {"severity", Template, userText("integrationOptions.severity", u"Severity"_s), "critical",
+     userText("integrationOptions.severityHelp", u"critical, error, warning or info."_s)},
+    {"summary", Template, userText("integrationOptions.summary", u"Summary"_s), defaultTitleTemplate},
+    {"class", Template, userText("integrationOptions.class", u"Class"_s), "default"},
+    {"component", Template, userText("integrationOptions.component", u"Component"_s), "Metrics Dashboard"},
+    {"group", Template, userText("integrationOptions.group", u"Group"_s), "default"},
+    {"source", Template, userText("integrationOptions.source", u"Source"_s), "{{ .ExternalURL }}"},
+    {"client", Template, userText("integrationOptions.client", u"Client"_s), "Metrics Dashboard"},
+    {"client_url", Template, userText("integrationOptions.clientUrl", u"Client URL"_s), "{{ .ExternalURL }}"},
+    {"details", TemplatePairs, userText("integrationOptions.details", u"Details"_s),
      "firing: {{ template \"__text_alert_list\" .Alerts.Firing }}\nresolved: {{ template \"__text_alert_list\" .Alerts.Resolved }}\n"
      "num_firing: {{ len .Alerts.Firing }}\nnum_resolved: {{ len .Alerts.Resolved }}",
-     "One name: value a line."},
-    {"url", Address, "API URL", "https://events.pagerduty.com/v2/enqueue"},
+     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+    {"url", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://events.pagerduty.com/v2/enqueue"},
     matchRe,
 };
-constexpr OptionRow pushover[] = {
-    {"apiToken*!", Text, "API token"},
-    {"userKey*!", Text, "User key"},
-    {"device", Template, "Devices", "", "Separated by commas."},
-    {"priority", Template, "Priority while firing", "0", "From -2 to 2, which repeats until somebody confirms."},
-    {"okPriority", Template, "Priority when resolved", "0"},
-    {"retry", Number, "Seconds between repeats", "60", "With priority 2; at least 30."},
-    {"expire", Number, "Seconds until repeats end", "3600", "With priority 2; at most 10800."},
-    {"sound", Template, "Sound while firing"},
-    {"okSound", Template, "Sound when resolved"},
+const OptionRow pushover[] = {
+    {"apiToken*!", Text, userText("integrationOptions.apiToken", u"API token"_s)},
+    {"userKey*!", Text, userText("integrationOptions.userKey", u"User key"_s)},
+    {"device", Template, userText("integrationOptions.devices", u"Devices"_s), "",
+     userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
+    {"priority", Template, userText("integrationOptions.firingPriority", u"Priority while firing"_s), "0",
+     userText("integrationOptions.pushoverPriorityHelp", u"From -2 to 2. Priority 2 repeats until it is acknowledged."_s)},
+    {"okPriority", Template, userText("integrationOptions.resolvedPriority", u"Priority when resolved"_s), "0"},
+    {"retry", Number, userText("integrationOptions.retry", u"Retry interval (seconds)"_s), "60",
+     userText("integrationOptions.retryHelp", u"For priority 2. At least 30."_s)},
+    {"expire", Number, userText("integrationOptions.expire", u"Expire after (seconds)"_s), "3600",
+     userText("integrationOptions.expireHelp", u"For priority 2. At most 10800."_s)},
+    {"sound", Template, userText("integrationOptions.firingSound", u"Sound while firing"_s)},
+    {"okSound", Template, userText("integrationOptions.resolvedSound", u"Sound when resolved"_s)},
     title,
     message,
-    {"html", Choice, "Show the message as HTML", "", "", "true false"},
-    {"uploadImage", Switch, "Attach the image", "true"},
-    {"apiUrl", Address, "API URL", "https://api.pushover.net/1/messages.json"},
+    {"html", Choice, userText("integrationOptions.messageAsHtml", u"Show the message as HTML"_s), "", {}, "true false"},
+    {"uploadImage", Switch, userText("integrationOptions.attachImage", u"Attach the image"_s), "true"},
+    {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.pushover.net/1/messages.json"},
 };
-constexpr OptionRow slack[] = {
-    {"url*", Address, "Webhook URL", "", "Either this, or a token and a recipient."},
-    {"token*", Text, "Token"},
-    {"recipient", Template, "Recipient", "", "A channel or a member, by name or ID."},
-    {"editInPlace", Switch, "Edit the message when the group changes", "", "Needs a token."},
+const OptionRow slack[] = {
+    {"url*", Url, userText("integrationOptions.webhookUrl", u"Webhook URL"_s), "",
+     userText("integrationOptions.slackUrlHelp", u"Set either this URL, or a token and a recipient."_s)},
+    {"token*", Text, userText("integrationOptions.token", u"Token"_s)},
+    {"recipient", Template, userText("integrationOptions.recipient", u"Recipient"_s), "",
+     userText("integrationOptions.slackRecipientHelp", u"A channel or user, by name or ID."_s)},
+    {"editInPlace", Switch, userText("integrationOptions.editMessage", u"Edit the message when the group changes"_s), "",
+     userText("integrationOptions.needsToken", u"Requires a token."_s)},
     title,
-    {"text", LongTemplate, "Text", defaultMessageTemplate},
-    {"color", Template, "Colour"},
-    {"footer", Template, "Footer", R"({{ template "slack.default.footer" . }})"},
-    {"username", Template, "User name", "Metrics Dashboard"},
-    {"icon_emoji", Template, "Icon emoji"},
-    {"icon_url", Template, "Icon URL"},
-    {"mentionUsers", Template, "Mention members", "", "IDs, separated by commas."},
-    {"mentionGroups", Template, "Mention groups", "", "IDs, separated by commas."},
-    {"mentionChannel", Choice, "Mention the channel", "", "", "here channel"},
-    {"endpointUrl", Address, "API URL", "https://slack.com/api/chat.postMessage"},
+    {"text", LongTemplate, userText("integrationOptions.text", u"Text"_s), defaultMessageTemplate},
+    {"color", Template, userText("integrationOptions.colour", u"Colour"_s)},
+    {"footer", Template, u"Footer"_s, R"({{ template "slack.default.footer" . }})"},
+    {"username", Template, userText("integrationOptions.username", u"Username"_s), "Metrics Dashboard"},
+    {"icon_emoji", Template, userText("integrationOptions.iconEmoji", u"Icon emoji"_s)},
+    {"icon_url", Template, userText("integrationOptions.iconUrl", u"Icon URL"_s)},
+    {"mentionUsers", Template, userText("integrationOptions.mentionUsers", u"Mention users"_s), "",
+     userText("integrationOptions.idsHelp", u"IDs, separated by commas."_s)},
+    {"mentionGroups", Template, userText("integrationOptions.mentionGroups", u"Mention groups"_s), "",
+     userText("integrationOptions.idsHelp", u"IDs, separated by commas."_s)},
+    {"mentionChannel", Choice, userText("integrationOptions.mentionChannel", u"Mention the channel"_s), "", {}, "here channel"},
+    {"endpointUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://slack.com/api/chat.postMessage"},
 };
-constexpr OptionRow teams[] = {
-    {"url!", AddressTemplate, "Webhook URL"},
+const OptionRow teams[] = {
+    {"url!", UrlTemplate, userText("integrationOptions.webhookUrl", u"Webhook URL"_s)},
     title,
-    {"sectiontitle", Template, "Section title"},
-    {"message", LongTemplate, "Message", R"({{ template "teams.default.message" . }})"},
+    {"sectiontitle", Template, userText("integrationOptions.sectionTitle", u"Section title"_s)},
+    {"message", LongTemplate, userText("integrationOptions.message", u"Message"_s), R"({{ template "teams.default.message" . }})"},
 };
-constexpr OptionRow telegram[] = {
-    {"bottoken*!", Text, "Bot token"},
-    {"chatid!", Text, "Chat ID"},
-    {"message_thread_id", Number, "Thread ID"},
+const OptionRow telegram[] = {
+    {"bottoken*!", Text, userText("integrationOptions.botToken", u"Bot token"_s)},
+    {"chatid!", Text, userText("integrationOptions.chatId", u"Chat ID"_s)},
+    {"message_thread_id", Number, userText("integrationOptions.threadId", u"Thread ID"_s)},
     message,
-    {"parse_mode", Choice, "Markup", "HTML", "", "HTML Markdown MarkdownV2 None"},
-    {"escapeValues", Choice, "Escape values in HTML templates", "", "", "true false"},
-    {"disable_web_page_preview", Switch, "No previews of links"},
-    {"protect_content", Switch, "No forwarding or saving"},
-    {"disable_notifications", Switch, "No sound"},
-    {"apiUrl", Address, "API URL", "https://api.telegram.org"},
+    {"parse_mode", Choice, userText("integrationOptions.markup", u"Markup"_s), "HTML", {}, "HTML Markdown MarkdownV2 None"},
+    {"escapeValues", Choice, userText("integrationOptions.escapeHtml", u"Escape values in HTML templates"_s), "", {}, "true false"},
+    {"disable_web_page_preview", Switch, userText("integrationOptions.disableLinkPreviews", u"Disable link previews"_s)},
+    {"protect_content", Switch, userText("integrationOptions.protectContent", u"Prevent forwarding and saving"_s)},
+    {"disable_notifications", Switch, userText("integrationOptions.silent", u"Send silently"_s)},
+    {"apiUrl", Url, userText("integrationOptions.apiUrl", u"API URL"_s), "https://api.telegram.org"},
 };
-constexpr OptionRow victorOps[] = {
-    {"url*!", AddressTemplate, "REST endpoint URL", "", "With its API key and routing key."},
-    {"messageType", Template, "Message type", "CRITICAL", "CRITICAL, WARNING or INFO."},
+const OptionRow victorOps[] = {
+    {"url*!", UrlTemplate, userText("integrationOptions.restEndpointUrl", u"REST endpoint URL"_s), "",
+     userText("integrationOptions.restEndpointHelp", u"Includes the API key and the routing key."_s)},
+    {"messageType", Template, userText("integrationOptions.messageType", u"Message type"_s), "CRITICAL",
+     userText("integrationOptions.messageTypeHelp", u"CRITICAL, WARNING or INFO."_s)},
     title,
     description,
     matchRe,
 };
-constexpr OptionRow webhook[] = {
-    {"url!", AddressTemplate, "URL"},
-    {"httpMethod", Choice, "HTTP method", "POST", "", "POST PUT"},
-    {"username", Text, "User"},
-    {"password*", Text, "Password"},
-    {"authorization_scheme", Text, "Authorization scheme", "Bearer"},
-    {"authorization_credentials*", Text, "Authorization credentials"},
-    {"headers", Pairs, "Extra headers", "", "One name: value a line."},
-    {"maxAlerts", Number, "Most alerts in a message", "0", "0 means all."},
+const OptionRow webhook[] = {
+    {"url!", UrlTemplate, u"URL"_s},
+    {"httpMethod", Choice, userText("integrationOptions.httpMethod", u"HTTP method"_s), "POST", {}, "POST PUT"},
+    {"username", Text, userText("integrationOptions.user", u"User"_s)},
+    {"password*", Text, userText("integrationOptions.password", u"Password"_s)},
+    {"authorization_scheme", Text, userText("integrationOptions.authorizationScheme", u"Authorization scheme"_s), "Bearer"},
+    {"authorization_credentials*", Text, userText("integrationOptions.authorizationCredentials", u"Authorization credentials"_s)},
+    {"headers", Pairs, userText("integrationOptions.extraHeaders", u"Extra headers"_s), "",
+     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+    {"maxAlerts", Number, userText("integrationOptions.maxAlerts", u"Max alerts"_s), "0",
+     userText("integrationOptions.maxAlertsHelp", u"0 means no limit."_s)},
     title,
     message,
-    {"payloadFormat", Choice, "Payload format", "grafana", "", "grafana alertmanager"},
+    {"payloadFormat", Choice, userText("integrationOptions.payloadFormat", u"Payload format"_s), "grafana", {}, "grafana alertmanager"},
     matchRe,
-    {"payload.template", LongTemplate, "Custom payload", "", "Replaces the whole body."},
-    {"payload.vars", Pairs, "Payload variables", "", "One name: value a line; the template reads .Vars.name."},
-    {"hmacConfig.secret*", Text, "Signing secret", "", "Signs the body with HMAC-SHA256."},
-    {"hmacConfig.header", Text, "Signature header", "X-Grafana-Alerting-Signature"},
-    {"hmacConfig.timestampHeader", Text, "Timestamp header", "", "If set, the time is sent in it and signed with the body."},
-    {"tlsConfig.insecureSkipVerify", Switch, "Accept any certificate"},
-    {"tlsConfig.caCertificate*", Lines, "CA certificate"},
-    {"tlsConfig.clientCertificate*", Lines, "Client certificate"},
-    {"tlsConfig.clientKey*", Lines, "Client key"},
-    {"http_config.oauth2.token_url", Address, "OAuth2 token URL"},
-    {"http_config.oauth2.client_id", Text, "OAuth2 client ID"},
-    {"http_config.oauth2.client_secret*", Text, "OAuth2 client secret"},
-    {"http_config.oauth2.scopes", Lines, "OAuth2 scopes", "", "Separated by spaces or lines."},
-    {"http_config.oauth2.endpoint_params", Pairs, "OAuth2 parameters", "", "One name: value a line."},
-    {"http_config.oauth2.tls_config.insecureSkipVerify", Switch, "OAuth2: accept any certificate"},
-    {"http_config.oauth2.tls_config.caCertificate*", Lines, "OAuth2 CA certificate"},
-    {"http_config.oauth2.tls_config.clientCertificate*", Lines, "OAuth2 client certificate"},
-    {"http_config.oauth2.tls_config.clientKey*", Lines, "OAuth2 client key"},
-    {"http_config.oauth2.proxy_config.proxy_url", Address, "OAuth2 proxy URL", "", "Only administrators may set a proxy."},
-    {"http_config.oauth2.proxy_config.no_proxy", Text, "OAuth2 hosts without proxy", "", "Separated by commas."},
-    {"http_config.oauth2.proxy_config.proxy_connect_header", Pairs, "OAuth2 proxy headers", "", "One name: value a line."},
-    {"http_config.oauth2.proxy_config.proxy_from_environment", Switch, "OAuth2: use the proxy of the node"},
+    {"payload.template", LongTemplate, userText("integrationOptions.customPayload", u"Custom payload"_s), "",
+     userText("integrationOptions.customPayloadHelp", u"Replaces the whole body."_s)},
+    {"payload.vars", Pairs, userText("integrationOptions.payloadVariables", u"Payload variables"_s), "",
+     userText("integrationOptions.payloadVariablesHelp", u"One name: value per line. Use them in the template as .Vars.name."_s)},
+    {"hmacConfig.secret*", Text, userText("integrationOptions.signingSecret", u"Signing secret"_s), "",
+     userText("integrationOptions.signingSecretHelp", u"Signs the body with HMAC-SHA256."_s)},
+    {"hmacConfig.header", Text, userText("integrationOptions.signatureHeader", u"Signature header"_s), "X-Grafana-Alerting-Signature"},
+    {"hmacConfig.timestampHeader", Text, userText("integrationOptions.timestampHeader", u"Timestamp header"_s), "",
+     userText("integrationOptions.timestampHeaderHelp", u"If set, a timestamp is sent in this header and included in the signature."_s)},
+    {"tlsConfig.insecureSkipVerify", Switch, userText("integrationOptions.skipTlsVerify", u"Skip TLS verification"_s)},
+    {"tlsConfig.caCertificate*", Lines, userText("integrationOptions.caCertificate", u"CA certificate"_s)},
+    {"tlsConfig.clientCertificate*", Lines, userText("integrationOptions.clientCertificate", u"Client certificate"_s)},
+    {"tlsConfig.clientKey*", Lines, userText("integrationOptions.clientKey", u"Client key"_s)},
+    {"http_config.oauth2.token_url", Url, userText("integrationOptions.oauthTokenUrl", u"OAuth2 token URL"_s)},
+    {"http_config.oauth2.client_id", Text, userText("integrationOptions.oauthClientId", u"OAuth2 client ID"_s)},
+    {"http_config.oauth2.client_secret*", Text, userText("integrationOptions.oauthClientSecret", u"OAuth2 client secret"_s)},
+    {"http_config.oauth2.scopes", Lines, userText("integrationOptions.oauthScopes", u"OAuth2 scopes"_s), "",
+     userText("integrationOptions.scopesHelp", u"Separated by spaces or line breaks."_s)},
+    {"http_config.oauth2.endpoint_params", Pairs, userText("integrationOptions.oauthParameters", u"OAuth2 parameters"_s), "",
+     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+    {"http_config.oauth2.tls_config.insecureSkipVerify", Switch,
+     userText("integrationOptions.oauthSkipTlsVerify", u"OAuth2: skip TLS verification"_s)},
+    {"http_config.oauth2.tls_config.caCertificate*", Lines, userText("integrationOptions.oauthCaCertificate", u"OAuth2 CA certificate"_s)},
+    {"http_config.oauth2.tls_config.clientCertificate*", Lines,
+     userText("integrationOptions.oauthClientCertificate", u"OAuth2 client certificate"_s)},
+    {"http_config.oauth2.tls_config.clientKey*", Lines, userText("integrationOptions.oauthClientKey", u"OAuth2 client key"_s)},
+    {"http_config.oauth2.proxy_config.proxy_url", Url, userText("integrationOptions.oauthProxyUrl", u"OAuth2 proxy URL"_s), "",
+     userText("integrationOptions.proxyUrlHelp", u"Only administrators may set a proxy."_s)},
+    {"http_config.oauth2.proxy_config.no_proxy", Text, userText("integrationOptions.oauthNoProxy", u"OAuth2: no proxy for"_s), "",
+     userText("integrationOptions.commaSeparated", u"Separated by commas."_s)},
+    {"http_config.oauth2.proxy_config.proxy_connect_header", Pairs,
+     userText("integrationOptions.oauthProxyHeaders", u"OAuth2 proxy headers"_s), "",
+     userText("integrationOptions.headersHelp", u"One name: value per line."_s)},
+    {"http_config.oauth2.proxy_config.proxy_from_environment", Switch,
+     userText("integrationOptions.oauthProxyFromEnvironment", u"OAuth2: use the node's proxy"_s)},
 };
 
 std::vector<std::string_view> wordsIn(std::string_view text)
@@ -199,29 +247,36 @@ IntegrationOption optionOf(const OptionRow &row)
 {
     std::string name(row.name);
     const bool isRequired = std::erase(name, '!') > 0, isSecret = std::erase(name, '*') > 0;
-    const std::string_view label = row.label.empty() ? row.name.substr(0, name.size()) : row.label;
+    const UserText label = row.label.isEmpty() ? UserText::from(name) : row.label;
     return {std::move(name), isRequired, isSecret, row.kind, label, row.standard, row.description, wordsIn(row.choices)};
 }
 
 struct TypeRow
 {
-    std::string_view type, name, description;
+    std::string_view type, name;
+    UserText description;
     std::span<const OptionRow> options;
     std::string_view titleOption, messageOption;
     bool hasKey = false;
-    std::string_view storedOptions; // of a type that is not delivered
+    std::string_view storedOptions; // for a type that cannot be delivered
 };
 
-constexpr TypeRow onlyStored(std::string_view type, std::string_view name, std::string_view options)
+TypeRow onlyStored(std::string_view type, std::string_view name, std::string_view options)
 {
-    return {.type = type, .name = name, .description = "Is stored and exported, but sends nothing", .storedOptions = options};
+    return {.type = type,
+            .name = name,
+            .description = userText("integrationTypes.unsupported", u"Can be stored and exported, but sends no notifications"_s),
+            .storedOptions = options};
 }
 
-constexpr TypeRow rows[] = {
+const TypeRow rows[] = {
     onlyStored("dingding", "DingDing", "url! msgType title message"),
-    {"discord", "Discord", "Sends messages to a Discord channel", discord, "title", "message"},
-    {"email", "Email", "Sends messages by the SMTP server of the node", email, "subject", "message", true},
-    {"googlechat", "Google Chat", "Sends messages to a Google Chat room", googleChat, "title", "message"},
+    {"discord", "Discord", userText("integrationTypes.discord", u"Sends notifications to a Discord channel"_s), discord, "title",
+     "message"},
+    {"email", "Email", userText("integrationTypes.email", u"Sends notifications through the configured SMTP server"_s), email, "subject",
+     "message", true},
+    {"googlechat", "Google Chat", userText("integrationTypes.googleChat", u"Sends notifications to a Google Chat space"_s), googleChat,
+     "title", "message"},
     onlyStored("incidentio", "incident.io", "url alert_source_token* max_alerts"),
     onlyStored("jira", "Jira", "api_url user* password* api_token* project issue_type summary description priority"),
     onlyStored("kafka", "Kafka REST Proxy", "kafkaRestProxy! kafkaTopic! username password* description details"),
@@ -231,20 +286,27 @@ constexpr TypeRow rows[] = {
                "brokerUrl topic message username password* tlsConfig.caCertificate* tlsConfig.clientCertificate* tlsConfig.clientKey*"),
     onlyStored("oncall", "Grafana OnCall",
                "url httpMethod username password* authorization_scheme authorization_credentials* title message"),
-    {"opsgenie", "OpsGenie", "Opens and closes alerts of OpsGenie", opsgenie, "message", "description", true},
-    {"pagerduty", "PagerDuty", "Opens and resolves incidents of PagerDuty", pagerDuty, "summary", "", true},
-    {"prometheus-alertmanager", "Alertmanager", "Hands alerts to an Alertmanager", alertmanager, "", "", true},
-    {"pushover", "Pushover", "Sends messages by Pushover", pushover, "title", "message"},
+    {"opsgenie", "OpsGenie", userText("integrationTypes.opsgenie", u"Creates and closes alerts in OpsGenie"_s), opsgenie, "message",
+     "description", true},
+    {"pagerduty", "PagerDuty", userText("integrationTypes.pagerDuty", u"Triggers and resolves incidents in PagerDuty"_s), pagerDuty,
+     "summary", "", true},
+    {"prometheus-alertmanager", "Alertmanager", userText("integrationTypes.alertmanager", u"Forwards alerts to an Alertmanager"_s),
+     alertmanager, "", "", true},
+    {"pushover", "Pushover", userText("integrationTypes.pushover", u"Sends notifications through Pushover"_s), pushover, "title",
+     "message"},
     onlyStored("rocketchat", "Rocket.Chat", "api_url token* token_id* channel title text"),
     onlyStored("sensugo", "Sensu Go", "url! apikey*! entity check handler namespace message"),
-    {"slack", "Slack", "Sends messages to a Slack channel", slack, "title", "text"},
+    {"slack", "Slack", userText("integrationTypes.slack", u"Sends notifications to a Slack channel"_s), slack, "title", "text"},
     onlyStored("sns", "AWS SNS", "api_url sigv4.region sigv4.access_key* sigv4.secret_key* topic_arn subject message"),
-    {"teams", "Microsoft Teams", "Sends messages to a channel of Microsoft Teams", teams, "title", "message"},
-    {"telegram", "Telegram", "Sends messages to a Telegram chat", telegram, "", "message"},
+    {"teams", "Microsoft Teams", userText("integrationTypes.teams", u"Sends notifications to a Microsoft Teams channel"_s), teams, "title",
+     "message"},
+    {"telegram", "Telegram", userText("integrationTypes.telegram", u"Sends notifications to a Telegram chat"_s), telegram, "", "message"},
     onlyStored("threema", "Threema Gateway", "gateway_id! recipient_id! api_secret*! title description"),
-    {"victorops", "VictorOps", "Sends alerts to VictorOps", victorOps, "title", "description", true},
+    {"victorops", "VictorOps", userText("integrationTypes.victorOps", u"Sends alerts to VictorOps"_s), victorOps, "title", "description",
+     true},
     onlyStored("webex", "Cisco Webex Teams", "bot_token*! room_id! api_url message"),
-    {"webhook", "Webhook", "Posts messages to an address as JSON", webhook, "title", "message", true},
+    {"webhook", "Webhook", userText("integrationTypes.webhook", u"Sends notifications to a URL as JSON"_s), webhook, "title", "message",
+     true},
     onlyStored("wechat", "WeChat", "api_url api_secret* corp_id agent_id to_user message"),
     onlyStored("wecom", "WeCom", "url* secret* agent_id corp_id touser msgtype title message"),
 };

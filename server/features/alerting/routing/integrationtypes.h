@@ -1,19 +1,21 @@
 #pragma once
 
+#include "base/usertext.h"
+
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace mdash {
 
-/// One setting of a kind of integration. The name `a.b` means the member b of the setting a.
+/// One setting of an integration type. The name `a.b` means the field b of the setting a.
 struct IntegrationOption
 {
     enum class Kind {
         Text,
         Lines,
-        Address,
-        AddressTemplate, // expanded at each attempt, since it may hold secrets
+        Url,
+        UrlTemplate, // expanded at each attempt, because it may contain secrets
         Number,
         Duration,
         Switch,
@@ -28,42 +30,43 @@ struct IntegrationOption
     bool isRequired = false;
     bool isSecret = false;
     Kind kind = Kind::Text;
-    std::string_view label;
-    std::string_view standard; // holds where nothing is set
-    std::string_view description;
+    UserText label;
+    std::string_view standard; // the default value
+    UserText description;
     std::vector<std::string_view> choices;
 
     [[nodiscard]] bool isTemplate() const { return kind == Kind::Template || kind == Kind::LongTemplate; }
-    [[nodiscard]] bool isAddress() const { return kind == Kind::Address || kind == Kind::AddressTemplate; }
+    [[nodiscard]] bool isUrl() const { return kind == Kind::Url || kind == Kind::UrlTemplate; }
 };
 
-/// A kind of integration that contact points may have: how messages reach people.
+/// An integration type that contact points can use, such as e-mail or webhook.
 struct IntegrationType
 {
-    std::string_view type, name, description;
+    std::string_view type, name;
+    UserText description;
     std::vector<IntegrationOption> options;
-    bool isDeliverable = false; // else it is only stored
-    bool mayRepeat = true; // the service knows no key by which it drops a second copy
-    std::string_view titleOption, messageOption; // give `title` and `message` of a payload; empty: the built-in text does
+    bool isDeliverable = false; // false: it can only be stored
+    bool mayRepeat = true; // the service has no key for dropping duplicates
+    std::string_view titleOption, messageOption; // settings for the payload's `title` and `message`; empty: the built-in text
 
     /// Null if there is none of that name.
     [[nodiscard]] const IntegrationOption *option(std::string_view optionName) const;
     /// Whether @p settingName is an object that holds options, such as `hmacConfig`.
     [[nodiscard]] bool isGroup(std::string_view settingName) const;
-    /// Of a type that is only stored, every setting that is named like a credential is a secret.
+    /// For a type that is only stored, every setting whose name looks like a credential is a secret.
     [[nodiscard]] bool isSecret(std::string_view settingName) const;
 };
 
 inline constexpr std::string_view defaultTitleTemplate = R"({{ template "default.title" . }})";
 inline constexpr std::string_view defaultMessageTemplate = R"({{ template "default.message" . }})";
 
-/// Each kind that can be stored, by name.
+/// All types that can be stored, by name.
 [[nodiscard]] const std::vector<IntegrationType> &integrationTypes();
-/// Null if there is no such kind.
+/// Null if there is no such type.
 [[nodiscard]] const IntegrationType *findIntegrationType(std::string_view type);
-/// Without options if there is no such kind.
+/// Returns a type without options if there is no such type.
 [[nodiscard]] const IntegrationType &integrationTypeOf(std::string_view type);
-/// Whether the setting says which proxy is used, or how.
+/// Whether the setting selects or configures a proxy.
 [[nodiscard]] bool isProxySetting(std::string_view name);
 
 } // namespace mdash

@@ -16,7 +16,7 @@ bool isEmptySetting(std::string_view json)
     return json == "null" || json == R"("")" || json == "{}" || json == "[]";
 }
 
-/// Also what is read under another name, and what asks for something that is so in any case.
+/// Includes settings that are read under another name, and settings that request the behaviour that always applies.
 bool isKnownSetting(const IntegrationType &type, std::string_view name)
 {
     return type.option(name) || (type.type == "telegram" && name == "disable_notification") ||
@@ -42,7 +42,7 @@ void writeWithoutCredentials(JsonWriter &json, const JsonValue &value, bool isCr
     }
 }
 
-/// Templates stay as they are: the notification log shows what they produce.
+/// Templates are not redacted, because the notification log shows their output anyway.
 std::string settingWithoutCredentials(const IntegrationOption *option, const std::string &name, const JsonValue &value)
 {
     using enum IntegrationOption::Kind;
@@ -85,8 +85,8 @@ std::string shownSettings(const StoredIntegration &integration, SettingsView vie
     return changedSettings(type, integration.settings, [&](const std::string &name, const JsonValue &value) -> std::optional<std::string> {
         if ((type.isSecret(name) && !isEmptySetting(value.json())) || (view == SettingsView::Reader && !isKnownSetting(type, name)))
             return std::nullopt;
-        const bool isWhole = view == SettingsView::Whole || (view == SettingsView::Editor && !isProxySetting(name));
-        return isWhole ? value.json() : settingWithoutCredentials(type.option(name), name, value);
+        const bool isFull = view == SettingsView::Whole || (view == SettingsView::Editor && !isProxySetting(name));
+        return isFull ? value.json() : settingWithoutCredentials(type.option(name), name, value);
     });
 }
 
@@ -98,20 +98,22 @@ std::string redactedSettings(const StoredIntegration &integration, SettingsView 
     return settings;
 }
 
-QStringList integrationWarnings(const StoredIntegration &integration)
+UserTextList integrationWarnings(const StoredIntegration &integration)
 {
-    constexpr qsizetype mostWarnings = 20, longestName = 100;
+    constexpr qsizetype maxWarnings = 20, maxNameLength = 100;
     const IntegrationType &type = integrationTypeOf(integration.type);
     if (!type.isDeliverable)
-        return {u"integrations of type %1 are stored, but send nothing"_s.arg(fromUtf8(integration.type))};
+        return {userText("routing.integrationSendsNothing", u"integrations of type %1 are stored, but send no notifications"_s,
+                         integration.type)};
     auto leaves = settingLeaves(type, integration.settings);
     for (const auto &[name, encrypted] : integration.secrets)
         leaves.emplace(name, "true");
-    QStringList warnings;
+    UserTextList warnings;
     for (const auto &[name, json] : leaves) {
-        if (!isKnownSetting(type, name) && !isEmptySetting(json) && warnings.size() < mostWarnings)
-            warnings.append(u"%1 integration: the setting \"%2\" is unknown and has no effect"_s.arg(fromUtf8(integration.type),
-                                                                                                     fromUtf8(name).left(longestName)));
+        if (!isKnownSetting(type, name) && !isEmptySetting(json) && warnings.size() < maxWarnings)
+            warnings.append(userText("routing.unknownIntegrationSetting",
+                                     u"%1 integration: the setting \"%2\" is unknown and has no effect"_s, integration.type,
+                                     fromUtf8(name).left(maxNameLength)));
     }
     return warnings;
 }

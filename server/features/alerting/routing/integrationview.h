@@ -11,23 +11,23 @@ namespace mdash {
 
 struct Principal;
 
-/// How much of an integration's settings is shown. Secrets never are.
+/// How much of an integration's settings is shown. Secrets are never shown.
 enum class SettingsView {
     Whole,
-    Editor, // without the credentials of a proxy; as Reader if the integration is provisioned
+    Editor, // without proxy credentials; like Reader if the integration is provisioned
     Export, // without credentials in URLs and headers
     Reader, // also without unknown settings
 };
 [[nodiscard]] SettingsView settingsViewOf(const Principal &caller);
 
-/// Of the encrypted secrets, and of those that an earlier release stored as unknown settings.
+/// The names of the encrypted secrets, and of secrets that an earlier release stored as unknown settings.
 [[nodiscard]] std::set<std::string> secretNamesOf(const StoredIntegration &integration);
 /// JSON without the secrets.
 [[nodiscard]] std::string shownSettings(const StoredIntegration &integration, SettingsView view);
 /// The same with `[REDACTED]` for each secret.
 [[nodiscard]] std::string redactedSettings(const StoredIntegration &integration, SettingsView view);
 
-/// What is stored but has no effect: the type, or else unknown settings.
-[[nodiscard]] QStringList integrationWarnings(const StoredIntegration &integration);
+/// Warns about what is stored but has no effect: an unsupported type, or else unknown settings.
+[[nodiscard]] UserTextList integrationWarnings(const StoredIntegration &integration);
 
 } // namespace mdash

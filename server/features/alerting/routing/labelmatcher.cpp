@@ -1,6 +1,7 @@
 #include "features/alerting/routing/labelmatcher.h"
 
 #include "api/bodyreader.h"
+#include "base/commontexts.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/matcherpattern.h"
 #include "features/alerting/routing/routingproblems.h"
@@ -28,7 +29,7 @@ Result<bool> acceptsValue(const LabelMatcher &matcher, std::string_view value)
 
 Error aboutMatcher(const LabelMatcher &matcher, Error error)
 {
-    error.detail = u"matcher of \"%1\": %2"_s.arg(fromUtf8(matcher.label).left(60), error.detail);
+    error.detail = userText("routing.invalidMatcher", u"matcher for \"%1\": %2"_s, fromUtf8(matcher.label).left(60), error.detail);
     return error;
 }
 
@@ -46,7 +47,7 @@ Labels withRuleUid(Labels labels, const QString &ruleUid)
     return labels;
 }
 
-LabelMatcher makeMatcher(std::string label, LabelMatcher::Operator op, std::string value)
+LabelMatcher createMatcher(std::string label, LabelMatcher::Operator op, std::string value)
 {
     LabelMatcher matcher{std::move(label), op, std::move(value)};
     if (matcher.isRegex()) {
@@ -59,17 +60,18 @@ LabelMatcher makeMatcher(std::string label, LabelMatcher::Operator op, std::stri
 Result<void> checkMatcher(const LabelMatcher &matcher)
 {
     if (matcher.label.empty())
-        return fail(ErrorCode::InvalidInput, u"a matcher has no label: expected its name, such as severity"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("routing.matcherLabelMissing", u"a matcher has no label: expected a label name such as severity"_s));
     if (const auto pattern = matcher.isRegex() ? patternOfMatcher(matcher) : nullptr; pattern && !pattern->regex)
         return fail(ErrorCode::InvalidInput,
-                    u"matcher of %1: \"%2\" is no regular expression: %3"_s.arg(fromUtf8(matcher.label), fromUtf8(matcher.value).left(200),
-                                                                                pattern->regex.error().detail));
+                    userText("routing.invalidMatcherRegex", u"matcher for %1: \"%2\" is not a valid regular expression: %3"_s,
+                             matcher.label, fromUtf8(matcher.value).left(200), pattern->regex.error().detail));
     return {};
 }
 
-QStringList matcherWarnings(const std::vector<LabelMatcher> &matchers)
+UserTextList matcherWarnings(const std::vector<LabelMatcher> &matchers)
 {
-    QStringList warnings;
+    UserTextList warnings;
     for (const LabelMatcher &matcher : matchers) {
         if (const auto pattern = matcher.isRegex() ? patternOfMatcher(matcher) : nullptr; pattern && !pattern->warning.isEmpty())
             warnings.append(pattern->warning);
@@ -108,17 +110,18 @@ Result<std::vector<LabelMatcher>> readMatchers(JsonValue array, ReadFrom source)
 {
     using enum LabelMatcher::Operator;
     if (!array.isArray() && !array.isNull())
-        return fail(ErrorCode::InvalidInput, u"%1: expected a list, got %2"_s.arg(u"matchers"_s, shownValue({}, array)));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"matchers"_s, userText("validation.notList", u"expected a list, got %1"_s, shownValue({}, array))));
     std::vector<LabelMatcher> matchers;
     for (const JsonValue &each : array.elements()) {
         BodyReader body(each, u"matchers[%1]"_s.arg(matchers.size()), BodyReader::Types::Converted);
         const bool isEqual = body.optionalBoolean("isEqual").value_or(true);
         const bool isRegex = body.boolean("isRegex");
-        // Labels may contain NUL characters, which BodyReader refuses.
+        // Labels may contain NUL characters, which BodyReader rejects.
         const JsonValue value = body.value("value");
-        matchers.push_back(makeMatcher(body.text("name").toStdString(),
-                                       isEqual ? (isRegex ? Matches : Equal) : (isRegex ? MatchesNot : NotEqual),
-                                       value.isString() ? std::string(value.string()) : body.text("value").toStdString()));
+        matchers.push_back(createMatcher(body.text("name").toStdString(),
+                                         isEqual ? (isRegex ? Matches : Equal) : (isRegex ? MatchesNot : NotEqual),
+                                         value.isString() ? std::string(value.string()) : body.text("value").toStdString()));
         if (const auto valid = source == ReadFrom::Input ? checkMatcher(matchers.back()) : Result<void>(); !valid)
             body.note(matchers.back().label.empty() ? "name" : "value", valid.error().detail);
         if (!body.problem().isEmpty())

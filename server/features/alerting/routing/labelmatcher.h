@@ -18,8 +18,8 @@ struct LabelMatcher
     enum class Operator { Equal, NotEqual, Matches, MatchesNot };
     std::string label;
     Operator op = Operator::Equal;
-    std::string value; // a regular expression for the last two, which has to match the whole label
-    std::shared_ptr<const MatcherPattern> pattern{}; // of `value`; without it, each match looks it up
+    std::string value; // for the last two operators, a regular expression that must match the whole value
+    std::shared_ptr<const MatcherPattern> pattern{}; // compiled `value`; if null, each match looks it up
 
     [[nodiscard]] bool isRegex() const { return op == Operator::Matches || op == Operator::MatchesNot; }
     friend bool operator==(const LabelMatcher &a, const LabelMatcher &b)
@@ -28,7 +28,7 @@ struct LabelMatcher
     }
 };
 
-/// Input is validated. What is stored was accepted once, and is read as it is.
+/// Input is validated. Stored data was accepted earlier and is read as it is.
 enum class ReadFrom { Input, Storage };
 
 /// Every alert of a rule has this label for matchers, `group_by` and `equal`. It is not stored and is not part of the fingerprint.
@@ -37,27 +37,27 @@ inline const std::string ruleUidLabel = "__alert_rule_uid__";
 [[nodiscard]] std::string ruleUidValue(const QString &ruleUid);
 [[nodiscard]] Labels withRuleUid(Labels labels, const QString &ruleUid);
 
-/// With its regular expression compiled.
-[[nodiscard]] LabelMatcher makeMatcher(std::string label, LabelMatcher::Operator op, std::string value);
+/// Also compiles the regular expression.
+[[nodiscard]] LabelMatcher createMatcher(std::string label, LabelMatcher::Operator op, std::string value);
 /// Fails with InvalidInput for an empty label and for an invalid regular expression.
 [[nodiscard]] Result<void> checkMatcher(const LabelMatcher &matcher);
-/// One for each of @p matchers whose regular expression is not valid in Go.
-[[nodiscard]] QStringList matcherWarnings(const std::vector<LabelMatcher> &matchers);
+/// One warning for each of @p matchers whose regular expression is not valid in Go.
+[[nodiscard]] UserTextList matcherWarnings(const std::vector<LabelMatcher> &matchers);
 
 enum class MatchOutcome { No, Yes, Failed };
 
-/// Whether @p labels fit all @p matchers; a label that is absent counts as empty. Failed: no matcher rejects the labels, but one has
-/// an invalid regular expression or reached a limit. That is reported by reportRoutingProblem().
+/// Whether @p labels match all @p matchers. An absent label counts as empty. Failed means that no matcher rejects the labels, but one has
+/// an invalid regular expression or reached a limit. That case is passed to reportRoutingProblem().
 [[nodiscard]] MatchOutcome matchOutcome(const std::vector<LabelMatcher> &matchers, const Labels &labels, std::string_view ruleUid = {});
 /// Whether the outcome is Yes.
 [[nodiscard]] bool matchesAll(const std::vector<LabelMatcher> &matchers, const Labels &labels, std::string_view ruleUid = {});
 [[nodiscard]] bool matches(const LabelMatcher &matcher, const Labels &labels);
 
-/// Matchers as silences have them: `[{"name":"team","value":"db","isRegex":false,"isEqual":true}]`. Fails with InvalidInput that
+/// Reads matchers in the format of silences: `[{"name":"team","value":"db","isRegex":false,"isEqual":true}]`. Fails with InvalidInput that
 /// names the field.
 [[nodiscard]] Result<std::vector<LabelMatcher>> readMatchers(JsonValue array, ReadFrom source = ReadFrom::Input);
 [[nodiscard]] std::string matchersJson(const std::vector<LabelMatcher> &matchers);
-/// With values that nodes of schema release 2 can compile; makeMatcher() restores them.
+/// Converts the values to ones that nodes of schema release 2 can compile. createMatcher() restores them.
 [[nodiscard]] std::vector<LabelMatcher> storedMatchers(std::vector<LabelMatcher> matchers);
 
 } // namespace mdash

@@ -21,7 +21,7 @@ bool compilesInRelease2(const std::string &pattern)
 }
 
 /// `[\w-.]` becomes `[\w\-.]`, and `\x{1F525}` the character itself.
-std::string inPcreSpelling(const std::string &pattern)
+std::string inPcreFormat(const std::string &pattern)
 {
     static const QRegularExpression escape(uR"(\\x\{([[:xdigit:]]{1,6})\}|(\\[dDsSwW]|\\[pP](?:\w|\{\^?\w+\})|:\])-|\\.)"_s);
     const QString text = fromUtf8(pattern);
@@ -44,7 +44,7 @@ std::string storedFormOfPattern(const std::string &pattern)
     if (compilesInRelease2(pattern))
         return pattern;
     const std::string comment = std::string(originalPatternMark) + QByteArray::fromStdString(pattern).toBase64().toStdString() + ')';
-    const std::string spelled = comment + inPcreSpelling(pattern);
+    const std::string spelled = comment + inPcreFormat(pattern);
     return compilesInRelease2(spelled) ? spelled : comment + "(?!)";
 }
 
@@ -53,14 +53,16 @@ MatcherPatternPtr compileMatcherPattern(const std::string &pattern)
     MatcherPattern compiled{GoRegex::compile(pattern, GoRegex::Extent::WholeSubject), {}, pattern};
     if (compiled.regex && compiled.regex->usesFallback())
         compiled.warning =
-            u"the regular expression \"%1\" is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit"_s.arg(
-                fromUtf8(pattern).left(60));
+            userText("routing.nonPortableRegex",
+                     u"the regular expression \"%1\" is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit"_s,
+                     fromUtf8(pattern).left(60));
     else if (compiled.regex)
         compiled.stored = storedFormOfPattern(pattern);
     return std::make_shared<const MatcherPattern>(std::move(compiled));
 }
 
-/// When the recent generation is full, it replaces the older one. So only patterns that were not used meanwhile are dropped.
+/// A two-generation cache. When the recent generation is full, it replaces the older one, so only patterns unused since the last swap are
+/// dropped.
 class MatcherPatternCache
 {
 public:

@@ -1,5 +1,6 @@
 #include "features/alerting/routing/matchertext.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
 
 #include <algorithm>
@@ -15,7 +16,7 @@ constexpr std::array<std::string_view, 4> operators{"=", "!=", "=~", "!~"};
 
 constexpr std::string_view matcherSpace = " \t\r\n\f";
 
-/// Any other backslash stays, so that `\d` needs no second one.
+/// Any other backslash is kept, so that `\d` need not be escaped.
 std::string unescapedMatcherText(std::string_view text)
 {
     std::string out;
@@ -27,7 +28,7 @@ std::string unescapedMatcherText(std::string_view text)
     return out;
 }
 
-/// Alertmanager drops a closing brace even where it ends `[0-9]{3}`, which changes the pattern without an error. That one stays here.
+/// Alertmanager drops a closing brace even if it ends `[0-9]{3}`, which silently changes the pattern. This function keeps such a brace.
 std::string_view withoutMatcherBraces(std::string_view text)
 {
     text = trimmed(text, matcherSpace);
@@ -37,14 +38,14 @@ std::string_view withoutMatcherBraces(std::string_view text)
     return text.substr(isBraced ? 1 : 0);
 }
 
-/// Takes one matcher after the other from a text.
+/// Reads matchers from a text one by one.
 class MatcherReader
 {
 public:
     explicit MatcherReader(std::string_view text) : m_rest(text) { skipSpace(); }
 
     [[nodiscard]] bool isAtEnd() const { return m_rest.empty(); }
-    /// With the comma after it.
+    /// Also consumes the following comma.
     std::optional<LabelMatcher> next()
     {
         const auto label = m_rest.starts_with('"') ? takeQuoted() : std::string(take(m_rest.find_first_of("=!~, \t\r\n\f{}\"")));
@@ -57,7 +58,7 @@ public:
         if (!label || label->empty() || !op || !value || (!isAtEnd() && take(1) != ","))
             return std::nullopt;
         skipSpace();
-        return makeMatcher(*label, *op, *value);
+        return createMatcher(*label, *op, *value);
     }
 
 private:
@@ -68,7 +69,7 @@ private:
         return taken;
     }
     void skipSpace() { take(m_rest.find_first_not_of(matcherSpace)); }
-    /// The first comma that is not that of a repetition such as `{1,3}`.
+    /// The position of the first comma that is not part of a repetition such as `{1,3}`.
     [[nodiscard]] std::size_t endOfBareValue() const
     {
         constexpr std::string_view digits = "0123456789";
@@ -80,7 +81,7 @@ private:
         }
         return comma;
     }
-    /// Nothing if the closing quote is missing.
+    /// Returns nullopt if the closing quote is missing.
     std::optional<std::string> takeQuoted()
     {
         for (std::size_t i = 1; i < m_rest.size(); i += m_rest[i] == '\\' ? 2 : 1) {
@@ -112,11 +113,11 @@ Result<std::vector<LabelMatcher>> parseMatchers(std::string_view text, ReadFrom 
     for (MatcherReader reader(withoutMatcherBraces(text)); !reader.isAtEnd();) {
         auto matcher = reader.next();
         if (!matcher)
-            return fail(
-                ErrorCode::InvalidInput,
-                u"bad matcher \"%1\": expected a label, one of = != =~ !~ and a value, such as severity=\"high\""_s.arg(fromUtf8(text)));
-        if (auto good = source == ReadFrom::Input ? checkMatcher(*matcher) : Result<void>(); !good)
-            return tl::unexpected(good.error());
+            return fail(ErrorCode::InvalidInput,
+                        userText("routing.badMatcher",
+                                 uR"(bad matcher "%1": expected a label, one of = != =~ !~ and a value, such as severity="high")"_s, text));
+        if (source == ReadFrom::Input)
+            TRY(checkMatcher(*matcher));
         matchers.push_back(*std::move(matcher));
     }
     return matchers;

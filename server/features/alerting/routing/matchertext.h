@@ -11,8 +11,8 @@ namespace mdash {
 [[nodiscard]] std::string_view textOf(LabelMatcher::Operator op);
 [[nodiscard]] std::optional<LabelMatcher::Operator> matcherOperatorOf(std::string_view text);
 
-/// Reads `severity="high"`, `team=~a|b` or `{a="b", c!="d"}` as Alertmanager does; `{}` has no matchers. Fails with InvalidInput that
-/// names the text. The browser has the same parser: both pass tests/vectors/matchers.json.
+/// Parses `severity="high"`, `team=~a|b` or `{a="b", c!="d"}` as Alertmanager does. `{}` has no matchers. Fails with InvalidInput that
+/// quotes the text. The browser has the same parser, and both pass tests/vectors/matchers.json.
 [[nodiscard]] Result<std::vector<LabelMatcher>> parseMatchers(std::string_view text, ReadFrom source = ReadFrom::Input);
 
 } // namespace mdash

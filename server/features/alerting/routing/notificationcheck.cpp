@@ -1,5 +1,7 @@
 #include "features/alerting/routing/notificationcheck.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "base/utf8.h"
 
 #include <algorithm>
@@ -10,9 +12,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-tl::unexpected<Error> badNotifications(const QString &problem)
+tl::unexpected<Error> badNotifications(const UserText &problem)
 {
-    return fail(ErrorCode::InvalidInput, u"invalid object specification: "_s + problem);
+    return fail(ErrorCode::InvalidInput, userText("routing.invalidObject", u"invalid object specification: %1"_s, problem));
 }
 
 Result<void> checkPolicy(const NotificationDocument &document, const NotificationPolicy &policy, const QString &place)
@@ -20,24 +22,26 @@ Result<void> checkPolicy(const NotificationDocument &document, const Notificatio
     const bool isKnown =
         std::ranges::any_of(document.contactPoints, [&](const StoredContactPoint &each) { return each.name == policy.receiver; });
     if (!policy.receiver.isEmpty() && !isKnown)
-        return badNotifications(u"%1receiver: there is no contact point \"%2\""_s.arg(place, policy.receiver));
+        return badNotifications(withLabel(
+            u"%1receiver"_s.arg(place), userText("routing.contactPointNotFound", u"there is no contact point \"%1\""_s, policy.receiver)));
     std::set<std::string> labels;
     for (const std::string &label : policy.groupBy) {
         if (label.empty() || !labels.insert(label).second)
-            return badNotifications(u"%1group_by: expected each label once, got \"%2\" again or empty"_s.arg(place, fromUtf8(label)));
+            return badNotifications(withLabel(u"%1group_by"_s.arg(place), userText("routing.duplicateGroupLabel",
+                                                                                   u"the label \"%1\" is empty or listed twice"_s, label)));
     }
     if (labels.contains("...") && labels.size() > 1)
-        return badNotifications(u"%1group_by: \"...\" means all labels and stands alone"_s.arg(place));
-    for (const std::vector<std::string> *timings : {&policy.muteTimings, &policy.activeTimings}) {
-        for (const std::string &name : *timings) {
+        return badNotifications(
+            withLabel(u"%1group_by"_s.arg(place),
+                      userText("routing.groupByAllNotAlone", u"\"...\" means all labels and cannot be combined with others"_s)));
+    for (const std::vector<std::string> *muteTimings : {&policy.muteTimings, &policy.activeTimings}) {
+        for (const std::string &name : *muteTimings) {
             if (!std::ranges::any_of(document.muteTimings, [&](const MuteTiming &each) { return each.name == fromUtf8(name); }))
-                return badNotifications(u"%1there is no mute timing \"%2\""_s.arg(place, fromUtf8(name)));
+                return badNotifications(userText("routing.muteTimingNotFound", u"%1there is no mute timing \"%2\""_s, place, name));
         }
     }
-    for (std::size_t i = 0; i < policy.routes.size(); ++i) {
-        if (auto good = checkPolicy(document, policy.routes[i], u"%1routes[%2]."_s.arg(place).arg(i)); !good)
-            return good;
-    }
+    for (std::size_t i = 0; i < policy.routes.size(); ++i)
+        TRY(checkPolicy(document, policy.routes[i], u"%1routes[%2]."_s.arg(place).arg(i)));
     return {};
 }
 
@@ -48,23 +52,25 @@ Result<void> checkFallbackReceivers(const NotificationDocument &document)
             const auto settings = JsonDocument::parse(each.settings);
             const QString name = settings ? settings->root()["fallbackTo"].text() : QString();
             if (!name.isEmpty() && (name == point.name || std::ranges::count(document.contactPoints, name, &StoredContactPoint::name) == 0))
-                return badNotifications(
-                    u"contact point \"%1\" has fallbackTo \"%2\": expected another one that exists"_s.arg(point.name, name));
+                return badNotifications(userText("routing.invalidFallback",
+                                                 uR"(contact point "%1" has fallbackTo "%2": expected another existing contact point)"_s,
+                                                 point.name, name));
         }
     }
     return {};
 }
 
 template<class Named>
-Result<void> checkNames(const std::vector<Named> &all, const QString &what)
+Result<void> checkNames(const std::vector<Named> &all, const UserText &what)
 {
-    constexpr qsizetype longest = 190;
+    constexpr qsizetype maxLength = 190;
     std::set<QString> names;
     for (const Named &each : all) {
-        if (each.name.isEmpty() || each.name.size() > longest)
-            return badNotifications(u"name of a %1: expected 1 to %2 characters, got %3"_s.arg(what).arg(longest).arg(each.name.size()));
+        if (each.name.isEmpty() || each.name.size() > maxLength)
+            return badNotifications(userText("routing.invalidNameLength", u"name of a %1: expected 1 to %2 characters, got %3"_s, what,
+                                             maxLength, each.name.size()));
         if (!names.insert(each.name).second)
-            return badNotifications(u"a %1 with this name already exists: \"%2\""_s.arg(what, each.name));
+            return badNotifications(userText("routing.nameExists", u"a %1 with this name already exists: \"%2\""_s, what, each.name));
     }
     return {};
 }
@@ -73,25 +79,30 @@ Result<void> checkNames(const std::vector<Named> &all, const QString &what)
 
 Result<void> checkNotifications(const NotificationDocument &document)
 {
-    constexpr std::size_t mostIntegrations = 5'000;
+    constexpr std::size_t maxIntegrations = 5'000;
     std::set<QString> uids;
     for (const StoredContactPoint &point : document.contactPoints) {
         for (const StoredIntegration &each : point.integrations) {
             if (!uids.insert(each.uid).second)
-                return fail(ErrorCode::Conflict, u"a contact point with uid \"%1\" exists already"_s.arg(each.uid));
+                return fail(ErrorCode::Conflict,
+                            userText("routing.contactPointUidExists", u"a contact point with uid \"%1\" already exists"_s, each.uid));
         }
     }
-    if (uids.size() > mostIntegrations)
-        return badNotifications(u"there are %1 integrations: at most %2 are accepted"_s.arg(uids.size()).arg(mostIntegrations));
+    if (uids.size() > maxIntegrations)
+        return badNotifications(
+            userText("routing.tooManyIntegrations", u"there are %1 integrations: at most %2 are accepted"_s, uids.size(), maxIntegrations));
     if (document.policies.receiver.isEmpty())
-        return badNotifications(u"receiver: the root policy needs a contact point"_s);
+        return badNotifications(
+            withLabel(u"receiver"_s, userText("routing.defaultPolicyNeedsContactPoint", u"the default policy needs a contact point"_s)));
     if (!document.policies.matchers.empty())
-        return badNotifications(u"object_matchers: the root policy takes every alert and has no matchers"_s);
-    return checkNames(document.contactPoints, u"contact point"_s)
-        .and_then([&] { return checkNames(document.muteTimings, u"mute timing"_s); })
-        .and_then([&] { return checkNames(document.templates, u"template"_s); })
-        .and_then([&] { return checkFallbackReceivers(document); })
-        .and_then([&] { return checkPolicy(document, document.policies, {}); });
+        return badNotifications(
+            withLabel(u"object_matchers"_s,
+                      userText("routing.defaultPolicyHasMatchers", u"the default policy matches all alerts and cannot have matchers"_s)));
+    TRY(checkNames(document.contactPoints, userText("import.contactPoint", u"contact point"_s)));
+    TRY(checkNames(document.muteTimings, userText("routing.muteTiming", u"mute timing"_s)));
+    TRY(checkNames(document.templates, u"template"_s));
+    TRY(checkFallbackReceivers(document));
+    return checkPolicy(document, document.policies, {});
 }
 
 bool usesContactPoint(const NotificationPolicy &policy, const QString &name)
@@ -100,12 +111,12 @@ bool usesContactPoint(const NotificationPolicy &policy, const QString &name)
            std::ranges::any_of(policy.routes, [&](const NotificationPolicy &each) { return usesContactPoint(each, name); });
 }
 
-bool usesTiming(const NotificationPolicy &policy, const QString &name)
+bool usesMuteTiming(const NotificationPolicy &policy, const QString &name)
 {
-    const std::string timing = name.toStdString();
-    return std::ranges::find(policy.muteTimings, timing) != policy.muteTimings.end() ||
-           std::ranges::find(policy.activeTimings, timing) != policy.activeTimings.end() ||
-           std::ranges::any_of(policy.routes, [&](const NotificationPolicy &each) { return usesTiming(each, name); });
+    const std::string muteTiming = name.toStdString();
+    return std::ranges::find(policy.muteTimings, muteTiming) != policy.muteTimings.end() ||
+           std::ranges::find(policy.activeTimings, muteTiming) != policy.activeTimings.end() ||
+           std::ranges::any_of(policy.routes, [&](const NotificationPolicy &each) { return usesMuteTiming(each, name); });
 }
 
 } // namespace mdash

@@ -70,7 +70,7 @@ Labels groupLabels(const NotificationRoute &route, const Labels &labels, std::st
     return group;
 }
 
-/// The deepest routes below @p route that match, else @p route itself.
+/// Adds the deepest matching routes below @p route, or @p route itself if none matches.
 void addRoutes(std::vector<const NotificationRoute *> &found, const NotificationRoute &route, const Labels &labels,
                std::string_view ruleUid)
 {
@@ -109,13 +109,13 @@ std::pair<const ContactPoint *, const Integration *> findIntegration(const Notif
 std::vector<Recipient> recipientsOf(const NotificationConfig &config, const QString &receiver)
 {
     std::vector<Recipient> all;
-    const auto add = [&](const QString &name, std::optional<std::size_t> standsBy) {
+    const auto add = [&](const QString &name, std::optional<std::size_t> isFallback) {
         const ContactPoint *point = config.find(name);
         if (!point || std::ranges::any_of(all, [point](const Recipient &each) { return &each.point == point; }))
             return;
         bool followsOne = false;
         for (const Integration &integration : point->integrations) {
-            all.push_back({*point, integration, followsOne ? std::optional(all.size() - 1) : standsBy});
+            all.push_back({*point, integration, followsOne ? std::optional(all.size() - 1) : isFallback});
             followsOne = integration.fallbackAfter && integration.fallbackTo.isEmpty();
         }
     };

@@ -16,22 +16,22 @@
 
 namespace mdash {
 
-/// How an integration came to be. Some defaults depend on it, so that an upgrade does not change stored ones.
+/// How an integration was created. Some defaults depend on this, so that an upgrade does not change stored integrations.
 enum class IntegrationOrigin { Release2, Created, Imported };
 
-/// One entry of a contact point: a webhook, a list of mail addresses.
+/// One entry of a contact point, such as a webhook or a list of e-mail addresses.
 struct Integration
 {
-    QString uid; // stored, never its place in the list; ≤ 40 characters
+    QString uid; // stored, not derived from its position; at most 40 characters
     std::string type; // "webhook", "email", …
     std::string settings = "{}"; // JSON, without secrets
-    std::map<std::string, Secret> secrets; // opened, by name of the setting
-    bool tellsResolved = true;
-    bool repeatsWhenUnsure = true; // delivery "at least once"; false: "at most once"
+    std::map<std::string, Secret> secrets; // decrypted, by setting name
+    bool sendResolved = true;
+    bool isAtLeastOnce = true; // false: at-most-once delivery
     QString provenance;
-    bool isWithheld = false; // on trial: its messages are decided and not sent
-    std::optional<Millis> fallbackAfter; // when another one is told in its place, if it has not accepted a message
-    QString fallbackTo; // that contact point; empty: the next integration of its own
+    bool isShadowed = false; // shadow mode: notifications are created but not sent
+    std::optional<Millis> fallbackAfter; // how long a notification may stay undelivered before the fallback is notified
+    QString fallbackTo; // the fallback contact point; empty: the next integration of this contact point
     IntegrationOrigin origin = IntegrationOrigin::Release2;
 };
 
@@ -41,11 +41,10 @@ struct ContactPoint
     std::vector<Integration> integrations;
 };
 
-/// A node of the policy tree. What it does not say, it has from its parent: whoever makes the tree fills that in. `routes` are tried in
-/// order.
+/// A node of the policy tree. The code that builds the tree fills in the settings inherited from the parent. `routes` are matched in order.
 struct NotificationRoute
 {
-    std::string uid; // 16 hex digits: hash of the parent's uid, the matchers and the number among equal siblings
+    std::string uid; // 16 hex digits: hash of the parent's UID, the matchers and the index among equal siblings
     QString receiver; // name of a contact point
     std::vector<std::string> groupBy; // {"..."} means all labels
     std::vector<LabelMatcher> matchers;
@@ -53,28 +52,28 @@ struct NotificationRoute
     Millis groupWait{30'000}, groupInterval{300'000}, repeatInterval{14'400'000};
     std::vector<std::string> muteTimings, activeTimings; // names
     std::vector<NotificationRoute> routes;
-    std::string own; // of a route that stands in no tree: the policy that it was made of, as JSON
+    std::string own; // for a route outside the tree: the policy that it was built from, as JSON
 };
 
-/// Gives each route below and including @p root its uid. Times, receivers and the order of unequal siblings do not matter to it.
+/// Assigns UIDs to @p root and all routes below it. A UID does not depend on timings, receivers or the order of unequal siblings.
 void nameRoutes(NotificationRoute &root);
 
-/// While an instance fires that has `source`, those that have `target` and the same labels `equal` are told to nobody.
+/// While an instance that matches `source` fires, instances that match `target` and have the same `equal` labels are not notified.
 struct InhibitRule
 {
     std::vector<LabelMatcher> source, target;
     std::vector<std::string> equal;
 };
 
-/// Contact points and policies of an organisation at one version. Immutable once made, shared between threads.
+/// Contact points and policies of an organisation at one version. Immutable and shared between threads.
 struct NotificationConfig
 {
     OrgId orgId;
-    qint64 version = 0; // 0: nobody has saved one, the default holds
+    qint64 version = 0; // 0: never saved, so the default applies
     std::vector<ContactPoint> contactPoints;
     NotificationRoute root;
-    std::map<std::string, std::vector<TimeInterval>> timings; // by the names that routes use
-    std::map<std::string, Error> unreadableTimings; // by name; their readable intervals are in `timings`
+    std::map<std::string, std::vector<TimeInterval>> muteTimings; // by the names that routes use
+    std::map<std::string, Error> unreadableMuteTimings; // by name; their readable intervals are in `muteTimings`
     std::vector<InhibitRule> inhibitRules;
     std::vector<std::pair<QString, std::string>> templates; // name and text
 
@@ -89,33 +88,33 @@ struct NotificationConfig
 };
 using NotificationConfigPtr = std::shared_ptr<const NotificationConfig>;
 
-/// The integration with that uid and its contact point; nulls if there is none.
+/// The integration with that UID and its contact point, or nulls if there is none.
 [[nodiscard]] std::pair<const ContactPoint *, const Integration *> findIntegration(const NotificationConfig &config, const QString &uid);
 
-/// An integration that a route tells, or would in another's place.
+/// An integration that a route notifies, directly or as a fallback.
 struct Recipient
 {
     const ContactPoint &point;
     const Integration &integration;
-    std::optional<std::size_t> standsBy; // for the one at this place of the list, which is before its own
+    std::optional<std::size_t> isFallback; // index of the integration that this one is the fallback for; always earlier in the list
 };
 
 /// The integrations of a contact point and their fallbacks, each once.
 [[nodiscard]] std::vector<Recipient> recipientsOf(const NotificationConfig &config, const QString &receiver);
 
-/// The group that an instance is told in.
+/// The group in which an instance is notified.
 struct AlertGroupKey
 {
-    std::string groupId; // 32 hex digits: hash of organisation, route and labels, equal on each node
-    const NotificationRoute *route = nullptr; // of the configuration it was made with, or `own`
+    std::string groupId; // 32 hex digits: hash of organisation, route and labels; the same on every node
+    const NotificationRoute *route = nullptr; // points into the configuration used, or to `own`
     Labels labels;
     std::shared_ptr<const NotificationRoute> own;
 };
 
 [[nodiscard]] AlertGroupKey groupOf(OrgId orgId, const NotificationRoute &route, const Labels &labels, std::string_view ruleUid = {});
 
-/// Every group that an instance with @p labels belongs to; at least one. Where a route's matchers fail, the instance goes both to
-/// that route and to where it would go otherwise. @p ruleUid is the value of ruleUidLabel.
+/// Every group that an instance with @p labels belongs to; at least one. If a route's matchers cannot be evaluated, the instance goes both
+/// to that route and to where it would go otherwise. @p ruleUid is the value of ruleUidLabel.
 [[nodiscard]] std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels, std::string_view ruleUid = {});
 
 } // namespace mdash

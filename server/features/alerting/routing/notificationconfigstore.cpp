@@ -3,6 +3,7 @@
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/json.h"
+#include "base/try.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/routing/policyroutes.h"
@@ -13,9 +14,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 versionsKeptMs = qint64{30} * 24 * 3'600'000; // as long as the ledger that names them
+constexpr qint64 versionsRetentionMs = qint64{30} * 24 * 3'600'000; // as long as the notification log that refers to them
 
-/// A version counts until the next one begins. The inner SELECT is for MySQL.
+/// A version is in effect until the next one starts. MySQL needs the inner SELECT.
 const QString outdated =
     u"DELETE FROM alert_config WHERE org_id = ? AND version <"
     " (SELECT first FROM (SELECT MAX(version) AS first FROM alert_config WHERE org_id = ? AND updated_at < DBNOW - ?) AS kept)"_s;
@@ -31,13 +32,13 @@ Integration integrationWithoutSecrets(const StoredIntegration &stored)
     integration.uid = stored.uid;
     integration.type = stored.type;
     integration.settings = stored.settings;
-    integration.tellsResolved = stored.tellsResolved;
+    integration.sendResolved = stored.sendResolved;
     integration.provenance = stored.provenance;
-    integration.isWithheld = stored.isWithheld;
+    integration.isShadowed = stored.isShadowed;
     integration.origin = stored.origin;
     const auto document = JsonDocument::parse(stored.settings);
     const JsonValue settings = document ? document->root() : JsonValue();
-    integration.repeatsWhenUnsure = lowered(settings["delivery"].string()) != "at_most_once";
+    integration.isAtLeastOnce = lowered(settings["delivery"].string()) != "at_most_once";
     integration.fallbackTo = settings["fallbackTo"].text();
     if (const std::string_view after = settings["fallbackAfter"].string(); !after.empty() || !integration.fallbackTo.isEmpty())
         integration.fallbackAfter = parseDuration(after).value_or(std::chrono::minutes(5));
@@ -60,14 +61,14 @@ NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored)
         ContactPoint &added = config.contactPoints.emplace_back(ContactPoint{point.name, {}});
         std::ranges::transform(point.integrations, std::back_inserter(added.integrations), integrationWithoutSecrets);
     }
-    for (const MuteTiming &timing : stored.muteTimings) {
-        const auto intervals = JsonDocument::parse(timing.intervals);
+    for (const MuteTiming &muteTiming : stored.muteTimings) {
+        const auto intervals = JsonDocument::parse(muteTiming.intervals);
         for (const JsonValue &each : intervals ? intervals->root().elements() : std::vector<JsonValue>()) {
             if (auto interval = TimeInterval::readStored(each))
-                config.timings[timing.name.toStdString()].push_back(*std::move(interval));
+                config.muteTimings[muteTiming.name.toStdString()].push_back(*std::move(interval));
             else
-                config.unreadableTimings[timing.name.toStdString()] =
-                    fail(ErrorCode::Internal, u"mute timing \"%1\": %2"_s.arg(timing.name, interval.error().detail)).value();
+                config.unreadableMuteTimings[muteTiming.name.toStdString()] =
+                    fail(ErrorCode::Internal, u"mute timing \"%1\": %2"_s.arg(muteTiming.name, interval.error().detail)).value();
         }
     }
     const auto others = JsonDocument::parse(stored.otherSettings);
@@ -77,7 +78,7 @@ NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored)
         else
             reportRoutingProblem(rule.error());
     }
-    for (const MessageTemplate &each : stored.templates)
+    for (const NotificationTemplate &each : stored.templates)
         config.templates.emplace_back(each.name, each.text);
     config.root = routeTreeOf(stored.policies);
     return config;
@@ -92,17 +93,13 @@ Result<qint64> NotificationConfigStore::version(OrgId orgId)
 
 Result<NotificationConfigPtr> NotificationConfigStore::find(OrgId orgId)
 {
-    const auto stored = document(orgId);
-    if (!stored)
-        return tl::unexpected(stored.error());
-    auto config = std::make_shared<NotificationConfig>(configOf(orgId, *stored));
-    for (std::size_t point = 0; point < stored->contactPoints.size(); ++point) {
+    const auto stored = TRY(document(orgId));
+    auto config = std::make_shared<NotificationConfig>(configOf(orgId, stored));
+    for (std::size_t point = 0; point < stored.contactPoints.size(); ++point) {
         for (std::size_t i = 0; Integration & integration : config->contactPoints[point].integrations) {
-            for (const auto &[name, sealed] : stored->contactPoints[point].integrations[i++].secrets) {
-                auto secret = open(orgId, integration.uid, name, sealed);
-                if (!secret)
-                    return tl::unexpected(secret.error());
-                integration.secrets.emplace(name, *std::move(secret));
+            for (const auto &[name, encrypted] : stored.contactPoints[point].integrations[i++].secrets) {
+                auto secret = TRY(open(orgId, integration.uid, name, encrypted));
+                integration.secrets.emplace(name, std::move(secret));
             }
         }
     }
@@ -121,48 +118,44 @@ Result<NotificationDocument> NotificationConfigStore::document(OrgId orgId)
 }
 
 Result<void> NotificationConfigStore::change(OrgId orgId, const QString &by,
-                                             const std::function<Result<void>(NotificationDocument &)> &edit, IfDamaged ifDamaged)
+                                             const std::function<Result<void>(NotificationDocument &)> &edit, OnCorruption onCorruption)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<void> {
-        const auto number = nextAlertChange(m_database, transaction, AlertChange::Config, orgId);
-        if (!number)
-            return tl::unexpected(number.error());
+        const auto number = TRY(nextAlertChange(m_database, transaction, AlertChange::Config, orgId));
         const auto stored = newest(orgId);
         auto document = stored.and_then(documentOfStoredText);
-        const bool isSalvaged = stored && !document && ifDamaged == IfDamaged::Salvage;
+        const bool isSalvaged = stored && !document && onCorruption == OnCorruption::Salvage;
         if (isSalvaged)
             document = salvagedNotifications((*stored)->second, (*stored)->first);
         if (!document)
             return tl::unexpected(document.error());
         const std::string before = notificationsText(*document);
-        const std::string formerPolicies = policyText(document->policies); // what is stored stands in no other edit's way
-        if (auto edited = edit(*document); !edited)
-            return edited;
-        if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != formerPolicies)
+        const std::string previousPolicies = policyText(document->policies); // stored policies must not block other edits
+        TRY(edit(*document));
+        if (auto calm = checkGroupIntervals(document->policies); !calm && policyText(document->policies) != previousPolicies)
             return calm;
         const std::string after = notificationsText(*document);
         if (after == before && !isSalvaged)
             return {};
         if (auto shallow = checkNotificationsDepth(after); !shallow && checkNotificationsDepth(before))
             return shallow;
-        return m_database
-            .execute(u"INSERT INTO alert_config (org_id, version, config, updated_at, updated_by) VALUES (?, ?, ?, DBNOW, ?)"_s,
-                     {orgId, *number, SqlValue::text(after), by})
-            .and_then([&](qint64) {
-                return m_database.execute(outdated, {orgId, orgId, versionsKeptMs});
-            })
-            .map([](qint64) {});
+        TRY(m_database.execute(u"INSERT INTO alert_config (org_id, version, config, updated_at, updated_by) VALUES (?, ?, ?, DBNOW, ?)"_s,
+                               {orgId, number, SqlValue::text(after), by}));
+        TRY(m_database.execute(outdated, {orgId, orgId, versionsRetentionMs}));
+        return {};
     });
 }
 
-Result<QByteArray> NotificationConfigStore::seal(OrgId orgId, const QString &integrationUid, std::string_view setting, const Secret &secret)
+Result<QByteArray> NotificationConfigStore::encrypt(OrgId orgId, const QString &integrationUid, std::string_view setting,
+                                                    const Secret &secret)
 {
     return m_secrets.seal(placeOf(orgId, integrationUid, setting), secret);
 }
 
-Result<Secret> NotificationConfigStore::open(OrgId orgId, const QString &integrationUid, std::string_view setting, const QByteArray &sealed)
+Result<Secret> NotificationConfigStore::open(OrgId orgId, const QString &integrationUid, std::string_view setting,
+                                             const QByteArray &encrypted)
 {
-    return m_secrets.open(placeOf(orgId, integrationUid, setting), sealed);
+    return m_secrets.open(placeOf(orgId, integrationUid, setting), encrypted);
 }
 
 Result<std::vector<OrgId>> NotificationConfigStore::organisations()

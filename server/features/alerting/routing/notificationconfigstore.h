@@ -2,7 +2,7 @@
 
 #include "features/alerting/routing/notificationconfig.h"
 #include "features/alerting/routing/notificationdocument.h"
-#include "features/compatibility/compatibilitystore.h"
+#include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/crypto/secretbox.h"
 #include "platform/storage/database.h"
 
@@ -10,33 +10,33 @@
 
 namespace mdash {
 
-/// @p stored as decisions need it, without its secrets.
+/// Converts @p stored to the form that flush decisions need, without secrets.
 [[nodiscard]] NotificationConfig configOf(OrgId orgId, const NotificationDocument &stored);
 
-/// What a change does with a stored document that cannot be read. A reset must work, so it edits salvagedNotifications().
-enum class IfDamaged { Fail, Salvage };
+/// How a change handles an unreadable stored document. A reset must always work, so it edits salvagedNotifications().
+enum class OnCorruption { Fail, Salvage };
 
-/// Rows of alert_config. One per thread that needs it.
+/// Rows of alert_config. One per thread.
 class NotificationConfigStore
 {
 public:
     NotificationConfigStore(Database &database, SecretBox &secrets) : m_database(database), m_secrets(secrets) {}
 
-    /// Version that counts now; 0 if nobody has saved one. Cheap: asked within transactions.
+    /// The current version, or 0 if none was saved. Cheap enough to call within transactions.
     [[nodiscard]] Result<qint64> version(OrgId orgId);
-    /// The newest configuration with opened secrets, or the default one.
+    /// The latest configuration with decrypted secrets, or the default one.
     [[nodiscard]] Result<NotificationConfigPtr> find(OrgId orgId);
 
-    /// What people defined, newest version, or the default.
+    /// The latest document as users defined it, or the default one.
     [[nodiscard]] Result<NotificationDocument> document(OrgId orgId);
-    /// Stores what @p edit makes of the newest document as the next version; nobody else writes meanwhile. Nothing is stored if @p edit
-    /// fails or changes nothing. It may run more than once, so it has no effects of its own.
+    /// Applies @p edit to the latest document and stores the result as the next version, excluding other writers. Nothing is stored if @p
+    /// edit fails or changes nothing. @p edit may run more than once, so it must have no side effects.
     Result<void> change(OrgId orgId, const QString &by, const std::function<Result<void>(NotificationDocument &)> &edit,
-                        IfDamaged ifDamaged = IfDamaged::Fail);
-    /// For StoredIntegration::secrets. Call it before change(): it may make the organisation's first data key.
-    [[nodiscard]] Result<QByteArray> seal(OrgId orgId, const QString &integrationUid, std::string_view setting, const Secret &secret);
-    [[nodiscard]] Result<Secret> open(OrgId orgId, const QString &integrationUid, std::string_view setting, const QByteArray &sealed);
-    /// Those that have saved something.
+                        OnCorruption onCorruption = OnCorruption::Fail);
+    /// Encrypts a value for StoredIntegration::secrets. Call it before change(), because it may create the organisation's first data key.
+    [[nodiscard]] Result<QByteArray> encrypt(OrgId orgId, const QString &integrationUid, std::string_view setting, const Secret &secret);
+    [[nodiscard]] Result<Secret> open(OrgId orgId, const QString &integrationUid, std::string_view setting, const QByteArray &encrypted);
+    /// The organisations that have saved a configuration.
     [[nodiscard]] Result<std::vector<OrgId>> organisations();
     /// The compatibility switch, on which the default of `singleEmail` depends.
     [[nodiscard]] Result<Behaviour> behaviour() { return CompatibilityStore(m_database).behaviour(); }

@@ -11,10 +11,10 @@ void writeIntegration(JsonWriter &json, const StoredIntegration &integration)
 {
     json.beginObject().member("uid", integration.uid).member("type", integration.type).rawMember("settings", integration.settings);
     json.key("secrets").beginObject();
-    for (const auto &[name, sealed] : integration.secrets)
-        json.member(name, sealed.toBase64().toStdString());
-    json.endObject().member("tellsResolved", integration.tellsResolved).member("provenance", integration.provenance);
-    if (integration.isWithheld)
+    for (const auto &[name, encrypted] : integration.secrets)
+        json.member(name, encrypted.toBase64().toStdString());
+    json.endObject().member("tellsResolved", integration.sendResolved).member("provenance", integration.provenance);
+    if (integration.isShadowed)
         json.member("withheld", true);
     if (integration.origin != IntegrationOrigin::Release2)
         json.member("origin", integration.origin == IntegrationOrigin::Imported ? "imported" : "created");
@@ -29,15 +29,15 @@ StoredIntegration readIntegration(const JsonValue &object)
     integration.settings = object["settings"].json();
     for (const JsonMember &secret : object["secrets"].members())
         integration.secrets.emplace(secret.key, QByteArray::fromBase64(secret.value.text().toLatin1()));
-    integration.tellsResolved = object["tellsResolved"].boolean(true);
+    integration.sendResolved = object["tellsResolved"].boolean(true);
     integration.provenance = object["provenance"].text();
-    integration.isWithheld = object["withheld"].boolean();
+    integration.isShadowed = object["withheld"].boolean();
     if (const std::string_view origin = object["origin"].string(); !origin.empty())
         integration.origin = origin == "imported" ? IntegrationOrigin::Imported : IntegrationOrigin::Created;
     return integration;
 }
 
-/// Without a limit on its size, and deeper than any request that earlier releases wrapped and stored.
+/// Has no size limit, and allows more depth than any request that earlier releases wrapped and stored.
 Result<JsonDocument> parseStoredNotifications(std::string_view text, std::size_t depth = 256)
 {
     return JsonDocument::parse(text, {.bytes = std::max(JsonLimits().bytes, text.size()), .depth = depth});
@@ -52,8 +52,8 @@ NotificationDocument documentWithoutPolicies(const JsonValue &root, qint64 versi
         for (const JsonValue &integration : point["integrations"].elements())
             added.integrations.push_back(readIntegration(integration));
     }
-    for (const JsonValue &timing : root["muteTimings"].elements())
-        document.muteTimings.push_back({timing["name"].text(), timing["intervals"].json(), timing["provenance"].text()});
+    for (const JsonValue &muteTiming : root["muteTimings"].elements())
+        document.muteTimings.push_back({muteTiming["name"].text(), muteTiming["intervals"].json(), muteTiming["provenance"].text()});
     for (const JsonValue &each : root["templates"].elements())
         document.templates.push_back({each["name"].text(), std::string(each["text"].string()), each["provenance"].text()});
     document.otherSettings = root["other"].json();
@@ -107,14 +107,14 @@ std::string notificationsText(const NotificationDocument &document)
     json.endArray().key("policies");
     writeStoredPolicy(json, document.policies);
     json.member("policiesProvenance", document.policiesProvenance).key("muteTimings").beginArray();
-    for (const MuteTiming &timing : document.muteTimings)
+    for (const MuteTiming &muteTiming : document.muteTimings)
         json.beginObject()
-            .member("name", timing.name)
-            .rawMember("intervals", timing.intervals)
-            .member("provenance", timing.provenance)
+            .member("name", muteTiming.name)
+            .rawMember("intervals", muteTiming.intervals)
+            .member("provenance", muteTiming.provenance)
             .endObject();
     json.endArray().key("templates").beginArray();
-    for (const MessageTemplate &each : document.templates)
+    for (const NotificationTemplate &each : document.templates)
         json.beginObject().member("name", each.name).member("text", each.text).member("provenance", each.provenance).endObject();
     json.endArray().rawMember("other", document.otherSettings).endObject();
     return text;
@@ -125,7 +125,7 @@ Result<NotificationDocument> readNotifications(std::string_view text, qint64 ver
     const auto parsed = parseStoredNotifications(text);
     auto policies = parsed.and_then([](const JsonDocument &each) { return readStoredPolicy(each.root()["policies"]); });
     if (!policies)
-        return fail(ErrorCode::Internal, u"alert_config: version %1 is damaged: %2"_s.arg(version).arg(policies.error().detail));
+        return fail(ErrorCode::Internal, u"alert_config: version %1 is corrupt: %2"_s.arg(version).arg(policies.error().detail));
     NotificationDocument document = documentWithoutPolicies(parsed->root(), version);
     document.policies = *std::move(policies);
     document.policiesProvenance = parsed->root()["policiesProvenance"].text();
@@ -148,11 +148,13 @@ NotificationDocument salvagedNotifications(std::string_view text, qint64 version
 
 Result<void> checkNotificationsDepth(std::string_view text)
 {
-    constexpr std::size_t maxDepth = 120; // responses and exports add levels, and requests may have 128
+    constexpr std::size_t maxDepth = 120; // responses and exports add levels, and requests are limited to 128
     if (parseStoredNotifications(text, maxDepth))
         return {};
-    return fail(ErrorCode::InvalidInput,
-                u"the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted"_s);
+    return fail(
+        ErrorCode::InvalidInput,
+        userText("routing.nestedTooDeeply",
+                 u"the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted"_s));
 }
 
 } // namespace mdash

@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// A node of the policy tree as people wrote it: what is empty it has from its parent.
+/// A node of the policy tree as users wrote it. Empty fields are inherited from the parent.
 struct NotificationPolicy
 {
     QString receiver;
@@ -26,10 +26,10 @@ struct StoredIntegration
     QString uid;
     std::string type;
     std::string settings = "{}"; // JSON, without secrets
-    std::map<std::string, QByteArray> secrets; // sealed, by name of the setting
-    bool tellsResolved = true;
+    std::map<std::string, QByteArray> secrets; // encrypted, by setting name
+    bool sendResolved = true;
     QString provenance;
-    bool isWithheld = false; // on trial: its messages are decided and not sent
+    bool isShadowed = false; // shadow mode: notifications are created but not sent
     IntegrationOrigin origin = IntegrationOrigin::Release2;
 
     friend bool operator==(const StoredIntegration &, const StoredIntegration &) = default;
@@ -50,37 +50,37 @@ struct MuteTiming
     friend bool operator==(const MuteTiming &, const MuteTiming &) = default;
 };
 
-struct MessageTemplate
+struct NotificationTemplate
 {
     QString name;
     std::string text;
     QString provenance;
 };
 
-/// All that people define about notifications in an organisation. Plain value.
+/// The whole notification configuration of an organisation, as users define it. A plain value.
 struct NotificationDocument
 {
-    qint64 version = 0; // 0: nobody has saved one
+    qint64 version = 0; // 0: never saved
     std::vector<StoredContactPoint> contactPoints;
     NotificationPolicy policies;
     QString policiesProvenance;
     std::vector<MuteTiming> muteTimings;
-    std::vector<MessageTemplate> templates;
-    std::string otherSettings = "{}"; // members of an Alertmanager configuration that are kept and given back but have no effect yet
+    std::vector<NotificationTemplate> templates;
+    std::string otherSettings = "{}"; // fields of an Alertmanager configuration that are stored and returned but have no effect yet
 
     [[nodiscard]] StoredContactPoint *contactPoint(const QString &name);
-    /// The contact point and its integration of that uid; nulls if there is none.
+    /// The integration with that UID and its contact point, or nulls if there is none.
     [[nodiscard]] std::pair<StoredContactPoint *, StoredIntegration *> integration(const QString &uid);
 };
 
-/// What holds where nobody has saved anything: one contact point by e-mail, equal on each node.
+/// The configuration that applies until one is saved: a single e-mail contact point. The same on every node.
 [[nodiscard]] NotificationDocument defaultNotifications();
 extern const QString defaultContactPoint; // "grafana-default-email"
 
-/// The text of alert_config.config, and the reverse. Fails with Internal if the text is damaged.
+/// Converts to and from the text of alert_config.config. Reading fails with Internal if the text is corrupt.
 [[nodiscard]] std::string notificationsText(const NotificationDocument &document);
 [[nodiscard]] Result<NotificationDocument> readNotifications(std::string_view text, qint64 version);
-/// What can be read of a damaged @p text, with the default in place of the rest.
+/// The readable parts of a corrupt @p text, with defaults for the rest.
 [[nodiscard]] NotificationDocument salvagedNotifications(std::string_view text, qint64 version);
 /// Fails with InvalidInput if @p text is nested so deeply that its exports could not be read again.
 [[nodiscard]] Result<void> checkNotificationsDepth(std::string_view text);

@@ -1,5 +1,6 @@
 #include "features/alerting/routing/notificationsservice.h"
 
+#include "base/try.h"
 #include "features/alerting/routing/notificationcheck.h"
 #include "features/alerting/routing/originbranches.h"
 #include "features/alerting/routing/policyroutes.h"
@@ -11,9 +12,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-QString nameOfPoint(const QString &name)
+UserText nameOfContactPoint(const QString &name)
 {
-    return u"contact point \"%1\""_s.arg(name);
+    return userText("routing.namedContactPoint", u"contact point \"%1\""_s, name);
 }
 
 StoredContactPoint &contactPointNamed(NotificationDocument &document, const QString &name)
@@ -23,8 +24,8 @@ StoredContactPoint &contactPointNamed(NotificationDocument &document, const QStr
     return document.contactPoints.emplace_back(StoredContactPoint{name, {}});
 }
 
-/// Takes the integration out; its contact point goes with the last one.
-void takeOut(NotificationDocument &document, const QString &uid)
+/// Removes the integration, and its contact point if that was the last one.
+void extract(NotificationDocument &document, const QString &uid)
 {
     const auto [point, integration] = document.integration(uid);
     point->integrations.erase(point->integrations.begin() + (integration - point->integrations.data()));
@@ -32,88 +33,81 @@ void takeOut(NotificationDocument &document, const QString &uid)
         document.contactPoints.erase(document.contactPoints.begin() + (point - document.contactPoints.data()));
 }
 
-void renameReceiver(NotificationPolicy &policy, const QString &former, const QString &name)
+void renameReceiver(NotificationPolicy &policy, const QString &previous, const QString &name)
 {
-    if (policy.receiver == former)
+    if (policy.receiver == previous)
         policy.receiver = name;
     for (NotificationPolicy &each : policy.routes)
-        renameReceiver(each, former, name);
+        renameReceiver(each, previous, name);
 }
 
-void renameFallbacks(NotificationDocument &document, const QString &former, const QString &name)
+void renameFallbacks(NotificationDocument &document, const QString &previous, const QString &name)
 {
     std::string quoted;
     JsonWriter(quoted).value(name);
     for (StoredContactPoint &point : document.contactPoints) {
         for (StoredIntegration &each : point.integrations) {
-            if (const auto settings = JsonDocument::parse(each.settings); settings && settings->root()["fallbackTo"].text() == former)
+            if (const auto settings = JsonDocument::parse(each.settings); settings && settings->root()["fallbackTo"].text() == previous)
                 each.settings = withMembersOfObject(each.settings, {{"fallbackTo", quoted}});
         }
     }
 }
 
-/// Sets or replaces what has the name of @p wanted.
+/// Adds @p wanted, or replaces the object with the same name.
 template<class Named>
-Result<void> setNamed(std::vector<Named> &all, Named wanted, ChangedBy way, const QString &what)
+Result<void> setNamed(std::vector<Named> &all, Named wanted, ChangedBy changedBy, const UserText &what)
 {
-    wanted.provenance = provenanceOf(way);
+    wanted.provenance = provenanceOf(changedBy);
     const auto known = std::ranges::find(all, wanted.name, &Named::name);
     if (known == all.end()) {
         all.push_back(std::move(wanted));
         return {};
     }
-    return checkProvenance(known->provenance, way, u"%1 \"%2\""_s.arg(what, wanted.name)).map([&] { *known = std::move(wanted); });
+    return checkProvenance(known->provenance, changedBy, what + u" \""_s + wanted.name + u'"').map([&] { *known = std::move(wanted); });
 }
 
 template<class Named>
-Result<void> removeNamed(std::vector<Named> &all, const QString &name, ChangedBy way, const QString &what)
+Result<void> removeNamed(std::vector<Named> &all, const QString &name, ChangedBy changedBy, const UserText &what)
 {
     const auto known = std::ranges::find(all, name, &Named::name);
     if (known == all.end())
         return {};
-    return checkProvenance(known->provenance, way, u"%1 \"%2\""_s.arg(what, name)).map([&] { all.erase(known); });
+    return checkProvenance(known->provenance, changedBy, what + u" \""_s + name + u'"').map([&] { all.erase(known); });
 }
 
-/// Validates @p timing, unless it is the stored one, whose spelling it then keeps.
-Result<void> acceptTiming(MuteTiming &timing, const NotificationDocument &document)
+/// Validates the mute timing, unless it equals the stored one. In that case it keeps the stored spelling.
+Result<void> acceptMuteTiming(MuteTiming &muteTiming, const NotificationDocument &document)
 {
-    const auto stored = std::ranges::find(document.muteTimings, timing.name, &MuteTiming::name);
-    if (stored == document.muteTimings.end() || normalizedTimeIntervals(stored->intervals) != normalizedTimeIntervals(timing.intervals))
-        return checkTimeIntervals(timing.intervals);
-    timing.intervals = stored->intervals;
+    const auto stored = std::ranges::find(document.muteTimings, muteTiming.name, &MuteTiming::name);
+    if (stored == document.muteTimings.end() || normalizedTimeIntervals(stored->intervals) != normalizedTimeIntervals(muteTiming.intervals))
+        return checkTimeIntervals(muteTiming.intervals);
+    muteTiming.intervals = stored->intervals;
     return {};
 }
 
-/// Whether people's @p after leaves alone what files and the provisioning API made in @p before.
+/// Checks that a user's edit @p after does not change the objects in @p before that came from files or the provisioning API.
 Result<void> checkMarked(const NotificationDocument &before, NotificationDocument &after)
 {
-    if (policyText(before.policies) != policyText(after.policies)) {
-        if (auto allowed = checkProvenance(before.policiesProvenance, ChangedBy::People, u"the tree of notification policies"_s); !allowed)
-            return allowed;
-    }
+    if (policyText(before.policies) != policyText(after.policies))
+        TRY(checkProvenance(before.policiesProvenance, ChangedBy::User, userText("routing.policyTree", u"the notification policy tree"_s)));
     for (const StoredContactPoint &point : before.contactPoints) {
         for (const StoredIntegration &each : point.integrations) {
             const auto [now, same] = after.integration(each.uid);
             const bool isSame = same && now->name == point.name && *same == each;
-            if (auto allowed = isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::People, nameOfPoint(point.name));
-                !allowed)
-                return allowed;
+            TRY(isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::User, nameOfContactPoint(point.name)));
         }
     }
     for (const MuteTiming &each : before.muteTimings) {
         const bool isSame = std::ranges::find(after.muteTimings, each) != after.muteTimings.end();
-        if (auto allowed =
-                isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::People, u"mute timing \"%1\""_s.arg(each.name));
-            !allowed)
-            return allowed;
+        TRY(isSame ? Result<void>()
+                   : checkProvenance(each.provenance, ChangedBy::User,
+                                     userText("routing.namedMuteTiming", u"mute timing \"%1\""_s, each.name)));
     }
-    for (const MessageTemplate &each : before.templates) {
-        const auto now = std::ranges::find(after.templates, each.name, &MessageTemplate::name);
+    for (const NotificationTemplate &each : before.templates) {
+        const auto now = std::ranges::find(after.templates, each.name, &NotificationTemplate::name);
         const bool isSame = now != after.templates.end() && now->text == each.text;
-        if (auto allowed =
-                isSame ? Result<void>() : checkProvenance(each.provenance, ChangedBy::People, u"template \"%1\""_s.arg(each.name));
-            !allowed)
-            return allowed;
+        TRY(isSame ? Result<void>()
+                   : checkProvenance(each.provenance, ChangedBy::User, userText("routing.namedTemplate", u"template \"%1\""_s, each.name)));
     }
     return {};
 }
@@ -127,22 +121,21 @@ void keepMarksOf(const std::vector<Named> &before, std::vector<Named> &after)
     }
 }
 
-/// People put @p next in the place of @p document. Whose a thing is, and whether it is on trial, is not theirs to say.
-Result<void> replaceAsPeople(NotificationDocument &document, NotificationDocument next)
+/// Replaces @p document with a user's @p next. Users cannot change an object's provenance or shadow mode.
+Result<void> replaceAsUser(NotificationDocument &document, NotificationDocument next)
 {
     for (StoredContactPoint &point : next.contactPoints) {
         for (StoredIntegration &each : point.integrations) {
             const StoredIntegration *stored = document.integration(each.uid).second;
             each.provenance = stored ? stored->provenance : QString();
-            each.isWithheld = stored ? stored->isWithheld : each.isWithheld;
+            each.isShadowed = stored ? stored->isShadowed : each.isShadowed;
         }
     }
-    for (const MessageTemplate &each : next.templates) {
-        const bool isStored = std::ranges::find(document.templates, each.text, &MessageTemplate::text) != document.templates.end();
-        if (auto readable = isStored ? Result<void>() : checkTemplate(u"template_files."_s + each.name, each.text); !readable)
-            return readable;
+    for (const NotificationTemplate &each : next.templates) {
+        const bool isStored = std::ranges::find(document.templates, each.text, &NotificationTemplate::text) != document.templates.end();
+        TRY(isStored ? Result<void>() : checkTemplate(u"template_files."_s + each.name, each.text));
     }
-    next.policies = withTrialOf(document, std::move(next.policies));
+    next.policies = withShadowOf(document, std::move(next.policies));
     next.policiesProvenance = document.policiesProvenance;
     keepMarksOf(document.muteTimings, next.muteTimings);
     keepMarksOf(document.templates, next.templates);
@@ -156,7 +149,7 @@ IntegrationPermissions integrationPermissionsOf(const Principal &caller)
 
 } // namespace
 
-Result<void> NotificationsService::change(const Principal &caller, const Edit &edit, const Edit &also, IfDamaged ifDamaged)
+Result<void> NotificationsService::change(const Principal &caller, const Edit &edit, const Edit &also, OnCorruption onCorruption)
 {
     const auto checkedEdit = [&](NotificationDocument &document) {
         const NotificationDocument before = document;
@@ -165,76 +158,72 @@ Result<void> NotificationsService::change(const Principal &caller, const Edit &e
             .and_then([&] { return also ? also(document) : Result<void>(); })
             .and_then([&] { return m_follow(caller, before, document); });
     };
-    return m_store.change(caller.orgId, caller.login, checkedEdit, ifDamaged);
+    return m_store.change(caller.orgId, caller.login, checkedEdit, onCorruption);
 }
 
 Result<QString> NotificationsService::addIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft,
-                                                     ChangedBy way, const Edit &also)
+                                                     ChangedBy changedBy, const Edit &also)
 {
     if (draft.integration.uid.isEmpty())
         draft.integration.uid = randomUid();
-    draft.integration.provenance = provenanceOf(way);
-    const auto integration =
-        sealSecrets(m_store, caller.orgId, draft).and_then([&] { return completed(draft, nullptr, integrationPermissionsOf(caller)); });
-    if (!integration)
-        return tl::unexpected(integration.error());
-    return change(
-               caller,
-               [&](NotificationDocument &document) -> Result<void> {
-                   contactPointNamed(document, pointName).integrations.push_back(*integration);
-                   return {};
-               },
-               also)
-        .map([&] { return draft.integration.uid; });
+    draft.integration.provenance = provenanceOf(changedBy);
+    TRY(encryptSecrets(m_store, caller.orgId, draft));
+    const auto integration = TRY(completed(draft, nullptr, integrationPermissionsOf(caller)));
+    TRY(change(
+        caller,
+        [&](NotificationDocument &document) -> Result<void> {
+            contactPointNamed(document, pointName).integrations.push_back(integration);
+            return {};
+        },
+        also));
+    return draft.integration.uid;
 }
 
 Result<void> NotificationsService::replaceIntegration(const Principal &caller, const QString &pointName, IntegrationDraft draft,
-                                                      ChangedBy way, const Edit &also)
+                                                      ChangedBy changedBy, const Edit &also)
 {
     const QString uid = draft.integration.uid;
-    draft.integration.provenance = provenanceOf(way);
-    auto sealed = m_store.document(caller.orgId).and_then([&](NotificationDocument document) {
+    draft.integration.provenance = provenanceOf(changedBy);
+    auto encrypted = m_store.document(caller.orgId).and_then([&](NotificationDocument document) {
         return keepSameSecrets(m_store, caller.orgId, draft, document.integration(uid).second);
     });
-    sealed = sealed.and_then([&] { return sealSecrets(m_store, caller.orgId, draft); });
-    if (!sealed)
-        return sealed;
+    encrypted = encrypted.and_then([&] { return encryptSecrets(m_store, caller.orgId, draft); });
+    if (!encrypted)
+        return encrypted;
     return change(
         caller,
         [&](NotificationDocument &document) -> Result<void> {
             const auto [point, stored] = document.integration(uid);
             if (!stored)
-                return fail(ErrorCode::NotFound, u"object not found: contact point with uid '%1' not found"_s.arg(uid));
-            if (auto allowed = checkProvenance(stored->provenance, way, nameOfPoint(point->name)); !allowed)
-                return allowed;
-            const auto wanted = completed(draft, stored, integrationPermissionsOf(caller));
-            if (!wanted)
-                return tl::unexpected(wanted.error());
+                return fail(ErrorCode::NotFound,
+                            userText("routing.contactPointUidNotFound", u"object not found: contact point with uid '%1' not found"_s, uid));
+            TRY(checkProvenance(stored->provenance, changedBy, nameOfContactPoint(point->name)));
+            const auto wanted = TRY(completed(draft, stored, integrationPermissionsOf(caller)));
             if (point->name != pointName && point->integrations.size() == 1 && !document.contactPoint(pointName)) {
                 renameReceiver(document.policies, point->name, pointName);
                 renameFallbacks(document, point->name, pointName);
                 point->name = pointName;
             }
             if (point->name == pointName) {
-                *stored = *wanted;
+                *stored = wanted;
                 return {};
             }
-            takeOut(document, uid);
-            contactPointNamed(document, pointName).integrations.push_back(*wanted);
+            extract(document, uid);
+            contactPointNamed(document, pointName).integrations.push_back(wanted);
             return {};
         },
         also);
 }
 
 Result<void> NotificationsService::putIntegration(const Principal &caller, const QString &pointName, const IntegrationDraft &draft,
-                                                  ChangedBy way)
+                                                  ChangedBy changedBy)
 {
-    const auto done = replaceIntegration(caller, pointName, draft, way);
+    const auto done = replaceIntegration(caller, pointName, draft, changedBy);
     const bool isNew = !done && done.error().code == ErrorCode::NotFound;
-    return isNew ? addIntegration(caller, pointName, draft, way).map([](const QString &) {}) : done;
+    return isNew ? addIntegration(caller, pointName, draft, changedBy).map([](const QString &) {}) : done;
 }
 
-Result<void> NotificationsService::removeIntegration(const Principal &caller, const QString &uid, ChangedBy way, const Edit &also)
+Result<void> NotificationsService::removeIntegration(const Principal &caller, const QString &uid, ChangedBy changedBy, const Edit &also)
 {
     return change(
         caller,
@@ -243,72 +232,81 @@ Result<void> NotificationsService::removeIntegration(const Principal &caller, co
             if (!stored)
                 return {};
             const QString name = point->name;
-            if (auto allowed = checkProvenance(stored->provenance, way, nameOfPoint(name)); !allowed)
-                return allowed;
+            TRY(checkProvenance(stored->provenance, changedBy, nameOfContactPoint(name)));
             if (point->integrations.size() == 1 && usesContactPoint(document.policies, name))
-                return fail(ErrorCode::Conflict, u"%1 is used by a notification policy: change that first"_s.arg(nameOfPoint(name)),
+                return fail(ErrorCode::Conflict,
+                            userText("routing.usedByPolicy", u"%1 is used by a notification policy: change the policy first"_s,
+                                     nameOfContactPoint(name)),
                             u"alerting.contactPointInUse"_s);
-            takeOut(document, uid);
+            extract(document, uid);
             return {};
         },
         also);
 }
 
-Result<void> NotificationsService::setPolicies(const Principal &caller, const NotificationPolicy &policies, ChangedBy way)
+Result<void> NotificationsService::setPolicies(const Principal &caller, const NotificationPolicy &policies, ChangedBy changedBy)
 {
     return overwrite(caller, [&](NotificationDocument &document) {
-        return checkProvenance(document.policiesProvenance, way, u"the tree of notification policies"_s).map([&] {
-            document.policies = withTrialOf(document, policies);
-            document.policiesProvenance = provenanceOf(way);
-        });
+        return checkProvenance(document.policiesProvenance, changedBy, userText("routing.policyTree", u"the notification policy tree"_s))
+            .map([&] {
+                document.policies = withShadowOf(document, policies);
+                document.policiesProvenance = provenanceOf(changedBy);
+            });
     });
 }
 
-Result<void> NotificationsService::resetPolicies(const Principal &caller, ChangedBy way)
+Result<void> NotificationsService::resetPolicies(const Principal &caller, ChangedBy changedBy)
 {
     return overwrite(caller, [&](NotificationDocument &document) {
-        return checkProvenance(document.policiesProvenance, way, u"the tree of notification policies"_s).map([&] {
-            NotificationDocument standard = defaultNotifications();
-            if (!document.contactPoint(defaultContactPoint))
-                document.contactPoints.push_back(std::move(standard.contactPoints.front()));
-            document.policies = withTrialOf(document, std::move(standard.policies));
-            document.policiesProvenance.clear();
-        });
+        return checkProvenance(document.policiesProvenance, changedBy, userText("routing.policyTree", u"the notification policy tree"_s))
+            .map([&] {
+                NotificationDocument standard = defaultNotifications();
+                if (!document.contactPoint(defaultContactPoint))
+                    document.contactPoints.push_back(std::move(standard.contactPoints.front()));
+                document.policies = withShadowOf(document, std::move(standard.policies));
+                document.policiesProvenance.clear();
+            });
     });
 }
 
-Result<void> NotificationsService::setMuteTiming(const Principal &caller, const MuteTiming &timing, Presence presence, ChangedBy way)
+Result<void> NotificationsService::setMuteTiming(const Principal &caller, const MuteTiming &muteTiming, Presence presence,
+                                                 ChangedBy changedBy)
 {
     return change(caller, [&](NotificationDocument &document) -> Result<void> {
-        const bool isKnown = std::ranges::find(document.muteTimings, timing.name, &MuteTiming::name) != document.muteTimings.end();
+        const bool isKnown = std::ranges::find(document.muteTimings, muteTiming.name, &MuteTiming::name) != document.muteTimings.end();
         if (!isKnown && presence == Presence::Known)
-            return fail(ErrorCode::NotFound, u"there is no mute timing \"%1\""_s.arg(timing.name));
+            return fail(ErrorCode::NotFound,
+                        userText("provisioning.muteTimingNotFound", u"there is no mute timing \"%1\""_s, muteTiming.name));
         if (isKnown && presence == Presence::New)
             return fail(ErrorCode::InvalidInput,
-                        u"invalid object specification: a mute timing with this name already exists: \"%1\""_s.arg(timing.name));
-        MuteTiming accepted = timing;
-        return acceptTiming(accepted, document).and_then([&] { return setNamed(document.muteTimings, accepted, way, u"mute timing"_s); });
+                        userText("routing.muteTimingExists",
+                                 u"invalid object specification: a mute timing with this name already exists: \"%1\""_s, muteTiming.name));
+        MuteTiming accepted = muteTiming;
+        TRY(acceptMuteTiming(accepted, document));
+        return setNamed(document.muteTimings, accepted, changedBy, userText("routing.muteTiming", u"mute timing"_s));
     });
 }
 
-Result<void> NotificationsService::removeMuteTiming(const Principal &caller, const QString &name, ChangedBy way)
+Result<void> NotificationsService::removeMuteTiming(const Principal &caller, const QString &name, ChangedBy changedBy)
 {
     return change(caller, [&](NotificationDocument &document) -> Result<void> {
-        if (usesTiming(document.policies, name))
-            return fail(ErrorCode::Conflict, u"mute timing \"%1\" is used by a notification policy: change that first"_s.arg(name),
+        if (usesMuteTiming(document.policies, name))
+            return fail(ErrorCode::Conflict,
+                        userText("routing.muteTimingInUse",
+                                 u"mute timing \"%1\" is used by a notification policy: change the policy first"_s, name),
                         u"alerting.muteTimingInUse"_s);
-        return removeNamed(document.muteTimings, name, way, u"mute timing"_s);
+        return removeNamed(document.muteTimings, name, changedBy, userText("routing.muteTiming", u"mute timing"_s));
     });
 }
 
-Result<void> NotificationsService::setTemplate(const Principal &caller, const MessageTemplate &text, ChangedBy way)
+Result<void> NotificationsService::setTemplate(const Principal &caller, const NotificationTemplate &text, ChangedBy changedBy)
 {
-    return change(caller, [&](NotificationDocument &document) { return setNamed(document.templates, text, way, u"template"_s); });
+    return change(caller, [&](NotificationDocument &document) { return setNamed(document.templates, text, changedBy, u"template"_s); });
 }
 
-Result<void> NotificationsService::removeTemplate(const Principal &caller, const QString &name, ChangedBy way)
+Result<void> NotificationsService::removeTemplate(const Principal &caller, const QString &name, ChangedBy changedBy)
 {
-    return change(caller, [&](NotificationDocument &document) { return removeNamed(document.templates, name, way, u"template"_s); });
+    return change(caller, [&](NotificationDocument &document) { return removeNamed(document.templates, name, changedBy, u"template"_s); });
 }
 
 Result<void> NotificationsService::replaceAll(const Principal &caller, const NotificationDocument &wanted,
@@ -319,42 +317,39 @@ Result<void> NotificationsService::replaceAll(const Principal &caller, const Not
         for (IntegrationDraft &draft : integrations) {
             if (draft.integration.uid.isEmpty())
                 draft.integration.uid = randomUid();
-            if (auto sealed = sealSecrets(m_store, caller.orgId, draft); !sealed)
-                return sealed;
+            TRY(encryptSecrets(m_store, caller.orgId, draft));
         }
     }
     return overwrite(caller, [&](NotificationDocument &document) -> Result<void> {
         if (knownVersion && *knownVersion != document.version)
             return fail(
                 ErrorCode::Conflict,
-                u"the configuration was changed by somebody else: this edit is of version %1, and it has version %2"_s.arg(*knownVersion)
-                    .arg(document.version),
+                userText(
+                    "routing.configurationConflict",
+                    u"the configuration was changed by someone else: your edit is based on version %1, and the current version is %2"_s,
+                    *knownVersion, document.version),
                 u"alerting.versionMismatch"_s);
         NotificationDocument next = wanted;
-        for (MuteTiming &timing : next.muteTimings) {
-            if (auto accepted = acceptTiming(timing, document); !accepted)
-                return accepted;
-        }
+        for (MuteTiming &muteTiming : next.muteTimings)
+            TRY(acceptMuteTiming(muteTiming, document));
         for (const auto &[name, integrations] : drafts) {
             StoredContactPoint &point = next.contactPoints.emplace_back(StoredContactPoint{name, {}});
             for (const IntegrationDraft &draft : integrations) {
                 const StoredIntegration *stored = document.integration(draft.integration.uid).second;
-                auto integration = completed(draft, stored, integrationPermissionsOf(caller));
-                if (!integration)
-                    return tl::unexpected(integration.error());
-                point.integrations.push_back(*std::move(integration));
+                auto integration = TRY(completed(draft, stored, integrationPermissionsOf(caller)));
+                point.integrations.push_back(std::move(integration));
             }
         }
-        return replaceAsPeople(document, std::move(next));
+        return replaceAsUser(document, std::move(next));
     });
 }
 
-Result<void> NotificationsService::goBackTo(const Principal &caller, const NotificationDocument &earlier)
+Result<void> NotificationsService::rollBackTo(const Principal &caller, const NotificationDocument &earlier)
 {
-    return overwrite(caller, [&](NotificationDocument &document) { return replaceAsPeople(document, earlier); });
+    return overwrite(caller, [&](NotificationDocument &document) { return replaceAsUser(document, earlier); });
 }
 
-Result<void> NotificationsService::release(const Principal &caller, const NotificationMarks &provided)
+Result<void> NotificationsService::release(const Principal &caller, const ProvisionedNotifications &provided)
 {
     return change(caller, [&](NotificationDocument &document) -> Result<void> {
         const auto free = [](QString &provenance, bool isProvided) {
@@ -367,7 +362,7 @@ Result<void> NotificationsService::release(const Principal &caller, const Notifi
         }
         for (MuteTiming &each : document.muteTimings)
             free(each.provenance, provided.muteTimings.contains(each.name));
-        for (MessageTemplate &each : document.templates)
+        for (NotificationTemplate &each : document.templates)
             free(each.provenance, provided.templates.contains(each.name));
         free(document.policiesProvenance, provided.hasPolicies);
         return {};
@@ -378,7 +373,7 @@ Result<void> NotificationsService::resetAll(const Principal &caller)
 {
     return overwrite(caller, [&](NotificationDocument &document) {
         NotificationDocument standard = defaultNotifications();
-        standard.policies = withTrialOf(document, std::move(standard.policies));
+        standard.policies = withShadowOf(document, std::move(standard.policies));
         return checkMarked(document, standard).map([&] { document = std::move(standard); });
     });
 }

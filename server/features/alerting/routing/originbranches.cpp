@@ -32,15 +32,15 @@ NotificationPolicy withBranchesOf(const NotificationPolicy &present, Notificatio
     return tree;
 }
 
-NotificationPolicy withTrialOf(const NotificationDocument &present, NotificationPolicy tree)
+NotificationPolicy withShadowOf(const NotificationDocument &present, NotificationPolicy tree)
 {
-    NotificationPolicy onTrial;
-    std::ranges::copy_if(present.policies.routes, std::back_inserter(onTrial.routes), [&](const NotificationPolicy &branch) {
+    NotificationPolicy inShadowMode;
+    std::ranges::copy_if(present.policies.routes, std::back_inserter(inShadowMode.routes), [&](const NotificationPolicy &branch) {
         return !originOfBranch(branch).isEmpty() && std::ranges::any_of(present.contactPoints, [&](const StoredContactPoint &point) {
-            return std::ranges::any_of(point.integrations, &StoredIntegration::isWithheld) && usesContactPoint(branch, point.name);
+            return std::ranges::any_of(point.integrations, &StoredIntegration::isShadowed) && usesContactPoint(branch, point.name);
         });
     });
-    return withBranchesOf(onTrial, std::move(tree));
+    return withBranchesOf(inShadowMode, std::move(tree));
 }
 
 } // namespace mdash

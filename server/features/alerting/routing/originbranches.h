@@ -4,15 +4,16 @@
 
 namespace mdash {
 
-/// Hidden label of imported rules and received alerts. An imported tree that stands beside people's takes its alerts by it.
+/// Hidden label of imported rules and received alerts. An imported tree next to the user's policies matches its alerts by this label.
 inline constexpr char originLabel[] = "__origin__";
 
 [[nodiscard]] bool hasOrigin(const Labels &labels, const QString &origin);
-/// Whose imported tree this child of the root is; empty if it is none.
+/// The origin of this child of the root if it is an imported tree, otherwise empty.
 [[nodiscard]] QString originOfBranch(const NotificationPolicy &policy);
-/// @p tree, beginning with those imported trees of @p present that it lacks.
+/// @p tree, preceded by the imported trees of @p present that it lacks.
 [[nodiscard]] NotificationPolicy withBranchesOf(const NotificationPolicy &present, NotificationPolicy tree);
-/// The same for the tree of a running trial alone: without it, people's own policies would tell of its alerts.
-[[nodiscard]] NotificationPolicy withTrialOf(const NotificationDocument &present, NotificationPolicy tree);
+/// The same, but only for the tree of an active shadow run. Without that tree, the user's own policies would send notifications for its
+/// alerts.
+[[nodiscard]] NotificationPolicy withShadowOf(const NotificationDocument &present, NotificationPolicy tree);
 
 } // namespace mdash

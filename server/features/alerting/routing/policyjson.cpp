@@ -2,8 +2,10 @@
 
 #include "api/bodyreader.h"
 #include "api/jsonmembers.h"
+#include "base/commontexts.h"
 #include "base/duration.h"
 #include "base/prometheusduration.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/matchertext.h"
 
@@ -42,7 +44,7 @@ void writePolicyFields(JsonWriter &json, const NotificationPolicy &policy, bool 
     }
 }
 
-/// Reads the forms that matchers have had; the first problem is noted in the body.
+/// Reads all historical matcher formats. The first error is recorded in the body.
 class MatchersReader
 {
 public:
@@ -59,10 +61,10 @@ public:
     {
         for (const JsonMember &each : m_body.object(name).members()) {
             if (const auto value = each.value.isNull() ? QString() : asText(each.value))
-                add(name, makeMatcher(std::string(each.key), op, value->toStdString()));
+                add(name, createMatcher(std::string(each.key), op, value->toStdString()));
             else
                 m_body.note(std::string(name) + '.' + std::string(each.key),
-                            u"expected %1, got %2"_s.arg(u"text"_s, shownValue({}, each.value)));
+                            userText("validation.notString", u"expected a string, got %1"_s, shownValue({}, each.value)));
         }
     }
     void readTriples(std::string_view name)
@@ -72,9 +74,10 @@ public:
             const bool isTriple = parts.size() == 3 && parts[0].isString() && asText(parts[2]);
             const auto op = isTriple ? matcherOperatorOf(parts[1].string()) : std::nullopt;
             if (!op)
-                m_body.note(name, u"expected [label, operator, value] with one of = != =~ !~, got %1"_s.arg(fromUtf8(each.json())));
+                m_body.note(name, userText("routing.invalidObjectMatcher",
+                                           u"expected [label, operator, value] with one of = != =~ !~, got %1"_s, each.json()));
             else
-                add(name, makeMatcher(std::string(parts[0].string()), *op, valueOfTriple(*asText(parts[2]))));
+                add(name, createMatcher(std::string(parts[0].string()), *op, valueOfTriple(*asText(parts[2]))));
         }
     }
 
@@ -109,15 +112,16 @@ std::vector<std::string> readTexts(BodyReader &body, std::string_view name)
     return all;
 }
 
-/// 0: any duration will do.
-std::optional<Millis> readPolicyDuration(BodyReader &body, std::string_view name, Millis least)
+/// A minimum of 0 accepts any duration.
+std::optional<Millis> readPolicyDuration(BodyReader &body, std::string_view name, Millis minimum)
 {
     const QString text = body.text(name);
     if (text.isEmpty())
         return std::nullopt;
     const auto duration = parseDuration(text.toStdString());
-    if (!duration || *duration < least || !body.value(name).isString()) // a number has no unit
-        body.refuse(name, least > Millis(0) ? u"a duration above 0, such as 5m"_s : u"a duration such as 30s"_s);
+    if (!duration || *duration < minimum || !body.value(name).isString()) // a bare number has no unit
+        body.refuse(name, minimum > Millis(0) ? userText("expected.positiveDuration", u"a duration above 0, such as 5m"_s)
+                                              : userText("expected.duration30s", u"a duration such as 30s"_s));
     return duration ? std::optional(*duration) : std::nullopt;
 }
 
@@ -142,12 +146,10 @@ Result<NotificationPolicy> readPolicyTree(const JsonValue &route, const QString 
     std::ranges::sort(policy.matchers, {}, [](const LabelMatcher &each) { return std::tie(each.label, each.op, each.value); });
     const auto children = body.elements("routes");
     if (!body.problem().isEmpty())
-        return fail(ErrorCode::InvalidInput, u"invalid object specification: "_s + body.problem());
+        return fail(ErrorCode::InvalidInput, userText("routing.invalidObject", u"invalid object specification: %1"_s, body.problem()));
     for (std::size_t i = 0; i < children.size(); ++i) {
-        auto child = readPolicyTree(children[i], u"%1routes[%2]"_s.arg(place.isEmpty() ? QString() : place + u'.').arg(i), source);
-        if (!child)
-            return child;
-        policy.routes.push_back(*std::move(child));
+        auto child = TRY(readPolicyTree(children[i], u"%1routes[%2]"_s.arg(place.isEmpty() ? QString() : place + u'.').arg(i), source));
+        policy.routes.push_back(std::move(child));
     }
     return policy;
 }
@@ -177,13 +179,12 @@ Result<NotificationPolicy> readStoredPolicy(const JsonValue &route)
     return readPolicyTree(route, {}, ReadFrom::Storage);
 }
 
-QStringList policyWarnings(const NotificationPolicy &policy)
+UserTextList policyWarnings(const NotificationPolicy &policy)
 {
-    QStringList warnings = matcherWarnings(policy.matchers);
+    UserTextList warnings = matcherWarnings(policy.matchers);
     for (const NotificationPolicy &child : policy.routes)
         warnings += policyWarnings(child);
-    warnings.removeDuplicates();
-    return warnings;
+    return withoutDuplicates(warnings);
 }
 
 Result<InhibitRule> readInhibitRule(const JsonValue &rule, const QString &place, ReadFrom source)
@@ -198,20 +199,19 @@ Result<InhibitRule> readInhibitRule(const JsonValue &rule, const QString &place,
     };
     InhibitRule read{readSide("source"), readSide("target"), readTexts(body, "equal")};
     if (!body.problem().isEmpty())
-        return fail(ErrorCode::InvalidInput, u"invalid object specification: "_s + body.problem());
+        return fail(ErrorCode::InvalidInput, userText("routing.invalidObject", u"invalid object specification: %1"_s, body.problem()));
     return read;
 }
 
 Result<std::vector<InhibitRule>> readInhibitRules(const JsonValue &array)
 {
     if (!array.isArray() && !array.isNull())
-        return fail(ErrorCode::InvalidInput, u"%1: expected a list, got %2"_s.arg(u"inhibit_rules"_s, shownValue({}, array)));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"inhibit_rules"_s, userText("validation.notList", u"expected a list, got %1"_s, shownValue({}, array))));
     std::vector<InhibitRule> rules;
     for (const JsonValue &each : array.elements()) {
-        auto rule = readInhibitRule(each, u"inhibit_rules[%1]"_s.arg(rules.size()), ReadFrom::Input);
-        if (!rule)
-            return tl::unexpected(rule.error());
-        rules.push_back(*std::move(rule));
+        auto rule = TRY(readInhibitRule(each, u"inhibit_rules[%1]"_s.arg(rules.size()), ReadFrom::Input));
+        rules.push_back(std::move(rule));
     }
     return rules;
 }

@@ -5,19 +5,19 @@
 
 namespace mdash {
 
-/// A policy tree as the API has it. @p provenance stands at its root, if there is one.
+/// Writes a policy tree in the API format. A non-empty @p provenance is written at its root.
 void writePolicy(JsonWriter &json, const NotificationPolicy &policy, const QString &provenance = {});
-/// @p place is where the tree is in its document, such as "routes[2]". All forms of matchers are read; object_matchers is what we write.
-/// Fails with InvalidInput that names the member.
+/// @p place is the tree's path in its document, such as "routes[2]". Reads all matcher formats, although only object_matchers is written.
+/// Fails with InvalidInput that names the field.
 [[nodiscard]] Result<NotificationPolicy> readPolicy(const JsonValue &route, const QString &place = {});
-/// The form in the database, which is also compared and hashed, and so never changes.
+/// The stored format. It is also compared and hashed, so it must never change.
 void writeStoredPolicy(JsonWriter &json, const NotificationPolicy &policy);
 [[nodiscard]] Result<NotificationPolicy> readStoredPolicy(const JsonValue &route);
-/// Those of the matchers in the tree, each once.
-[[nodiscard]] QStringList policyWarnings(const NotificationPolicy &policy);
+/// The warnings of all matchers in the tree, without duplicates.
+[[nodiscard]] UserTextList policyWarnings(const NotificationPolicy &policy);
 
-/// `[{source_matchers, target_matchers, equal}]` of an Alertmanager's configuration; also the older source_match, source_match_re, … Fails
-/// with InvalidInput that names the member.
+/// Reads `[{source_matchers, target_matchers, equal}]` of an Alertmanager configuration, and the older source_match, source_match_re, …
+/// Fails with InvalidInput that names the field.
 [[nodiscard]] Result<std::vector<InhibitRule>> readInhibitRules(const JsonValue &array);
 /// One element of that list.
 [[nodiscard]] Result<InhibitRule> readInhibitRule(const JsonValue &rule, const QString &place, ReadFrom source);

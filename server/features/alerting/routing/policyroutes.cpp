@@ -1,6 +1,7 @@
 #include "features/alerting/routing/policyroutes.h"
 
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/policyjson.h"
 #include "features/alerting/states/alertinstance.h"
@@ -11,7 +12,7 @@ namespace mdash {
 
 namespace {
 
-/// @p policy with what it has from @p parent filled in.
+/// @p policy with the settings inherited from @p parent filled in.
 NotificationRoute routeOf(const NotificationPolicy &policy, const NotificationRoute &parent)
 {
     NotificationRoute route;
@@ -34,10 +35,10 @@ NotificationRoute routeBesideTree(const NotificationConfig &config, const Notifi
     NotificationRoute route = routeOf(policy, config.root);
     route.groupBy = policy.groupBy;
     route.groupBy.insert(route.groupBy.end(), {"grafana_folder", "alertname"});
-    if (!config.find(route.receiver)) // rather the wrong people than nobody
+    if (!config.find(route.receiver)) // notifying the wrong people is better than notifying nobody
         route.receiver = config.root.receiver;
     route.own = policyText(policy);
-    // Without the times: services know an incident by the id of its group, which an edit of these must not change.
+    // Excludes the timings. Services identify an incident by its group id, which must not change when the timings are edited.
     route.uid = labelsHashOf({{"own", policyText({.receiver = policy.receiver, .groupBy = policy.groupBy})}});
     return route;
 }
@@ -59,7 +60,7 @@ std::optional<NotificationRoute> ownRouteOf(const NotificationConfig &config, st
 
 std::vector<AlertGroupKey> groupsOf(const NotificationConfig &config, const Labels &labels, const OwnRoutes &own, const QString &ruleUid)
 {
-    if (labels.contains(blindLabel))
+    if (labels.contains(unreachableSourceLabel))
         return {};
     if (!own)
         return groupsOf(config, labels, ruleUidValue(ruleUid));
@@ -110,14 +111,15 @@ OwnRoutes ownRoutesIn(std::string_view text)
 Result<void> checkGroupIntervals(const NotificationPolicy &policy, const QString &place)
 {
     if (policy.groupInterval && *policy.groupInterval < Millis(1'000)) {
-        return fail(ErrorCode::InvalidInput,
-                    u"invalid object specification: %1group_interval is %2, which would make a storm of messages: expected at least 1s,"
-                    " usual is 5m"_s.arg(place, fromUtf8(formatDuration(*policy.groupInterval))));
+        return fail(
+            ErrorCode::InvalidInput,
+            userText(
+                "routing.groupIntervalTooShort",
+                u"invalid object specification: %1group_interval is %2, which would cause a flood of notifications: expected at least 1s, typically 5m"_s,
+                place, formatDuration(*policy.groupInterval)));
     }
-    for (std::size_t i = 0; i < policy.routes.size(); ++i) {
-        if (auto good = checkGroupIntervals(policy.routes[i], u"%1routes[%2]."_s.arg(place).arg(i)); !good)
-            return good;
-    }
+    for (std::size_t i = 0; i < policy.routes.size(); ++i)
+        TRY(checkGroupIntervals(policy.routes[i], u"%1routes[%2]."_s.arg(place).arg(i)));
     return {};
 }
 

@@ -6,27 +6,30 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-QString provenanceOf(ChangedBy way)
+QString provenanceOf(ChangedBy changedBy)
 {
-    return way == ChangedBy::Api ? u"api"_s : way == ChangedBy::File ? u"file"_s : QString();
+    return changedBy == ChangedBy::Api ? u"api"_s : changedBy == ChangedBy::File ? u"file"_s : QString();
 }
 
-ChangedBy provisioningWay(const Request &request)
+ChangedBy changeSourceOf(const Request &request)
 {
     return request.hasHeader("x-disable-provenance") ? ChangedBy::ApiUnmarked : ChangedBy::Api;
 }
 
-Result<void> checkProvenance(const QString &stored, ChangedBy way, const QString &what)
+Result<void> checkProvenance(const QString &stored, ChangedBy changedBy, const UserText &what)
 {
-    const bool isAllowed = stored.isEmpty() || way == ChangedBy::File || (stored == "api"_L1 && way != ChangedBy::People);
+    const bool isAllowed = stored.isEmpty() || changedBy == ChangedBy::File || (stored == "api"_L1 && changedBy != ChangedBy::User);
     if (isAllowed)
         return {};
     if (stored == dashboardProvenance)
         return fail(ErrorCode::Conflict,
-                    u"%1 follows a panel's alert: change it in the dashboard, or import it as a rule of its own"_s.arg(what),
+                    userText("routing.managedByPanel",
+                             u"%1 is managed by a panel alert: change it in the dashboard, or import it as a separate rule"_s, what),
                     u"alerting.provenanceMismatch"_s);
     return fail(ErrorCode::Conflict,
-                u"%1 was provisioned by %2 and can only be changed there"_s.arg(what, stored == "api"_L1 ? u"the API"_s : u"a file"_s),
+                stored == "api"_L1
+                    ? userText("routing.provisionedByApi", u"%1 was provisioned through the API and can only be changed there"_s, what)
+                    : userText("routing.provisionedByFile", u"%1 was provisioned from a file and can only be changed there"_s, what),
                 u"alerting.provenanceMismatch"_s);
 }
 

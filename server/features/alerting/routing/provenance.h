@@ -6,23 +6,23 @@ namespace mdash {
 
 struct Request;
 
-/// The mark of a rule that follows the `alert` block of a panel.
+/// The provenance of a rule that is generated from the `alert` block of a panel.
 inline constexpr QLatin1StringView dashboardProvenance("dashboard");
 
-/// By which way something of alerting is changed. It decides what may be changed and which mark is left: what a file or the provisioning
-/// API made is not for people's editors, so that the next run of the tool that made it does not undo their work.
+/// The source of a change to an alerting object. It determines what may be changed and which provenance is set. Objects from files or the
+/// provisioning API cannot be edited by users, because the next run of the tool would undo their edits.
 enum class ChangedBy {
-    People,
-    Api, // leaves the mark "api"
-    ApiUnmarked, // with the header X-Disable-Provenance: takes the mark "api" away
-    File, // takes over everything
+    User,
+    Api, // sets the provenance "api"
+    ApiUnmarked, // with the header X-Disable-Provenance: removes the provenance "api"
+    File, // overrides any provenance
 };
 
 /// "", "api" or "file".
-[[nodiscard]] QString provenanceOf(ChangedBy way);
-/// `api` for what tools write, without a mark where they send X-Disable-Provenance.
-[[nodiscard]] ChangedBy provisioningWay(const Request &request);
-/// Fails with Conflict if @p way may not change what has the mark @p stored; @p what names it.
-[[nodiscard]] Result<void> checkProvenance(const QString &stored, ChangedBy way, const QString &what);
+[[nodiscard]] QString provenanceOf(ChangedBy changedBy);
+/// Api, or ApiUnmarked if the request has the header X-Disable-Provenance.
+[[nodiscard]] ChangedBy changeSourceOf(const Request &request);
+/// Fails with Conflict if this source may not change an object with the provenance @p stored. @p what names the object.
+[[nodiscard]] Result<void> checkProvenance(const QString &stored, ChangedBy changedBy, const UserText &what);
 
 } // namespace mdash

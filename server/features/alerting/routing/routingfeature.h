@@ -6,22 +6,24 @@
 namespace mdash {
 
 /// Shows the problems of reportRoutingProblem() as a cluster warning.
-class AlertRoutingNode
+class AlertRoutingNode final : public NodePart
 {
 public:
-    explicit AlertRoutingNode(NodeBase &node) : m_findings(node.findings) {}
+    explicit AlertRoutingNode(NodeBase &node) : m_warnings(node.warnings) {}
 
-    void tick()
+    void tick() override
     {
-        const QString problem = recentRoutingProblem();
-        m_findings.set({.kind = QStringLiteral("alert-routing"),
-                        .text = QStringLiteral("A matcher or mute timing could not be applied to an alert: %1").arg(problem),
-                        .advice = QStringLiteral("Correct it. Until then it suppresses no notification.")},
+        const UserText problem = recentRoutingProblem();
+        m_warnings.set({.kind = QStringLiteral("alert-routing"),
+                        .text = userText("routing.matcherFailed",
+                                         QStringLiteral("A matcher or mute timing could not be applied to an alert: %1"), problem),
+                        .advice = userText("routing.matcherFailedAdvice",
+                                           QStringLiteral("Correct it. Until then, it does not suppress notifications."))},
                        !problem.isEmpty());
     }
 
 private:
-    OwnFindings &m_findings;
+    OwnFindings &m_warnings;
 };
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "features/alerting/routing/routingproblems.h"
 
-#include "base/regexwatch.h"
+#include "base/commontexts.h"
+#include "base/regexbudget.h"
 
 #include <QDebug>
 
@@ -10,16 +11,16 @@
 namespace mdash {
 namespace {
 
-/// The problems of this process. Matching is done by pure functions on many threads, which have no node to report to.
+/// The routing problems of this process. Global, because matching runs in pure functions on many threads, which have no access to the node.
 struct RoutingProblems
 {
     using Clock = std::chrono::steady_clock;
     static constexpr std::chrono::minutes period{10};
-    static constexpr std::size_t maxLogged = 100; // in one period
+    static constexpr std::size_t maxLogged = 100; // per period
 
     std::mutex mutex;
     std::map<QString, Clock::time_point> loggedAt;
-    QString newest;
+    UserText newest;
     Clock::time_point newestAt;
 };
 
@@ -33,22 +34,22 @@ RoutingProblems &routingProblems()
 
 void reportRoutingProblem(const Error &problem)
 {
-    if (RegexWatch *watch = RegexWatch::current())
+    if (RegexBudget *watch = RegexBudget::current())
         return watch->report(problem);
     RoutingProblems &all = routingProblems();
     const std::lock_guard lock(all.mutex);
-    all.newest = problem.detail.simplified();
+    all.newest = keepIdIfUnchanged(problem.detail, problem.detail.simplified());
     all.newestAt = RoutingProblems::Clock::now();
     std::erase_if(all.loggedAt, [&](const auto &each) { return each.second + RoutingProblems::period < all.newestAt; });
     if (all.loggedAt.size() < RoutingProblems::maxLogged && all.loggedAt.emplace(all.newest, all.newestAt).second)
         qWarning().noquote() << "alert routing:" << all.newest;
 }
 
-QString recentRoutingProblem()
+UserText recentRoutingProblem()
 {
     RoutingProblems &all = routingProblems();
     const std::lock_guard lock(all.mutex);
-    return all.newestAt + RoutingProblems::period < RoutingProblems::Clock::now() ? QString() : all.newest;
+    return all.newestAt + RoutingProblems::period < RoutingProblems::Clock::now() ? UserText() : all.newest;
 }
 
 } // namespace mdash

@@ -20,13 +20,13 @@ std::vector<std::string_view> valuesToBeEqual(const InhibitRule &rule, const Lab
 
 } // namespace
 
-QString Silence::problem() const
+UserText Silence::problem() const
 {
     for (const LabelMatcher &matcher : matchers) {
         if (const auto valid = checkMatcher(matcher); !valid)
             return valid.error().detail;
     }
-    return matchers.empty() ? u"the stored matchers cannot be read"_s : QString();
+    return matchers.empty() ? userText("routing.storedMatchersInvalid", u"the stored matchers cannot be parsed"_s) : UserText();
 }
 
 bool Silence::covers(const AlertInstance &instance) const
@@ -43,7 +43,7 @@ bool Silence::covers(const AlertInstance &instance) const
 
 bool Silence::acknowledges(const AlertInstance &instance) const
 {
-    return acknowledgement && covers(instance) && endsAt > instance.startsAt;
+    return acknowledgement && covers(instance) && fromEpochMillis(endsAt) > instance.startsAt;
 }
 
 Inhibitors::Inhibitors(const std::vector<InhibitRule> &rules, const std::vector<Labels> &firing) : m_rules(rules)
@@ -81,25 +81,26 @@ bool mayInhibit(const NotificationConfig &config, const Labels &labels)
     return std::ranges::any_of(config.inhibitRules, [&](const InhibitRule &rule) { return matchesAll(rule.source, labels); });
 }
 
-std::optional<QuietTiming> quietTiming(const NotificationConfig &config, const NotificationRoute &route, qint64 instant)
+std::optional<MutingInterval> mutingInterval(const NotificationConfig &config, const NotificationRoute &route, qint64 timestamp)
 {
     const auto isUnreadable = [&](const std::string &name) {
-        const auto found = config.unreadableTimings.find(name);
-        if (found != config.unreadableTimings.end())
+        const auto found = config.unreadableMuteTimings.find(name);
+        if (found != config.unreadableMuteTimings.end())
             reportRoutingProblem(found->second);
-        return found != config.unreadableTimings.end();
+        return found != config.unreadableMuteTimings.end();
     };
     std::ranges::for_each(route.muteTimings, isUnreadable);
     const bool mayBeActive = std::ranges::any_of(route.activeTimings, isUnreadable);
-    const auto holds = [&](const std::string &name) {
-        const auto timing = config.timings.find(name);
-        return timing != config.timings.end() &&
-               std::ranges::any_of(timing->second, [&](const TimeInterval &each) { return each.contains(TimePoint(Millis(instant))); });
+    const auto isFiring = [&](const std::string &name) {
+        const auto muteTiming = config.muteTimings.find(name);
+        return muteTiming != config.muteTimings.end() && std::ranges::any_of(muteTiming->second, [&](const TimeInterval &each) {
+                   return each.contains(TimePoint(Millis(timestamp)));
+               });
     };
-    if (const auto mute = std::ranges::find_if(route.muteTimings, holds); mute != route.muteTimings.end())
-        return QuietTiming{true, QString::fromStdString(*mute)};
-    if (!route.activeTimings.empty() && !mayBeActive && std::ranges::none_of(route.activeTimings, holds))
-        return QuietTiming{false, QString::fromStdString(route.activeTimings.front())};
+    if (const auto mute = std::ranges::find_if(route.muteTimings, isFiring); mute != route.muteTimings.end())
+        return MutingInterval{true, QString::fromStdString(*mute)};
+    if (!route.activeTimings.empty() && !mayBeActive && std::ranges::none_of(route.activeTimings, isFiring))
+        return MutingInterval{false, QString::fromStdString(route.activeTimings.front())};
     return std::nullopt;
 }
 

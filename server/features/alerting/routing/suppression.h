@@ -3,24 +3,24 @@
 #include "features/alerting/routing/notificationconfig.h"
 #include "features/alerting/states/alertinstance.h"
 
-// What keeps an alert that fires from being told: silences, other alerts, timings. Times are ms of the database's clock.
+// What suppresses the notifications of a firing alert: silences, inhibition and time intervals. Times are ms by the database's clock.
 
 namespace mdash {
 
-/// What makes a silence end by itself. It is about one instance.
+/// Makes a silence end automatically. Applies to one instance.
 struct Acknowledgement
 {
-    static constexpr qint64 longest = 365 * 86'400'000LL;
+    static constexpr qint64 maxLength = 365 * 86'400'000LL;
 
     QString ruleUid;
     std::string labelsHash;
-    std::string refId; // whose value is worse beyond these:
+    std::string refId; // the step whose value is worse beyond these bounds:
     std::optional<double> lowest, highest;
-    qint64 idleMs = 0; // that it outlasts an instance which is gone without having resolved
-    bool hasWorsened = false; // which ended it
+    qint64 idleMs = 0; // how long it outlasts an instance that disappeared without resolving
+    bool hasWorsened = false; // it ended because the value got worse
 };
 
-/// While it holds, alerts that all of its matchers match are told to nobody.
+/// While a silence is active, alerts that match all its matchers are not notified.
 struct Silence
 {
     QString id;
@@ -30,45 +30,46 @@ struct Silence
     std::optional<Acknowledgement> acknowledgement;
 
     /// Why its stored matchers cannot be applied; empty if they can.
-    [[nodiscard]] QString problem() const;
+    [[nodiscard]] UserText problem() const;
     [[nodiscard]] bool isExpiredAt(qint64 now) const { return endsAt <= now; }
     [[nodiscard]] bool isActiveAt(qint64 now) const { return startsAt <= now && now < endsAt; }
-    /// Beside its labels an instance has `__alert_rule_uid__`. Without matchers, it is damaged and covers nothing.
+    /// An instance is matched with its labels plus `__alert_rule_uid__`. A silence without matchers is corrupt and covers nothing.
     [[nodiscard]] bool covers(const AlertInstance &instance) const;
-    /// Whether it acknowledges, or did, the time that @p instance fires now or fired last.
+    /// Whether this acknowledges, or did acknowledge, the current or last firing period of @p instance.
     [[nodiscard]] bool acknowledges(const AlertInstance &instance) const;
 };
 
-/// Finds what inhibits an alert without comparing it with all that fire.
+/// Finds the alerts that inhibit an alert without comparing it with every firing alert.
 class Inhibitors
 {
 public:
-    /// Both outlive it. @p firing are labels withRuleUid().
+    /// Both arguments must outlive this object. @p firing are labels from withRuleUid().
     Inhibitors(const std::vector<InhibitRule> &rules, const std::vector<Labels> &firing);
 
-    /// Places among those that fire; one for each rule that holds.
+    /// Indexes into the firing alerts, one for each inhibit rule that applies.
     [[nodiscard]] std::vector<std::size_t> of(const AlertInstance &instance) const;
 
 private:
     struct Sources
     {
         std::size_t any = 0;
-        std::optional<std::size_t> noTarget; // two that match both sides do not hush each other
+        std::optional<std::size_t> noTarget; // two alerts that match both sides do not inhibit each other
     };
 
     const std::vector<InhibitRule> &m_rules;
     std::vector<std::map<std::vector<std::string_view>, Sources>> m_sources; // by rule and by the values that have to be equal
 };
 
-/// Whether an alert with @p labels, withRuleUid(), is the source of any inhibit rule.
+/// Whether an alert with @p labels, from withRuleUid(), matches the source of any inhibit rule.
 [[nodiscard]] bool mayInhibit(const NotificationConfig &config, const Labels &labels);
 
-struct QuietTiming
+struct MutingInterval
 {
-    bool isMute = true; // else it is an active timing that does not hold
+    bool isMute = true; // false: an active time interval that does not match
     QString name;
 };
-/// The timing that forbids messages of @p route at @p instant. An interval that cannot be read forbids none, and is reported.
-[[nodiscard]] std::optional<QuietTiming> quietTiming(const NotificationConfig &config, const NotificationRoute &route, qint64 instant);
+/// The time interval that mutes @p route at the given time. An unreadable interval mutes nothing and is reported.
+[[nodiscard]] std::optional<MutingInterval> mutingInterval(const NotificationConfig &config, const NotificationRoute &route,
+                                                           qint64 timestamp);
 
 } // namespace mdash

@@ -10,25 +10,25 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Empty if calling @p name gives text, or is meant to give none.
-QString problemOfCall(const std::string &name, const tmpl::Definitions &definitions)
+/// Empty if calling @p name produces text, or is meant to produce none.
+UserText problemOfCall(const std::string &name, const tmpl::Definitions &definitions)
 {
-    constexpr qsizetype mostNamed = 5;
+    constexpr qsizetype maxNamed = 5;
     const auto called = definitions.find(name);
     if (called == definitions.end())
-        return u"the template \"%1\" is not defined, so the built-in text is sent"_s.arg(fromUtf8(name));
+        return userText("routing.templateUndefined", u"the template \"%1\" is not defined, so the built-in text is sent"_s, name);
     const auto isBlank = [](const tmpl::Statement &each) { return each.kind == tmpl::Statement::Kind::Text && trimmed(each.text).empty(); };
     if (called->second->file != name || !std::ranges::all_of(called->second->body, isBlank))
         return {};
     QStringList defined;
     for (const auto &[other, definition] : definitions) {
-        if (definition->file == name && other != name && defined.size() < mostNamed)
+        if (definition->file == name && other != name && defined.size() < maxNamed)
             defined.append(u'"' + fromUtf8(other) + u'"');
     }
     if (defined.isEmpty())
-        return u"the template \"%1\" is empty"_s.arg(fromUtf8(name));
-    return u"\"%1\" is a template group and gives no text: call a template that it defines (%2)"_s.arg(fromUtf8(name),
-                                                                                                       defined.join(", "_L1));
+        return userText("routing.templateEmpty", u"the template \"%1\" is empty"_s, name);
+    return userText("routing.templateIsGroup", u"\"%1\" is a template group and produces no text: call a template that it defines (%2)"_s,
+                    name, defined.join(", "_L1));
 }
 
 } // namespace
@@ -36,18 +36,18 @@ QString problemOfCall(const std::string &name, const tmpl::Definitions &definiti
 TemplateLibrary::Files templateFilesOf(const NotificationDocument &document)
 {
     TemplateLibrary::Files files;
-    for (const MessageTemplate &each : document.templates)
+    for (const NotificationTemplate &each : document.templates)
         files.emplace_back(each.name, each.text);
     return files;
 }
 
-QStringList templateWarnings(const StoredIntegration &integration, TemplateLibrary &library)
+UserTextList templateWarnings(const StoredIntegration &integration, TemplateLibrary &library)
 {
-    constexpr qsizetype mostWarnings = 10;
+    constexpr qsizetype maxWarnings = 10;
     if (!hasTemplate(integration.settings))
         return {};
     const IntegrationSettings settings(Integration{.type = integration.type, .settings = integration.settings});
-    QStringList warnings;
+    UserTextList warnings;
     for (const IntegrationOption &option : settings.type().options) {
         if (!option.isTemplate() || option.isSecret || !settings.isSet(option.name))
             continue;
@@ -56,8 +56,8 @@ QStringList templateWarnings(const StoredIntegration &integration, TemplateLibra
         if (source)
             tmpl::addCalledTemplates(called, source->main.body);
         for (const std::string &name : called) {
-            const QString problem = source->definitions.contains(name) ? QString() : problemOfCall(name, library.definitions());
-            if (!problem.isEmpty() && warnings.size() < mostWarnings)
+            const UserText problem = source->definitions.contains(name) ? UserText() : problemOfCall(name, library.definitions());
+            if (!problem.isEmpty() && warnings.size() < maxWarnings)
                 warnings.append(fromUtf8(option.name) + u": "_s + problem);
         }
     }

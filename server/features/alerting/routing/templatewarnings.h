@@ -7,8 +7,8 @@ namespace mdash {
 
 [[nodiscard]] TemplateLibrary::Files templateFilesOf(const NotificationDocument &document);
 
-/// One sentence for each call in the settings of @p integration that gives no text: of a template that is not defined, or of a template
-/// group by its own name instead of a name that it defines.
-[[nodiscard]] QStringList templateWarnings(const StoredIntegration &integration, TemplateLibrary &library);
+/// One warning for each template call in the settings of @p integration that produces no text: a call of an undefined template, or of a
+/// template group by its own name instead of a name that it defines.
+[[nodiscard]] UserTextList templateWarnings(const StoredIntegration &integration, TemplateLibrary &library);
 
 } // namespace mdash

@@ -3,7 +3,9 @@
 #include "api/bodyreader.h"
 #include "api/jsonmembers.h"
 #include "base/asciitext.h"
+#include "base/commontexts.h"
 #include "base/timezone.h"
+#include "base/try.h"
 #include "base/utf8.h"
 
 #include <QDateTime>
@@ -20,12 +22,12 @@ constexpr std::array<std::string_view, 7> weekdays{"sunday", "monday", "tuesday"
 constexpr std::array<std::string_view, 12> months{"january", "february", "march",     "april",   "may",      "june",
                                                   "july",    "august",   "september", "october", "november", "december"};
 
-std::optional<int> numberIn(std::string_view text, int least, int most)
+std::optional<int> numberIn(std::string_view text, int minimum, int limit)
 {
     int number = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-    return read.ec == std::errc() && read.ptr == text.data() + text.size() && number >= least && number <= most ? std::optional(number)
-                                                                                                                : std::nullopt;
+    return read.ec == std::errc() && read.ptr == text.data() + text.size() && number >= minimum && number <= limit ? std::optional(number)
+                                                                                                                   : std::nullopt;
 }
 
 template<std::size_t size>
@@ -67,17 +69,20 @@ std::optional<int> minuteOf(std::string_view text)
     return hour && minute && *hour * 60 + *minute <= 24 * 60 ? std::optional(*hour * 60 + *minute) : std::nullopt;
 }
 
-Error unexpected(const char *member, const std::string &value, const QString &expected)
+Error unexpected(const char *member, const std::string &value, const UserText &expected)
 {
-    return {ErrorCode::InvalidInput, u"%1: expected %2, not %3"_s.arg(QLatin1StringView(member), expected, fromUtf8(value)), {}, {}};
+    return {ErrorCode::InvalidInput,
+            withLabel(QLatin1StringView(member), userText("validation.expectedNot", u"expected %1, got %2"_s, expected, value)),
+            {},
+            {}};
 }
 
-/// A field that is ignored would make the interval hold always.
+/// Ignoring an unknown field would make the interval always match.
 Result<void> checkIntervalFields(JsonValue json)
 {
     constexpr std::array<std::string_view, 5> lists{"times", "weekdays", "days_of_month", "months", "years"};
     if (!json.isObject())
-        return fail(ErrorCode::InvalidInput, u"expected %1, got %2"_s.arg(u"an object"_s, shownValue({}, json)));
+        return fail(ErrorCode::InvalidInput, userText("validation.notObject", u"expected an object, got %1"_s, shownValue({}, json)));
     BodyReader body(json);
     for (const JsonMember &each : json.members()) {
         if (each.key == "location")
@@ -85,7 +90,9 @@ Result<void> checkIntervalFields(JsonValue json)
         else if (std::ranges::find(lists, each.key) != lists.end())
             static_cast<void>(body.elements(each.key));
         else if (!each.value.isNull())
-            body.note(each.key.substr(0, 60), u"unknown field, expected times, weekdays, days_of_month, months, years or location"_s);
+            body.note(each.key.substr(0, 60),
+                      userText("routing.unknownTimeIntervalField",
+                               u"unknown field, expected times, weekdays, days_of_month, months, years or location"_s));
     }
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, body.problem());
@@ -103,10 +110,12 @@ Result<TimeInterval> TimeInterval::read(JsonValue json)
 {
     auto interval = checkIntervalFields(json).and_then([&] { return readStored(json); });
     if (interval && std::ranges::any_of(interval->m_weekdays, [](const Range &each) { return each.first > each.last; }))
-        return tl::unexpected(unexpected("weekdays", json["weekdays"].json(), u"\"sunday\" by itself, since weeks begin with it"_s));
-    if (interval && std::ranges::any_of(interval->m_days, [](const Range &each) { return each.first < 0 && each.last > 0; }))
         return tl::unexpected(
-            unexpected("days_of_month", json["days_of_month"].json(), u"a negative last day after a negative first day"_s));
+            unexpected("weekdays", json["weekdays"].json(),
+                       userText("expected.sundayAlone", u"\"sunday\" as a separate entry, because the week starts on Sunday"_s)));
+    if (interval && std::ranges::any_of(interval->m_days, [](const Range &each) { return each.first < 0 && each.last > 0; }))
+        return tl::unexpected(unexpected("days_of_month", json["days_of_month"].json(),
+                                         userText("expected.negativeLastDay", u"a negative last day after a negative first day"_s)));
     return interval;
 }
 
@@ -119,13 +128,11 @@ Result<TimeInterval> TimeInterval::readStored(JsonValue json)
         into = *std::move(ranges);
         return {};
     };
-    const auto done = take(readTimes(json["times"]), interval.m_minutes)
-                          .and_then([&] { return take(readRanges(json["weekdays"], "weekdays", &weekdayOf), interval.m_weekdays); })
-                          .and_then([&] { return take(readRanges(json["days_of_month"], "days_of_month", &dayOfMonth), interval.m_days); })
-                          .and_then([&] { return take(readRanges(json["months"], "months", &monthOf), interval.m_months); })
-                          .and_then([&] { return take(readRanges(json["years"], "years", &yearOf), interval.m_years); });
-    if (!done)
-        return tl::unexpected(done.error());
+    TRY(take(readTimes(json["times"]), interval.m_minutes));
+    TRY(take(readRanges(json["weekdays"], "weekdays", &weekdayOf), interval.m_weekdays));
+    TRY(take(readRanges(json["days_of_month"], "days_of_month", &dayOfMonth), interval.m_days));
+    TRY(take(readRanges(json["months"], "months", &monthOf), interval.m_months));
+    TRY(take(readRanges(json["years"], "years", &yearOf), interval.m_years));
     interval.m_location = json["location"].string();
     if (!interval.m_location.empty()) {
         auto zone = parseTimeZone(interval.m_location);
@@ -143,7 +150,8 @@ Result<TimeInterval::Ranges> TimeInterval::readTimes(JsonValue times)
         const auto start = minuteOf(each["start_time"].string());
         const auto end = minuteOf(each["end_time"].string());
         if (!start || !end || *start >= *end)
-            return tl::unexpected(unexpected("times", each.json(), u"start_time before end_time, both as \"HH:MM\""_s));
+            return tl::unexpected(
+                unexpected("times", each.json(), userText("expected.timeOfDayRange", u"start_time before end_time, both as \"HH:MM\""_s)));
         ranges.push_back({*start, *end - 1});
     }
     return ranges;
@@ -160,7 +168,7 @@ Result<TimeInterval::Ranges> TimeInterval::readRanges(JsonValue json, const char
         const auto last = colon == std::string_view::npos ? first : numberOf(trimmed(text.substr(colon + 1)));
         const bool isBackwards = first && last && *first > *last && (*first > 0) == (*last > 0);
         if (!first || !last || isBackwards)
-            return tl::unexpected(unexpected(member, each.json(), u"one value or \"first:last\""_s));
+            return tl::unexpected(unexpected(member, each.json(), userText("expected.valueOrRange", u"one value or \"first:last\""_s)));
         ranges.push_back({*first, *last});
     }
     return ranges;
@@ -172,12 +180,12 @@ bool TimeInterval::holds(const Ranges &ranges, int value)
            std::ranges::any_of(ranges, [value](const Range &range) { return value >= range.first && value <= range.last; });
 }
 
-bool TimeInterval::contains(TimePoint instant) const
+bool TimeInterval::contains(TimePoint timestamp) const
 {
-    const QDateTime local = QDateTime::fromMSecsSinceEpoch(instant.time_since_epoch().count(), m_zone);
+    const QDateTime local = QDateTime::fromMSecsSinceEpoch(timestamp.time_since_epoch().count(), m_zone);
     const QDate date = local.date();
     Ranges days = m_days;
-    for (Range &range : days) { // from the end of the month, which has its own length
+    for (Range &range : days) { // negative days count from the end of the month, whose length varies
         range.first += range.first < 0 ? date.daysInMonth() + 1 : 0;
         range.last += range.last < 0 ? date.daysInMonth() + 1 : 0;
     }
@@ -206,14 +214,13 @@ void TimeInterval::write(JsonWriter &json) const
 
 Result<void> checkTimeIntervals(const std::string &intervals)
 {
-    const auto document = JsonDocument::parse(intervals);
-    if (!document)
-        return tl::unexpected(document.error());
-    const auto all = document->root().elements();
+    const auto document = TRY(JsonDocument::parse(intervals));
+    const auto all = document.root().elements();
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (const auto interval = TimeInterval::read(all[i]); !interval)
             return fail(ErrorCode::InvalidInput,
-                        u"invalid object specification: "_s + u"time_intervals[%1]: %2"_s.arg(QString::number(i), interval.error().detail));
+                        userText("routing.invalidTimeInterval", u"invalid object specification: time_intervals[%1]: %2"_s, i,
+                                 interval.error().detail));
     }
     return {};
 }

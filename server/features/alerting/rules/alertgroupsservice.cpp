@@ -1,5 +1,6 @@
 #include "features/alerting/rules/alertgroupsservice.h"
 
+#include "base/try.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/rules/rulereceivers.h"
 #include "features/alerting/rules/rulerows.h"
@@ -11,11 +12,11 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-/// What has to be written so that a group becomes as wanted.
+/// The writes that bring a group to the wanted state.
 struct AlertGroupsService::Plan
 {
     std::vector<AlertRule> created, updated, deleted;
-    std::vector<AlertRule> rerouted; // updated ones whose settings change
+    std::vector<AlertRule> rerouted; // updated rules whose settings change
 };
 
 Result<std::vector<AlertRuleGroup>> AlertGroupsService::list(const Principal &caller, const AlertRulesStore::Filter &filter)
@@ -33,17 +34,15 @@ Result<std::vector<AlertRuleGroup>> AlertGroupsService::list(const Principal &ca
 
 Result<AlertRuleGroup> AlertGroupsService::find(const Principal &caller, const QString &folderUid, const QString &name)
 {
-    auto found = list(caller, {.folderUid = folderUid, .group = name});
-    if (!found)
-        return tl::unexpected(found.error());
-    if (found->empty() || folderUid.isEmpty() || name.isEmpty())
-        return fail(ErrorCode::NotFound, u"rulegroup not found"_s);
-    return std::move(found->front());
+    auto found = TRY(list(caller, {.folderUid = folderUid, .group = name}));
+    if (found.empty() || folderUid.isEmpty() || name.isEmpty())
+        return fail(ErrorCode::NotFound, userText("rules.groupNotFound", u"rulegroup not found"_s));
+    return std::move(found.front());
 }
 
-/// The rule of that uid as it is now: out of @p left, or from another group, which it leaves.
-Result<std::optional<AlertRule>> AlertGroupsService::takeFormer(const Principal &caller, std::map<QString, AlertRule> &left,
-                                                                const QString &uid)
+/// The current rule with that UID, taken from @p left or from another group, which it then leaves.
+Result<std::optional<AlertRule>> AlertGroupsService::loadPrevious(const Principal &caller, std::map<QString, AlertRule> &left,
+                                                                  const QString &uid)
 {
     if (auto known = left.extract(uid))
         return std::optional(std::move(known.mapped()));
@@ -53,129 +52,105 @@ Result<std::optional<AlertRule>> AlertGroupsService::takeFormer(const Principal 
     return m_folders.require(caller, **elsewhere, Right::Edit).map([&] { return *std::move(elsewhere); });
 }
 
-/// Call with the next change number taken.
-Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &caller, const AlertRuleGroup &wanted, ChangedBy way,
+/// Call after taking the next change number.
+Result<AlertGroupsService::Plan> AlertGroupsService::planOf(const Principal &caller, const AlertRuleGroup &wanted, ChangedBy changedBy,
                                                             UnknownUids unknown)
 {
-    const auto present = m_store.list(caller.orgId, {.folderUid = wanted.folderUid, .group = wanted.name});
-    if (!present)
-        return tl::unexpected(present.error());
+    const auto present = TRY(m_store.list(caller.orgId, {.folderUid = wanted.folderUid, .group = wanted.name}));
     std::map<QString, AlertRule> left;
-    for (const AlertRule &rule : *present)
+    for (const AlertRule &rule : present)
         left.emplace(rule.uid, rule);
     Plan plan;
-    int place = 0;
+    int position = 0;
     for (AlertRule rule : wanted.rules) {
         rule.orgId = caller.orgId;
         rule.folderUid = wanted.folderUid;
         rule.interval = wanted.interval;
-        rule.groupIndex = ++place;
-        rule.provenance = provenanceOf(way);
-        const auto former = takeFormer(caller, left, rule.uid);
-        if (!former)
-            return tl::unexpected(former.error());
-        if (const auto good = checkRuleExpressions(rule, *former ? &**former : nullptr); !good)
-            return tl::unexpected(good.error());
-        if (!*former) {
-            if (!rule.uid.isEmpty() && unknown == UnknownUids::Refuse)
+        rule.groupIndex = ++position;
+        rule.provenance = provenanceOf(changedBy);
+        const auto previous = TRY(loadPrevious(caller, left, rule.uid));
+        TRY(checkRuleExpressions(rule, previous ? &*previous : nullptr));
+        if (!previous) {
+            if (!rule.uid.isEmpty() && unknown == UnknownUids::Reject)
                 return alertRuleNotFound(rule.uid);
             if (rule.uid.isEmpty())
                 rule.uid = randomUid();
             plan.created.push_back(std::move(rule));
-        } else if (!isSameDefinition(rule, **former)) {
-            if (auto allowed = checkProvenance((*former)->provenance, way, nameOfRule(**former)); !allowed)
-                return tl::unexpected(allowed.error());
-            if (rule.otherSettings != (*former)->otherSettings)
+        } else if (!isSameDefinition(rule, *previous)) {
+            TRY(checkProvenance(previous->provenance, changedBy, nameOfRule(*previous)));
+            if (rule.otherSettings != previous->otherSettings)
                 plan.rerouted.push_back(rule);
             plan.updated.push_back(std::move(rule));
         }
     }
-    for (const AlertRule &rule : *present) {
+    for (const AlertRule &rule : present) {
         if (!left.contains(rule.uid))
             continue;
-        if (way == ChangedBy::File) { // what people added to the group stays behind the file's rules
+        if (changedBy == ChangedBy::File) { // rules that users added to the group stay after the file's rules
             AlertRule kept = rule;
             kept.interval = wanted.interval;
-            kept.groupIndex = ++place;
+            kept.groupIndex = ++position;
             if (!isSameDefinition(kept, rule))
                 plan.updated.push_back(std::move(kept));
             continue;
         }
-        if (auto allowed = checkProvenance(rule.provenance, way, nameOfRule(rule)); !allowed)
-            return tl::unexpected(allowed.error());
+        TRY(checkProvenance(rule.provenance, changedBy, nameOfRule(rule)));
         plan.deleted.push_back(rule);
     }
     return plan;
 }
 
-Result<void> AlertGroupsService::carryOut(const Plan &plan, qint64 change, const QString &by)
+Result<void> AlertGroupsService::execute(const Plan &plan, qint64 change, const QString &by)
 {
-    for (const AlertRule &rule : plan.deleted) {
-        if (const auto done = m_store.remove(rule.orgId, rule.uid, by); !done)
-            return tl::unexpected(done.error());
-    }
-    for (const AlertRule &rule : plan.updated) {
-        if (const auto done = m_store.update(rule, change, by); !done)
-            return tl::unexpected(done.error());
-    }
-    for (const AlertRule &rule : plan.created) {
-        if (const auto done = m_store.insert(rule, change, by); !done)
-            return tl::unexpected(done.error());
-    }
+    for (const AlertRule &rule : plan.deleted)
+        TRY(m_store.remove(rule.orgId, rule.uid, by));
+    for (const AlertRule &rule : plan.updated)
+        TRY(m_store.update(rule, change, by));
+    for (const AlertRule &rule : plan.created)
+        TRY(m_store.insert(rule, change, by));
     return {};
 }
 
-Result<AlertGroupChange> AlertGroupsService::replace(const Principal &caller, AlertRuleGroup wanted, ChangedBy way, UnknownUids unknown)
+Result<AlertGroupChange> AlertGroupsService::replace(const Principal &caller, AlertRuleGroup wanted, ChangedBy changedBy,
+                                                     UnknownUids unknown)
 {
-    const auto place = folder(caller, wanted.folderUid, Right::Edit);
-    if (!place)
-        return tl::unexpected(place.error());
-    wanted.folderUid = place->uid;
+    const auto place = TRY(folder(caller, wanted.folderUid, Right::Edit));
+    wanted.folderUid = place.uid;
     for (AlertRule &rule : wanted.rules)
         rule.group = wanted.name;
-    if (auto good = checkAlertGroup(wanted); !good)
-        return tl::unexpected(good.error());
+    TRY(checkAlertGroup(wanted));
     return m_database.transact([&](Transaction &transaction) -> Result<AlertGroupChange> {
-        const auto change = m_store.nextChange(transaction, caller.orgId);
-        const auto plan = change.and_then([&](qint64) { return planOf(caller, wanted, way, unknown); });
-        if (!plan)
-            return tl::unexpected(plan.error());
-        const auto room = plan->created.size() > plan->deleted.size() ? m_quotas.requireRoom(caller, u"alert_rule"_s) : Result<void>();
-        return room.and_then([&] { return m_receivers.check(caller.orgId, plan->created); })
-            .and_then([&] { return m_receivers.check(caller.orgId, plan->rerouted); })
-            .and_then([&] { return carryOut(*plan, *change, caller.login); })
-            .map([&] {
-                return AlertGroupChange{uidsOfRules(plan->created), uidsOfRules(plan->updated), uidsOfRules(plan->deleted)};
-            });
+        const auto change = TRY(m_store.nextChange(transaction, caller.orgId));
+        const auto plan = TRY(planOf(caller, wanted, changedBy, unknown));
+        if (plan.created.size() > plan.deleted.size())
+            TRY(m_quotas.requireRoom(caller, u"alert_rule"_s));
+        TRY(m_receivers.check(caller.orgId, plan.created));
+        TRY(m_receivers.check(caller.orgId, plan.rerouted));
+        TRY(execute(plan, change, caller.login));
+        return AlertGroupChange{uidsOfRules(plan.created), uidsOfRules(plan.updated), uidsOfRules(plan.deleted)};
     });
 }
 
 Result<void> AlertGroupsService::checkAlone(const Principal &caller, const AlertRule &rule)
 {
-    const QString emptyGroup = u"\u0001"_s; // no name begins with a control character
+    const QString emptyGroup = u"\u0001"_s; // no real name starts with a control character
     const auto plan = planOf(caller, {rule.folderUid, {}, emptyGroup, rule.interval, {rule}}, ChangedBy::File, UnknownUids::Create);
     return plan || plan.error().code != ErrorCode::InvalidInput ? Result<void>() : tl::unexpected(plan.error());
 }
 
-Result<qint64> AlertGroupsService::remove(const Principal &caller, const QString &folderUid, const QString &name, ChangedBy way)
+Result<qint64> AlertGroupsService::remove(const Principal &caller, const QString &folderUid, const QString &name, ChangedBy changedBy)
 {
-    if (auto allowed = m_folders.require(caller, folderUid, Right::Edit); !allowed)
-        return tl::unexpected(allowed.error());
+    TRY(m_folders.require(caller, folderUid, Right::Edit));
     return m_database.transact([&](Transaction &transaction) -> Result<qint64> {
-        const auto change = m_store.nextChange(transaction, caller.orgId);
-        const auto rules = change.and_then([&](qint64) { return m_store.list(caller.orgId, {.folderUid = folderUid, .group = name}); });
-        if (!rules)
-            return tl::unexpected(rules.error());
-        for (const AlertRule &rule : *rules) {
+        TRY(m_store.nextChange(transaction, caller.orgId));
+        const auto rules = TRY(m_store.list(caller.orgId, {.folderUid = folderUid, .group = name}));
+        for (const AlertRule &rule : rules) {
             if (name.isEmpty() && rule.provenance == dashboardProvenance)
                 continue;
-            const auto done = checkProvenance(rule.provenance, way, nameOfRule(rule)).and_then([&] {
-                return m_store.remove(caller.orgId, rule.uid, caller.login);
-            });
-            if (!done)
-                return tl::unexpected(done.error());
+            TRY(checkProvenance(rule.provenance, changedBy, nameOfRule(rule)));
+            TRY(m_store.remove(caller.orgId, rule.uid, caller.login));
         }
-        return static_cast<qint64>(rules->size());
+        return static_cast<qint64>(rules.size());
     });
 }
 

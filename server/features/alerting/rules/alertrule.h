@@ -2,7 +2,7 @@
 
 #include "base/clock.h"
 #include "base/id.h"
-#include "features/compatibility/behaviour.h"
+#include "features/operations/compatibility/behaviour.h"
 #include "frames/frame.h"
 
 #include <QStringList>
@@ -19,7 +19,7 @@ struct AlertQuery
     std::string refId;
     std::string datasourceUid; // "__expr__" for expressions
     std::string queryType;
-    std::chrono::seconds from{600}, to{0}; // before the evaluation's instant
+    std::chrono::seconds from{600}, to{0}; // before the evaluation time
     std::string model; // JSON object, with refId, intervalMs and maxDataPoints
     bool hasOldExpressionUid = false; // it was given as "-100", which Grafana's APIs return
 };
@@ -27,16 +27,16 @@ struct AlertQuery
 enum class NoDataState { NoData, Alerting, Ok, KeepLast };
 enum class ExecErrState { Error, Alerting, Ok, KeepLast };
 
-/// A rule as it is stored. Who evaluates it needs nothing else. Plain value, shared read only between threads.
+/// A stored rule, with everything needed to evaluate it. A plain value, shared read-only between threads.
 struct AlertRule
 {
     qint64 id = 0;
     OrgId orgId;
     QString uid; // ≤ 40 characters
     QString folderUid;
-    QString folderTitle; // read with the rule; not stored with it
+    QString folderTitle; // loaded with the rule, but not stored in it
     QString group;
-    int groupIndex = 0; // its place in the group, from 1
+    int groupIndex = 0; // position in the group, from 1
     std::chrono::seconds interval{60}; // of the group; a multiple of 10 s
     QString title;
     std::string condition; // refId
@@ -49,10 +49,10 @@ struct AlertRule
     QString provenance; // "", "api" or "file"
     QString dashboardUid;
     qint64 panelId = 0;
-    int version = 1; // grows with each change
+    int version = 1; // incremented by each change
     qint64 updatedAt = 0; // ms
-    std::string otherSettings = "{}"; // members of the API as they came; settingsOf() reads them
-    // Read with the rule and not stored with it:
+    std::string otherSettings = "{}"; // API fields as received; settingsOf() parses them
+    // Loaded with the rule, but not stored in it:
     Behaviour behaviour = Behaviour::Current;
     QStringList folderPath{}; // titles from the top folder down to its own; empty in General
 

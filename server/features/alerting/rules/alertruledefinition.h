@@ -7,14 +7,14 @@
 
 namespace mdash {
 
-// As the API says them: "NoData", "Alerting", "OK", "KeepLast", "Error".
+// The API names: "NoData", "Alerting", "OK", "KeepLast", "Error".
 [[nodiscard]] std::string_view nameOf(NoDataState state);
 [[nodiscard]] std::string_view nameOf(ExecErrState state);
-/// Ignores case, since people write both OK and Ok. Empty text is the state that rules have by themselves.
+/// Ignores case, because users write both OK and Ok. An empty name gives the default state.
 [[nodiscard]] std::optional<NoDataState> noDataStateOf(std::string_view name);
 [[nodiscard]] std::optional<ExecErrState> execErrStateOf(std::string_view name);
 
-/// The refIds of the queries whose number `$value` may be in the rule's templates.
+/// The refIds of the queries whose value can be `$value` in the rule's templates.
 [[nodiscard]] std::vector<std::string> queriesOfValue(const AlertRule &rule);
 
 void writeLabels(JsonWriter &json, const Labels &labels);
@@ -22,9 +22,10 @@ void writeLabels(JsonWriter &json, const Labels &labels);
 /// Parses JSON that the node wrote around accepted rules, which may be larger and deeper than a request.
 [[nodiscard]] Result<JsonDocument> parseWithRules(std::string_view text);
 
-/// The text of alert_rule.definition: what of a rule has no column of its own.
+/// The text of alert_rule.definition: the fields of a rule that have no column of their own.
 [[nodiscard]] std::string definitionOf(const AlertRule &rule);
-/// The reverse. What a damaged text lacks stays as @p rule has it: such a rule fails visibly when it is evaluated, and no other with it.
+/// The inverse. Fields missing from a corrupt text keep their values in @p rule. Such a rule fails visibly when it is evaluated, without
+/// affecting other rules.
 void readDefinition(std::string_view text, AlertRule &rule);
 
 } // namespace mdash

@@ -1,11 +1,11 @@
 #pragma once
 
 #include "features/alerting/rules/alertrulesstore.h"
-#include "features/folders/foldercontents.h"
+#include "features/dashboards/folders/foldercontents.h"
 
 namespace mdash {
 
-/// Alert rules as contents of folders: they go with a folder that is deleted, and their alerts bear its present name.
+/// Treats alert rules as folder contents: they are deleted with their folder, and their alerts carry its current name.
 class AlertRuleFolders final : public FolderContents
 {
 public:
@@ -16,7 +16,7 @@ public:
         return m_store.countIn(orgId, folderUid, AlertRulesStore::Counted::WithoutDashboardAlerts);
     }
     Result<void> remove(Transaction &transaction, OrgId orgId, const QString &folderUid, const QString &by) override;
-    Result<void> rename(Transaction &transaction, OrgId orgId, const QString &formerUid, const QString &uid) override;
+    Result<void> rename(Transaction &transaction, OrgId orgId, const QString &previousUid, const QString &uid) override;
 
 private:
     AlertRulesStore &m_store;

@@ -1,6 +1,7 @@
 #include "features/alerting/rules/alertrulejson.h"
 
 #include "api/jsonmembers.h"
+#include "base/commontexts.h"
 #include "base/duration.h"
 #include "base/prometheusduration.h"
 #include "base/timestamp.h"
@@ -19,31 +20,31 @@ BodyReader ruleReader(const JsonValue &object, const QString &place)
     return BodyReader(object, place, BodyReader::Types::Converted);
 }
 
-/// One end of `relativeTimeRange`: a number of seconds, or a duration such as "10m". Nothing for any other value.
+/// One end of `relativeTimeRange`: a number of seconds, or a duration such as "10m". Nullopt for any other value.
 std::optional<std::chrono::seconds> secondsBeforeEvaluation(const JsonValue &value)
 {
-    constexpr double longest = 9e12; // its milliseconds fit 64 bits
+    constexpr double maxLength = 9e12; // its milliseconds fit 64 bits
     std::optional<double> seconds = value.isNull() ? 0.0 : asNumber(value);
     if (const auto duration = seconds ? Result<Millis>() : parseDuration(value.string()); !seconds && duration)
         seconds = std::chrono::duration<double>(*duration).count();
-    if (!seconds || !(*seconds >= 0 && *seconds <= longest))
+    if (!seconds || !(*seconds >= 0 && *seconds <= maxLength))
         return std::nullopt;
     return std::chrono::seconds(static_cast<qint64>(*seconds));
 }
 
-/// The fields that @p model lacks, or has as text.
+/// The fields that @p model lacks or has as strings.
 std::vector<std::pair<std::string, std::string>> fieldsToFillIn(const JsonValue &model, const std::string &refId, BodyReader &query)
 {
     std::vector<std::pair<std::string, std::string>> filled;
     if (model["refId"].string() != refId)
         JsonWriter(filled.emplace_back("refId", std::string()).second).value(refId);
-    for (const auto &[name, usual] : {std::pair("intervalMs", 1'000.0), std::pair("maxDataPoints", 43'200.0)}) {
+    for (const auto &[name, defaultValue] : {std::pair("intervalMs", 1'000.0), std::pair("maxDataPoints", 43'200.0)}) {
         const JsonValue value = model[name];
         const std::optional<double> number = value.isNull() || value.json() == R"("")" ? 0.0 : asNumber(value);
         if (!number)
-            query.note("model", u"%1: expected a number, got %2"_s.arg(fromUtf8(name), shownValue(name, value)));
+            query.note("model", withLabel(name, userText("validation.notNumber", u"expected a number, got %1"_s, shownValue(name, value))));
         else if (!(value.number() > 0))
-            JsonWriter(filled.emplace_back(name, std::string()).second).value(*number > 0 ? *number : usual);
+            JsonWriter(filled.emplace_back(name, std::string()).second).value(*number > 0 ? *number : defaultValue);
     }
     return filled;
 }
@@ -63,8 +64,8 @@ AlertQuery readAlertQuery(const JsonValue &object, BodyReader &body, std::string
     if (from && to && *from >= *to)
         std::tie(query.from, query.to) = std::pair(*from, *to);
     else
-        reader.note("relativeTimeRange",
-                    u"expected seconds before the evaluation with from ≥ to ≥ 0, got %1"_s.arg(fromUtf8(range.json())));
+        reader.note("relativeTimeRange", userText("rules.invalidRelativeTimeRange",
+                                                  u"expected seconds before the evaluation with from ≥ to ≥ 0, got %1"_s, range.json()));
     const auto filled = fieldsToFillIn(model, query.refId, reader);
     if (reader.problem().isEmpty())
         query.model = withMembersOfObject(model.json(), filled);
@@ -73,18 +74,18 @@ AlertQuery readAlertQuery(const JsonValue &object, BodyReader &body, std::string
     return query;
 }
 
-/// A JSON number other than 0 is refused: clients of Grafana have meant seconds by it, and nanoseconds.
+/// Rejects JSON numbers other than 0, because some Grafana clients mean seconds and others nanoseconds.
 Millis readDuration(BodyReader &body, std::string_view name)
 {
     const QString text = body.text(name);
     const auto duration = text.isEmpty() ? Result<Millis>(Millis(0)) : parseDuration(text.toStdString());
     if (!duration || body.value(name).number() != 0)
-        body.refuse(name, u"a duration such as 5m"_s);
+        body.refuse(name, userText("expected.duration5m", u"a duration such as 5m"_s));
     return duration.value_or(Millis(0));
 }
 
 template<class State>
-State readState(BodyReader &body, std::string_view name, std::optional<State> (*stateOf)(std::string_view), const QString &expected)
+State readState(BodyReader &body, std::string_view name, std::optional<State> (*stateOf)(std::string_view), const UserText &expected)
 {
     const auto state = stateOf(body.text(name).toStdString());
     if (!state)
@@ -92,7 +93,7 @@ State readState(BodyReader &body, std::string_view name, std::optional<State> (*
     return state.value_or(State{});
 }
 
-/// Members that both APIs know alike but name in their own way.
+/// Fields that both APIs have, under different names.
 struct RuleNames
 {
     std::string_view noData, execErr, isPaused;
@@ -142,8 +143,10 @@ void readCommon(BodyReader &body, AlertRule &rule, const RuleNames &names)
     rule.title = body.text("title").trimmed();
     rule.condition = body.text("condition").toStdString();
     rule.data = readQueries(body, "data");
-    rule.noDataState = readState(body, names.noData, noDataStateOf, u"one of NoData, Alerting, OK, KeepLast"_s);
-    rule.execErrState = readState(body, names.execErr, execErrStateOf, u"one of Error, Alerting, OK, KeepLast"_s);
+    rule.noDataState =
+        readState(body, names.noData, noDataStateOf, userText("expected.noDataState", u"one of NoData, Alerting, OK, KeepLast"_s));
+    rule.execErrState =
+        readState(body, names.execErr, execErrStateOf, userText("expected.errorState", u"one of Error, Alerting, OK, KeepLast"_s));
     rule.isPaused = body.boolean(names.isPaused);
     if (rule.condition.empty())
         rule.condition = asText(body.object("record")["from"]).value_or(QString()).toStdString();
@@ -174,7 +177,7 @@ void writeFilledLabels(JsonWriter &json, std::string_view name, const Labels &la
     writeLabels(json, labels);
 }
 
-AlertRule readRulerRule(const JsonValue &object, const QString &place, QString &problem)
+AlertRule readRulerRule(const JsonValue &object, const QString &place, UserText &problem)
 {
     BodyReader body = ruleReader(object, place);
     AlertRule rule;
@@ -223,7 +226,7 @@ Labels readLabels(BodyReader &body, std::string_view name)
             continue; // Grafana's form stores its empty row
         const bool isScalar = each.value.isString() || each.value.isNumber() || each.value.isBool(); // files often have numbers
         if (each.key.empty() || !isScalar)
-            body.refuse(name, u"names with texts"_s);
+            body.refuse(name, userText("expected.namesWithStrings", u"an object with string values"_s));
         labels[std::string(each.key)] = each.value.isString() ? std::string(each.value.string()) : each.value.json();
     }
     return labels;
@@ -261,7 +264,7 @@ Result<AlertRule> readProvisionedRule(const JsonValue &object, const QString &pl
     readLink(rule);
     readCommon(body, rule, {"noDataState", "execErrState", "isPaused"});
     if (!body.problem().isEmpty())
-        return fail(ErrorCode::InvalidInput, u"invalid alert rule: "_s + body.problem());
+        return fail(ErrorCode::InvalidInput, userText("rules.invalid", u"invalid alert rule: %1"_s, body.problem()));
     return rule;
 }
 
@@ -308,14 +311,15 @@ Result<AlertRuleGroup> readRulerGroup(const JsonValue &object)
     group.name = body.requiredText("name");
     const Millis interval = body.text("interval").isEmpty() ? Millis(60'000) : readDuration(body, "interval");
     if (interval.count() % 1'000 != 0)
-        body.refuse("interval", u"whole seconds"_s);
+        body.refuse("interval", userText("expected.wholeSeconds", u"whole seconds"_s));
     group.interval = std::chrono::duration_cast<std::chrono::seconds>(interval);
-    QString problem;
+    UserText problem;
     const auto rules = body.elements("rules");
     for (std::size_t i = 0; i < rules.size(); ++i)
         group.rules.push_back(readRulerRule(rules[i], u"rules[%1]"_s.arg(i), problem));
     if (!body.problem().isEmpty() || !problem.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"failed to update rule group: "_s + (body.problem().isEmpty() ? problem : body.problem()));
+        return fail(ErrorCode::InvalidInput, userText("rules.groupUpdateFailed", u"failed to update rule group: %1"_s,
+                                                      body.problem().isEmpty() ? problem : body.problem()));
     return group;
 }
 

@@ -1,5 +1,6 @@
 #include "features/alerting/rules/alertrulesservice.h"
 
+#include "base/try.h"
 #include "features/alerting/rules/alertrulecheck.h"
 #include "features/alerting/rules/bulkedit.h"
 #include "features/alerting/rules/rulereceivers.h"
@@ -13,9 +14,9 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-QString nameOfRule(const AlertRule &rule)
+UserText nameOfRule(const AlertRule &rule)
 {
-    return u"alert rule \"%1\""_s.arg(rule.title);
+    return userText("rules.named", u"alert rule \"%1\""_s, rule.title);
 }
 
 QStringList uidsOfRules(const std::vector<AlertRule> &rules)
@@ -28,45 +29,44 @@ QStringList uidsOfRules(const std::vector<AlertRule> &rules)
 
 tl::unexpected<Error> alertRuleNotFound(const QString &uid)
 {
-    return fail(ErrorCode::NotFound, u"alert rule with uid \"%1\" not found"_s.arg(uid), u"alerting.ruleNotFound"_s);
+    return fail(ErrorCode::NotFound, userText("rules.uidNotFound", u"alert rule with uid \"%1\" not found"_s, uid),
+                u"alerting.ruleNotFound"_s);
 }
 
 Result<std::vector<AlertRule>> AlertRulesService::list(const Principal &caller, const AlertRulesStore::Filter &filter)
 {
-    return m_store.list(caller.orgId, filter).and_then([&](std::vector<AlertRule> rules) {
-        return m_folders.visible(caller, std::move(rules));
-    });
+    std::vector<AlertRule> rules = TRY(m_store.list(caller.orgId, filter));
+    return m_folders.visible(caller, std::move(rules));
 }
 
 Result<AlertRule> AlertRulesService::find(const Principal &caller, const QString &uid)
 {
-    auto rule = m_store.find(caller.orgId, uid);
+    auto rule = TRY(m_store.find(caller.orgId, uid));
     if (!rule)
-        return tl::unexpected(rule.error());
-    if (!*rule)
         return alertRuleNotFound(uid);
-    return m_folders.require(caller, **rule, Right::View).map([&] { return **std::move(rule); });
+    return m_folders.require(caller, *rule, Right::View).map([&] { return *std::move(rule); });
 }
 
-/// Checks the rule and its place, and fills in what the caller does not say.
-Result<void> AlertRulesService::prepare(const Principal &caller, AlertRule &rule, ChangedBy way, const AlertRule *former)
+/// Validates the rule and its location, and fills in the fields that the caller omitted.
+Result<void> AlertRulesService::prepare(const Principal &caller, AlertRule &rule, ChangedBy changedBy, const AlertRule *previous)
 {
-    if (auto good = checkAlertRule(rule).and_then([&] { return checkRuleExpressions(rule, former); }); !good)
-        return good;
+    TRY(checkAlertRule(rule));
+    TRY(checkRuleExpressions(rule, previous));
     rule.orgId = caller.orgId;
-    rule.provenance = provenanceOf(way);
-    if (former && former->folderUid == generalRuleFolder && rule.folderUid == generalRuleFolder)
-        return m_folders.require(caller, rule, Right::Edit); // what came of a dashboard there may stay
+    rule.provenance = provenanceOf(changedBy);
+    if (previous && previous->folderUid == generalRuleFolder && rule.folderUid == generalRuleFolder)
+        return m_folders.require(caller, rule, Right::Edit); // a dashboard's rule may stay in the General folder
     const auto folder = m_folders.find(caller, rule.folderUid, Right::Edit);
     if (!folder && folder.error().code == ErrorCode::NotFound)
-        return fail(ErrorCode::InvalidInput, u"invalid alert rule: folderUID: "_s + folder.error().detail);
+        return fail(ErrorCode::InvalidInput,
+                    userText("rules.invalidFolder", u"invalid alert rule: folderUID: %1"_s, folder.error().detail));
     if (!folder)
         return tl::unexpected(folder.error());
     rule.folderUid = folder->uid;
     return {};
 }
 
-/// Call with the next change number taken.
+/// Call after taking the next change number.
 Result<void> AlertRulesService::putAtEnd(AlertRule &rule)
 {
     return m_store.list(rule.orgId, {.folderUid = rule.folderUid, .group = rule.group}).map([&](const std::vector<AlertRule> &others) {
@@ -75,129 +75,108 @@ Result<void> AlertRulesService::putAtEnd(AlertRule &rule)
     });
 }
 
-/// Writes the other rules of the group of @p rule. Call with the next change number taken.
-Result<void> AlertRulesService::setGroupInterval(const Principal &caller, AlertRule &rule, const RuleSaving &saving, qint64 change)
+/// Writes the other rules in the group of @p rule. Call after taking the next change number.
+Result<void> AlertRulesService::setGroupInterval(const Principal &caller, AlertRule &rule, const RuleSaveOptions &options, qint64 change)
 {
-    if (!saving.groupInterval || *saving.groupInterval == rule.interval)
+    if (!options.groupInterval || *options.groupInterval == rule.interval)
         return {};
-    rule.interval = *saving.groupInterval;
-    auto group = checkGroupInterval(rule.interval).and_then([&] {
-        return m_store.list(rule.orgId, {.folderUid = rule.folderUid, .group = rule.group});
-    });
-    if (!group)
-        return tl::unexpected(group.error());
-    for (AlertRule &other : *group) {
+    rule.interval = *options.groupInterval;
+    TRY(checkGroupInterval(rule.interval));
+    auto group = TRY(m_store.list(rule.orgId, {.folderUid = rule.folderUid, .group = rule.group}));
+    for (AlertRule &other : group) {
         if (other.uid == rule.uid)
             continue;
         other.interval = rule.interval;
-        const auto done = (other.folderUid == generalRuleFolder ? m_folders.require(caller, other, Right::Edit) : Result<void>())
-                              .and_then([&] {
-                                  return checkProvenance(other.provenance, ChangedBy::People,
-                                                         u"the interval is the group's, and its "_s + nameOfRule(other));
-                              })
-                              .and_then([&] { return m_store.update(other, change, caller.login); });
-        if (!done)
-            return tl::unexpected(done.error());
+        TRY((other.folderUid == generalRuleFolder ? m_folders.require(caller, other, Right::Edit) : Result<void>()));
+        TRY(checkProvenance(
+            other.provenance, ChangedBy::User,
+            userText("rules.groupIntervalLocked", u"the interval applies to the whole group, and its %1"_s, nameOfRule(other))));
+        TRY(m_store.update(other, change, caller.login));
     }
     return {};
 }
 
-Result<AlertRule> AlertRulesService::create(const Principal &caller, AlertRule rule, ChangedBy way, const RuleSaving &saving)
+Result<AlertRule> AlertRulesService::create(const Principal &caller, AlertRule rule, ChangedBy changedBy, const RuleSaveOptions &options)
 {
-    if (auto good = prepare(caller, rule, way, saving.isFromBin ? &rule : nullptr); !good)
-        return tl::unexpected(good.error());
+    TRY(prepare(caller, rule, changedBy, options.isFromTrash ? &rule : nullptr));
     if (rule.uid.isEmpty())
         rule.uid = randomUid();
-    const auto done = m_database.transact([&](Transaction &transaction) -> Result<void> {
-        const auto change = m_store.nextChange(transaction, caller.orgId);
-        const auto taken = change.and_then([&](qint64) { return m_store.find(caller.orgId, rule.uid); });
-        if (!taken)
-            return tl::unexpected(taken.error());
-        if (*taken)
-            return fail(ErrorCode::Conflict, u"a rule with uid \"%1\" exists already"_s.arg(rule.uid), u"alerting.uidTaken"_s);
-        const auto id = m_receivers.check(caller.orgId, {rule})
-                            .and_then([&] { return putAtEnd(rule); })
-                            .and_then([&] { return setGroupInterval(caller, rule, saving, *change); })
-                            .and_then([&] { return m_store.insert(rule, *change, caller.login); });
-        return id && saving.isFromBin ? RuleVersionsStore(m_database).resume(rule, *id) : id.map([](qint64) {});
-    });
-    return done.and_then([&] { return find(caller, rule.uid); });
+    TRY(m_database.transact([&](Transaction &transaction) -> Result<void> {
+        const auto change = TRY(m_store.nextChange(transaction, caller.orgId));
+        const auto taken = TRY(m_store.find(caller.orgId, rule.uid));
+        if (taken)
+            return fail(ErrorCode::Conflict, userText("rules.uidExists", u"a rule with uid \"%1\" already exists"_s, rule.uid),
+                        u"alerting.uidTaken"_s);
+        TRY(m_receivers.check(caller.orgId, {rule}));
+        TRY(putAtEnd(rule));
+        TRY(setGroupInterval(caller, rule, options, change));
+        const qint64 id = TRY(m_store.insert(rule, change, caller.login));
+        return options.isFromTrash ? RuleVersionsStore(m_database).resume(rule, id) : Result<void>();
+    }));
+    return find(caller, rule.uid);
 }
 
-Result<AlertRule> AlertRulesService::update(const Principal &caller, AlertRule rule, ChangedBy way, const RuleSaving &saving)
+Result<AlertRule> AlertRulesService::update(const Principal &caller, AlertRule rule, ChangedBy changedBy, const RuleSaveOptions &options)
 {
-    const auto former = find(caller, rule.uid);
-    if (!former)
-        return former;
-    const auto allowed = m_folders.require(caller, *former, Right::Edit).and_then([&] { return prepare(caller, rule, way, &*former); });
-    if (!allowed)
-        return tl::unexpected(allowed.error());
-    const auto done = m_database.transact([&](Transaction &transaction) -> Result<void> {
-        const auto change = m_store.nextChange(transaction, caller.orgId);
-        const auto found = change.and_then([&](qint64) { return m_store.find(caller.orgId, rule.uid); });
+    const auto previous = TRY(find(caller, rule.uid));
+    TRY(m_folders.require(caller, previous, Right::Edit));
+    TRY(prepare(caller, rule, changedBy, &previous));
+    TRY(m_database.transact([&](Transaction &transaction) -> Result<void> {
+        const auto change = TRY(m_store.nextChange(transaction, caller.orgId));
+        const auto found = TRY(m_store.find(caller.orgId, rule.uid));
         if (!found)
-            return tl::unexpected(found.error());
-        if (!*found)
             return alertRuleNotFound(rule.uid);
-        const AlertRule &present = **found;
-        if (auto changeable = checkProvenance(present.provenance, way, nameOfRule(present)); !changeable)
-            return changeable;
-        if (saving.knownVersion != 0 && saving.knownVersion != present.version)
+        const AlertRule &present = *found;
+        TRY(checkProvenance(present.provenance, changedBy, nameOfRule(present)));
+        if (options.knownVersion != 0 && options.knownVersion != present.version)
             return fail(ErrorCode::Conflict,
-                        u"%1 was changed by somebody else: this edit is of version %2, and it has version %3"_s.arg(
-                            nameOfRule(present), QString::number(saving.knownVersion), QString::number(present.version)),
+                        userText("rules.versionConflict",
+                                 u"%1 was changed by someone else: your edit is based on version %2, and the current version is %3"_s,
+                                 nameOfRule(present), options.knownVersion, present.version),
                         u"alerting.versionMismatch"_s);
-        if (auto known = rule.otherSettings == present.otherSettings ? Result<void>() : m_receivers.check(caller.orgId, {rule}); !known)
-            return known;
+        TRY(rule.otherSettings == present.otherSettings ? Result<void>() : m_receivers.check(caller.orgId, {rule}));
         rule.interval = present.interval;
         rule.groupIndex = present.groupIndex;
         const bool moves = present.folderUid != rule.folderUid || present.group != rule.group;
-        if (auto placed = moves ? putAtEnd(rule) : Result<void>(); !placed)
-            return placed;
-        if (auto timed = setGroupInterval(caller, rule, saving, *change); !timed)
-            return timed;
-        return isSameDefinition(rule, present) ? Result<void>() : m_store.update(rule, *change, caller.login).map([](bool) {});
-    });
-    return done.and_then([&] { return find(caller, rule.uid); });
+        if (moves)
+            TRY(putAtEnd(rule));
+        TRY(setGroupInterval(caller, rule, options, change));
+        return isSameDefinition(rule, present) ? Result<void>() : m_store.update(rule, change, caller.login).map([](bool) {});
+    }));
+    return find(caller, rule.uid);
 }
 
-/// The rules of @p uids; fails unless all are there and the caller may change each.
+/// The rules of @p uids. Fails unless all exist and the caller may change each.
 Result<std::vector<AlertRule>> AlertRulesService::editable(const Principal &caller, const QStringList &uids)
 {
-    auto rules = m_store.findEach(caller.orgId, uids);
-    if (!rules)
-        return rules;
+    auto rules = TRY(m_store.findEach(caller.orgId, uids));
     QSet<QString> missing(uids.begin(), uids.end());
-    for (const AlertRule &rule : *rules)
+    for (const AlertRule &rule : rules)
         missing.remove(rule.uid);
     if (!missing.isEmpty())
         return alertRuleNotFound(missing.values().value(0));
-    auto allowed = m_folders.allowed(caller, *std::move(rules), Right::Edit, [](const AlertRule &rule) { return &rule; });
+    auto allowed = m_folders.allowed(caller, std::move(rules), Right::Edit, [](const AlertRule &rule) { return &rule; });
     if (allowed && std::ssize(*allowed) < uids.size())
         return fail(ErrorCode::Forbidden,
-                    u"Access denied: %1 of the rules lie where you may not edit"_s.arg(uids.size() - std::ssize(*allowed)));
+                    userText("rules.bulkAccessDenied", u"Access denied: %1 of the rules are in folders that you cannot edit"_s,
+                             uids.size() - std::ssize(*allowed)));
     return allowed;
 }
 
-/// The rules that @p edit changes, as it leaves them.
+/// The rules that @p edit changes, after the edit.
 Result<std::vector<AlertRule>> AlertRulesService::changedBy(const Principal &caller, const BulkEdit &edit)
 {
-    auto rules = editable(caller, edit.uids);
-    if (!rules)
-        return rules;
+    auto rules = TRY(editable(caller, edit.uids));
     std::vector<AlertRule> changed;
-    for (AlertRule &former : *rules) {
-        AlertRule rule = edited(former, edit);
-        if (isSameDefinition(rule, former))
+    for (AlertRule &previous : rules) {
+        AlertRule rule = edited(previous, edit);
+        if (isSameDefinition(rule, previous))
             continue;
-        former.isPaused = rule.isPaused;
-        const bool pausesPanelAlert = rule.provenance == dashboardProvenance && isSameDefinition(rule, former); // no dashboard says that
-        const auto good =
-            checkProvenance(pausesPanelAlert ? QString() : rule.provenance, ChangedBy::People, nameOfRule(rule)).and_then([&] {
-                return checkAlertRule(rule);
-            });
-        if (!good)
-            return tl::unexpected(good.error());
+        previous.isPaused = rule.isPaused;
+        // a dashboard does not define the paused state
+        const bool pausesPanelAlert = rule.provenance == dashboardProvenance && isSameDefinition(rule, previous);
+        TRY(checkProvenance(pausesPanelAlert ? QString() : rule.provenance, ChangedBy::User, nameOfRule(rule)));
+        TRY(checkAlertRule(rule));
         changed.push_back(std::move(rule));
     }
     return (edit.receiver ? m_receivers.check(caller.orgId, changed) : Result<void>()).map([&] { return std::move(changed); });
@@ -208,27 +187,21 @@ Result<QStringList> AlertRulesService::updateMany(const Principal &caller, const
     if (edit.isDryRun)
         return changedBy(caller, edit).map(uidsOfRules);
     return m_database.transact([&](Transaction &transaction) -> Result<QStringList> {
-        const auto change = m_store.nextChange(transaction, caller.orgId);
-        const auto rules = change.and_then([&](qint64) { return changedBy(caller, edit); });
-        if (!rules)
-            return tl::unexpected(rules.error());
-        for (const AlertRule &rule : *rules) {
-            if (const auto done = m_store.update(rule, *change, caller.login); !done)
-                return tl::unexpected(done.error());
-        }
-        return uidsOfRules(*rules);
+        const auto change = TRY(m_store.nextChange(transaction, caller.orgId));
+        const auto rules = TRY(changedBy(caller, edit));
+        for (const AlertRule &rule : rules)
+            TRY(m_store.update(rule, change, caller.login));
+        return uidsOfRules(rules);
     });
 }
 
-Result<void> AlertRulesService::remove(const Principal &caller, const QString &uid, ChangedBy way)
+Result<void> AlertRulesService::remove(const Principal &caller, const QString &uid, ChangedBy changedBy)
 {
     const auto rule = find(caller, uid);
     if (!rule)
         return rule.error().code == ErrorCode::NotFound ? Result<void>() : tl::unexpected(rule.error());
-    const auto allowed =
-        m_folders.require(caller, *rule, Right::Edit).and_then([&] { return checkProvenance(rule->provenance, way, nameOfRule(*rule)); });
-    if (!allowed)
-        return allowed;
+    TRY(m_folders.require(caller, *rule, Right::Edit));
+    TRY(checkProvenance(rule->provenance, changedBy, nameOfRule(*rule)));
     return m_database.transact([&](Transaction &transaction) {
         return m_store.nextChange(transaction, caller.orgId)
             .and_then([&](qint64) { return m_store.remove(caller.orgId, uid, caller.login); })

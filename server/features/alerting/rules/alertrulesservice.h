@@ -9,15 +9,15 @@ namespace mdash {
 class RuleReceivers;
 struct BulkEdit;
 
-/// What an editor says beside a rule.
-struct RuleSaving
+/// Options that an editor sends with a rule.
+struct RuleSaveOptions
 {
     std::optional<std::chrono::seconds> groupInterval{}; // for all rules of its group
-    int knownVersion = 0; // the save fails with Conflict if the rule has another; 0: any
-    bool isFromBin = false; // the rule has the id and version with which it was deleted
+    int knownVersion = 0; // the save fails with Conflict if the rule has another version; 0: any
+    bool isFromTrash = false; // the rule has the id and version with which it was deleted
 };
 
-/// Single rules of an organisation, as far as the caller's rights on their folders reach. One per worker.
+/// Single rules of an organisation, limited by the caller's folder permissions. One per worker.
 class AlertRulesService
 {
 public:
@@ -25,23 +25,23 @@ public:
         : m_database(database), m_store(store), m_folders(folders), m_receivers(receivers)
     {}
 
-    /// Those in folders that the caller may see, in the order of folder, group and place.
+    /// The rules in folders that the caller may see, ordered by folder, group and position.
     [[nodiscard]] Result<std::vector<AlertRule>> list(const Principal &caller, const AlertRulesStore::Filter &filter);
     [[nodiscard]] Result<AlertRule> find(const Principal &caller, const QString &uid);
 
-    /// Puts a new rule at the end of its group, whose interval it gets.
-    Result<AlertRule> create(const Principal &caller, AlertRule rule, ChangedBy way, const RuleSaving &saving = {});
-    /// Replaces the rule of that uid, which may come into another folder or group.
-    Result<AlertRule> update(const Principal &caller, AlertRule rule, ChangedBy way, const RuleSaving &saving = {});
-    /// All or nothing, as people. Answers the uids of the rules that it changes.
+    /// Appends a new rule to its group, and gives it the group's interval.
+    Result<AlertRule> create(const Principal &caller, AlertRule rule, ChangedBy changedBy, const RuleSaveOptions &options = {});
+    /// Replaces the rule with that UID. The rule may move to another folder or group.
+    Result<AlertRule> update(const Principal &caller, AlertRule rule, ChangedBy changedBy, const RuleSaveOptions &options = {});
+    /// Applies the edit atomically, as a user edit. Returns the UIDs of the changed rules.
     Result<QStringList> updateMany(const Principal &caller, const BulkEdit &edit);
-    /// Succeeds also if there is no such rule.
-    Result<void> remove(const Principal &caller, const QString &uid, ChangedBy way);
+    /// Also succeeds if there is no such rule.
+    Result<void> remove(const Principal &caller, const QString &uid, ChangedBy changedBy);
 
 private:
-    Result<void> prepare(const Principal &caller, AlertRule &rule, ChangedBy way, const AlertRule *former);
+    Result<void> prepare(const Principal &caller, AlertRule &rule, ChangedBy changedBy, const AlertRule *previous);
     Result<void> putAtEnd(AlertRule &rule);
-    Result<void> setGroupInterval(const Principal &caller, AlertRule &rule, const RuleSaving &saving, qint64 change);
+    Result<void> setGroupInterval(const Principal &caller, AlertRule &rule, const RuleSaveOptions &options, qint64 change);
     Result<std::vector<AlertRule>> editable(const Principal &caller, const QStringList &uids);
     Result<std::vector<AlertRule>> changedBy(const Principal &caller, const BulkEdit &edit);
 
@@ -52,7 +52,7 @@ private:
 };
 
 /// For errors: `alert rule "Disk is full"`.
-[[nodiscard]] QString nameOfRule(const AlertRule &rule);
+[[nodiscard]] UserText nameOfRule(const AlertRule &rule);
 [[nodiscard]] QStringList uidsOfRules(const std::vector<AlertRule> &rules);
 [[nodiscard]] tl::unexpected<Error> alertRuleNotFound(const QString &uid);
 

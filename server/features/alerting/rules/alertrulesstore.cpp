@@ -1,11 +1,12 @@
 #include "features/alerting/rules/alertrulesstore.h"
 
+#include "base/try.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/rules/alertruledefinition.h"
 #include "features/alerting/rules/rulerows.h"
 #include "features/alerting/rules/ruleversionsstore.h"
-#include "features/compatibility/compatibilitystore.h"
-#include "features/content/foldersstore.h"
+#include "features/dashboards/content/foldersstore.h"
+#include "features/operations/compatibility/compatibilitystore.h"
 
 #include <map>
 
@@ -16,23 +17,23 @@ namespace {
 
 const QString inOrder = u" ORDER BY r.org_id, r.folder_uid, r.rule_group, r.group_index, r.id"_s;
 
-/// Of the columns that insert() and update() write alike.
-SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
+/// The values of the columns that both insert() and update() write.
+ColumnValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
 {
-    return {rule.folderUid,
-            rule.group,
-            rule.groupIndex,
-            static_cast<qint64>(rule.interval.count()),
-            rule.title,
-            rule.isPaused,
-            change,
-            rule.provenance,
-            rule.dashboardUid,
-            rule.panelId,
-            SqlValue::text(definitionOf(rule)),
-            by,
-            rule.orgId,
-            rule.uid};
+    return {
+        {"folder_uid", rule.folderUid},
+        {"rule_group", rule.group},
+        {"group_index", rule.groupIndex},
+        {"interval_s", static_cast<qint64>(rule.interval.count())},
+        {"title", rule.title},
+        {"is_paused", rule.isPaused},
+        {"change_no", change},
+        {"provenance", rule.provenance},
+        {"dashboard_uid", rule.dashboardUid},
+        {"panel_id", rule.panelId},
+        {"definition", SqlValue::text(definitionOf(rule))},
+        {"updated_by", by},
+    };
 }
 
 } // namespace
@@ -40,24 +41,21 @@ SqlValues valuesOf(const AlertRule &rule, qint64 change, const QString &by)
 Result<std::vector<AlertRule>> AlertRulesStore::select(const QString &conditions, const SqlValues &values)
 {
     static const QString columns = selectRuleRows(u", COALESCE(f.parent_uid, ''), "_s + CompatibilityStore::column);
+    constexpr int parentUidColumn = ruleColumns.size(), behaviourColumn = parentUidColumn + 1;
     std::map<std::pair<OrgId, QString>, std::vector<std::size_t>> byParent; // indexes of the rules in subfolders
     std::vector<AlertRule> rules;
-    const auto read = m_database.forEach(columns + conditions + inOrder, values, [&](const Row &row) {
+    TRY(m_database.forEach(columns + conditions + inOrder, values, [&](const Row &row) {
         AlertRule &rule = rules.emplace_back(readRuleRow(row));
-        rule.behaviour = CompatibilityStore::behaviourIn(row, 17);
+        rule.behaviour = CompatibilityStore::behaviourIn(row, behaviourColumn);
         if (rule.folderUid != generalRuleFolder)
             rule.folderPath = {rule.folderTitle};
-        if (const QString parentUid = row.text(16); !parentUid.isEmpty())
+        if (const QString parentUid = row.text(parentUidColumn); !parentUid.isEmpty())
             byParent[{rule.orgId, parentUid}].push_back(rules.size() - 1);
-    });
-    if (!read)
-        return tl::unexpected(read.error());
+    }));
     for (const auto &[parent, indexes] : byParent) {
-        const auto above = FoldersStore(m_database).path(parent.first, parent.second);
-        if (!above)
-            return tl::unexpected(above.error());
+        const auto above = TRY(FoldersStore(m_database).path(parent.first, parent.second));
         QStringList titles;
-        for (const FolderEntry &folder : *above)
+        for (const FolderEntry &folder : above)
             titles.append(folder.title);
         for (const std::size_t index : indexes)
             rules[index].folderPath = titles + rules[index].folderPath;
@@ -125,10 +123,8 @@ Result<std::vector<AlertRule>> AlertRulesStore::findEach(OrgId orgId, const QStr
         SqlValues values{orgId};
         for (qsizetype i = first; i < first + atOnce; ++i)
             values.emplace_back(uids.value(i, uids.last()));
-        auto found = select(conditions, values);
-        if (!found)
-            return found;
-        std::ranges::move(*found, std::back_inserter(rules));
+        auto found = TRY(select(conditions, values));
+        std::ranges::move(found, std::back_inserter(rules));
     }
     return rules;
 }
@@ -140,29 +136,22 @@ Result<qint64> AlertRulesStore::nextChange(Transaction &transaction, OrgId orgId
 
 Result<qint64> AlertRulesStore::insert(const AlertRule &rule, qint64 change, const QString &by)
 {
-    return m_database.insert(
-        u"INSERT INTO alert_rule (folder_uid, rule_group, group_index, interval_s, title, is_paused, change_no, provenance,"
-        " dashboard_uid, panel_id, definition, updated_by, org_id, uid, version, updated_at)"
-        " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, DBNOW)"_s,
-        valuesOf(rule, change, by));
+    const ColumnValues row = valuesOf(rule, change, by)
+                                 .with({{"org_id", rule.orgId}, {"uid", rule.uid}, {"version", 1}, {"updated_at", SqlExpression("DBNOW")}});
+    return m_database.insert(row.insertInto(u"alert_rule"_s), row.values());
 }
 
 Result<bool> AlertRulesStore::update(const AlertRule &rule, qint64 change, const QString &by)
 {
-    if (const auto kept = RuleVersionsStore(m_database).keep(rule.orgId, rule.uid); !kept)
-        return tl::unexpected(kept.error());
-    return m_database
-        .execute(u"UPDATE alert_rule SET folder_uid = ?, rule_group = ?, group_index = ?, interval_s = ?, title = ?, is_paused = ?,"
-                 " change_no = ?, provenance = ?, dashboard_uid = ?, panel_id = ?, definition = ?, updated_by = ?, version = version + 1,"
-                 " updated_at = DBNOW WHERE org_id = ? AND uid = ?"_s,
-                 valuesOf(rule, change, by))
-        .map(anyRow);
+    TRY(RuleVersionsStore(m_database).keep(rule.orgId, rule.uid));
+    const ColumnValues row =
+        valuesOf(rule, change, by).with({{"version", SqlExpression("version + 1")}, {"updated_at", SqlExpression("DBNOW")}});
+    return m_database.execute(row.update(u"alert_rule"_s, u"org_id = ? AND uid = ?"_s), row.values({rule.orgId, rule.uid})).map(anyRow);
 }
 
 Result<bool> AlertRulesStore::remove(OrgId orgId, const QString &uid, const QString &by)
 {
-    if (const auto kept = RuleVersionsStore(m_database).putInBin(orgId, u"uid"_s, uid, by); !kept)
-        return tl::unexpected(kept.error());
+    TRY(RuleVersionsStore(m_database).moveToTrash(orgId, u"uid"_s, uid, by));
     return m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND uid = ?"_s, {orgId, uid}).map(anyRow);
 }
 
@@ -185,17 +174,16 @@ Result<bool> AlertRulesStore::hasSubfolders(OrgId orgId, const QString &folderUi
 
 Result<void> AlertRulesStore::removeIn(OrgId orgId, const QString &folderUid, const QString &by)
 {
-    if (auto kept = RuleVersionsStore(m_database).putInBin(orgId, u"folder_uid"_s, folderUid, by); !kept)
-        return kept;
-    return m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s, {orgId, folderUid}).map([](qint64) {});
+    TRY(RuleVersionsStore(m_database).moveToTrash(orgId, u"folder_uid"_s, folderUid, by));
+    TRY(m_database.execute(u"DELETE FROM alert_rule WHERE org_id = ? AND folder_uid = ?"_s, {orgId, folderUid}));
+    return {};
 }
 
-Result<void> AlertRulesStore::moveFolder(OrgId orgId, const QString &formerUid, const QString &uid, qint64 change)
+Result<void> AlertRulesStore::moveFolder(OrgId orgId, const QString &previousUid, const QString &uid, qint64 change)
 {
-    return m_database
-        .execute(u"UPDATE alert_rule SET folder_uid = ?, change_no = ? WHERE org_id = ? AND folder_uid = ?"_s,
-                 {uid, change, orgId, formerUid})
-        .map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE alert_rule SET folder_uid = ?, change_no = ? WHERE org_id = ? AND folder_uid = ?"_s,
+                           {uid, change, orgId, previousUid}));
+    return {};
 }
 
 Result<std::vector<std::pair<OrgId, QString>>> AlertRulesStore::fromFiles()
@@ -206,8 +194,8 @@ Result<std::vector<std::pair<OrgId, QString>>> AlertRulesStore::fromFiles()
 
 Result<void> AlertRulesStore::release(OrgId orgId, const QString &uid, qint64 change)
 {
-    return m_database.execute(u"UPDATE alert_rule SET provenance = '', change_no = ? WHERE org_id = ? AND uid = ?"_s, {change, orgId, uid})
-        .map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE alert_rule SET provenance = '', change_no = ? WHERE org_id = ? AND uid = ?"_s, {change, orgId, uid}));
+    return {};
 }
 
 } // namespace mdash

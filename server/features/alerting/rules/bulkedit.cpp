@@ -1,5 +1,6 @@
 #include "features/alerting/rules/bulkedit.h"
 
+#include "base/try.h"
 #include "features/alerting/rules/alertrulejson.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -7,9 +8,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qsizetype mostRulesInBulk = 10'000;
+constexpr qsizetype maxRulesInBulk = 10'000;
 
-/// @p object, or an empty one, with the text member @p name.
+/// @p object, or an empty one, with the string field @p name set.
 std::string withTextMember(const JsonValue &object, const std::string &name, std::string_view text)
 {
     std::string quoted;
@@ -17,7 +18,7 @@ std::string withTextMember(const JsonValue &object, const std::string &name, std
     return withMembersOfObject(object.isObject() ? object.json() : "{}", {{name, quoted}});
 }
 
-void askOtherSource(AlertQuery &query, const std::string &uid)
+void replaceDataSource(AlertQuery &query, const std::string &uid)
 {
     query.datasourceUid = uid;
     const auto model = JsonDocument::parse(query.model);
@@ -25,7 +26,7 @@ void askOtherSource(AlertQuery &query, const std::string &uid)
         query.model = withMembersOfObject(query.model, {{"datasource", withTextMember(model->root()["datasource"], "uid", uid)}});
 }
 
-/// The rule's own grouping and timings stay with another receiver. A recording rule tells nobody.
+/// Changes the receiver and keeps the rule's own grouping and timings. A recording rule has no receiver.
 std::string settingsWithReceiver(const std::string &settings, const QString &receiver)
 {
     const auto document = JsonDocument::parse(settings);
@@ -53,16 +54,15 @@ Result<BulkEdit> readBulkEdit(const JsonValue &object)
     BulkEdit edit;
     edit.uids = body.texts("uids");
     edit.uids.removeDuplicates();
-    if (edit.uids.isEmpty() || edit.uids.size() > mostRulesInBulk)
-        body.note("uids", u"expected 1 to %1 uids of rules, got %2"_s.arg(mostRulesInBulk).arg(edit.uids.size()));
+    if (edit.uids.isEmpty() || edit.uids.size() > maxRulesInBulk)
+        body.note("uids", userText("rules.invalidUidCount", u"expected 1 to %1 rule uids, got %2"_s, maxRulesInBulk, edit.uids.size()));
     edit.setLabels = readLabels(body, "setLabels");
     edit.removeLabels = body.texts("removeLabels");
     if (const JsonValue sources = body.object("datasource"); sources.exists()) {
         BodyReader source(sources, u"datasource"_s);
         edit.fromDatasource = source.text("from").toStdString();
         edit.toDatasource = source.requiredText("to").toStdString();
-        if (auto readable = source.done(); !readable)
-            return tl::unexpected(readable.error());
+        TRY(source.done());
     }
     edit.receiver = body.optionalText("receiver");
     edit.paused = body.optionalBoolean("paused");
@@ -77,9 +77,9 @@ AlertRule edited(AlertRule rule, const BulkEdit &edit)
     for (const auto &[name, value] : edit.setLabels)
         rule.labels[name] = value;
     for (AlertQuery &query : rule.data) {
-        const bool isMeant = edit.fromDatasource.empty() || query.datasourceUid == edit.fromDatasource;
-        if (isMeant && !edit.toDatasource.empty() && query.datasourceUid != "__expr__" && query.datasourceUid != edit.toDatasource)
-            askOtherSource(query, edit.toDatasource);
+        const bool isTargeted = edit.fromDatasource.empty() || query.datasourceUid == edit.fromDatasource;
+        if (isTargeted && !edit.toDatasource.empty() && query.datasourceUid != "__expr__" && query.datasourceUid != edit.toDatasource)
+            replaceDataSource(query, edit.toDatasource);
     }
     if (edit.receiver)
         rule.otherSettings = settingsWithReceiver(rule.otherSettings, *edit.receiver);

@@ -7,22 +7,22 @@
 
 namespace mdash {
 
-/// One change for many rules. What is empty changes nothing.
+/// One change to many rules. An empty field changes nothing.
 struct BulkEdit
 {
-    QStringList uids; // each once
+    QStringList uids; // no duplicates
     Labels setLabels;
     QStringList removeLabels;
-    std::string fromDatasource; // empty: whichever a query asks
+    std::string fromDatasource; // empty: any data source
     std::string toDatasource;
-    std::optional<QString> receiver; // an empty name: by the policies
+    std::optional<QString> receiver; // an empty name: route by the policy tree
     std::optional<bool> paused;
     bool isDryRun = false;
 };
 
-/// Fails with InvalidInput that names the member.
+/// Fails with InvalidInput that names the field.
 [[nodiscard]] Result<BulkEdit> readBulkEdit(const JsonValue &object);
-/// @p rule after @p edit, whether or not that names it.
+/// @p rule after @p edit, whether or not the edit lists its UID.
 [[nodiscard]] AlertRule edited(AlertRule rule, const BulkEdit &edit);
 
 } // namespace mdash

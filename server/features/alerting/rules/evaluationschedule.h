@@ -1,21 +1,25 @@
 #pragma once
 
+#include "base/epochtime.h"
 #include "features/alerting/rules/alertrule.h"
 
 namespace mdash {
 
-/// When a rule is due, and in which shard its state is written. The rules of a group have the same; so has every node. Times are ms of
-/// the database's clock.
-struct AlertGrid
+/// When a rule is due and which shard holds its state. The same for all rules of a group and on every node. Times are by the database's
+/// clock.
+struct EvaluationSchedule
 {
     static constexpr int shards = 64;
 
     int shard = 0;
-    qint64 interval = 60'000, offset = 0; // due at multiples of the interval plus the offset, whole seconds that spread the groups
+    Millis interval{60'000}, offset{0}; // due at multiples of the interval plus the offset; whole seconds, to spread the groups
 
-    [[nodiscard]] static AlertGrid of(const AlertRule &rule);
-    /// The last instant up to @p time at which the rule was due.
-    [[nodiscard]] qint64 newest(qint64 time) const { return (time - offset) / interval * interval + offset; }
+    [[nodiscard]] static EvaluationSchedule of(const AlertRule &rule);
+    /// The last evaluation time at or before @p time.
+    [[nodiscard]] TimePoint newest(TimePoint time) const
+    {
+        return TimePoint((time.time_since_epoch() - offset) / interval * interval + offset);
+    }
 };
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "features/alerting/rules/folderpath.h"
 
-#include "features/folders/foldersservice.h"
+#include "base/try.h"
+#include "features/dashboards/folders/foldersservice.h"
 
 #include <QRegularExpression>
 
@@ -27,10 +28,8 @@ Result<QString> createMissingFolders(FoldersService &folders, const Principal &c
 {
     while (!place.missing.isEmpty()) {
         const QString title = place.missing.takeFirst();
-        const auto created = folders.create(caller, {place.missing.isEmpty() ? uid : QString(), title, {}, place.uid});
-        if (!created)
-            return tl::unexpected(created.error());
-        place.uid = created->folder.uid;
+        const auto created = TRY(folders.create(caller, {place.missing.isEmpty() ? uid : QString(), title, {}, place.uid}));
+        place.uid = created.folder.uid;
     }
     return place.uid;
 }

@@ -9,18 +9,18 @@ namespace mdash {
 
 class FoldersService;
 
-/// The titles in `Teams/Payments`, as files name a folder. `\/` is a slash in a title.
+/// Splits a folder path such as `Teams/Payments`, as files give it, into titles. `\/` is a slash within a title.
 [[nodiscard]] QStringList splitFolderPath(const QString &path);
 [[nodiscard]] QString joinFolderPath(QStringList titles);
 
-/// Where the folder that a file names is, or will be.
+/// The existing or future location of a folder that a file names.
 struct FolderPlace
 {
-    QString uid; // of the deepest folder that exists; empty for the top
+    QString uid; // of the deepest existing folder; empty for the top level
     QStringList missing; // titles of the folders to create below it
 };
 
-/// Creates the missing folders, the last one with @p uid unless that is empty. Returns the uid of the folder that @p place names.
+/// Creates the missing folders, the last one with @p uid unless that is empty. Returns the UID of the folder that @p place names.
 [[nodiscard]] Result<QString> createMissingFolders(FoldersService &folders, const Principal &caller, FolderPlace place, const QString &uid);
 
 } // namespace mdash

@@ -1,22 +1,24 @@
 #include "features/alerting/rules/provisionedrulesroutes.h"
 
+#include "base/try.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-Response ruleAnswer(const AlertRule &rule, int status = 200)
+Response ruleResponse(const AlertRule &rule, int status = 200)
 {
     return Response::json(jsonBody([&](JsonWriter &json) { writeProvisionedRule(json, rule); }), status);
 }
 
-Response groupAnswer(const AlertRuleGroup &group)
+Response groupResponse(const AlertRuleGroup &group)
 {
     return Response::json(jsonBody([&](JsonWriter &json) { writeProvisionedGroup(json, group); }));
 }
 
-/// Responses have both spellings of `missingSeriesEvalsToResolve`. A client that edits one sends both back, and the edited one counts.
-AlertRule withEditedSpelling(AlertRule rule, const JsonValue &sent, AlertRulesService &rules, const Principal &caller)
+/// Responses have both spellings of `missingSeriesEvalsToResolve`. A client that edits one sends both back, and the edited one wins.
+AlertRule withEditedFormat(AlertRule rule, const JsonValue &sent, AlertRulesService &rules, const Principal &caller)
 {
     const JsonValue snake = sent[missingEvalsField], camel = sent[missingEvalsCamelField];
     if (!snake.isNumber() || !camel.isNumber() || snake.json() == camel.json())
@@ -28,22 +30,17 @@ AlertRule withEditedSpelling(AlertRule rule, const JsonValue &sent, AlertRulesSe
 
 Result<AlertRuleGroup> readGroup(const Request &request, AlertRulesService &service, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root(), {}, BodyReader::Types::Converted);
+    const auto document = TRY(request.json());
+    BodyReader body(document.root(), {}, BodyReader::Types::Converted);
     AlertRuleGroup group;
     group.folderUid = request.param("folderUid");
     group.name = request.param("group");
     group.interval = std::chrono::seconds(body.optionalInteger("interval").value_or(60));
     const auto rules = body.elements("rules");
-    if (auto readable = body.done(); !readable)
-        return tl::unexpected(readable.error());
+    TRY(body.done());
     for (std::size_t i = 0; i < rules.size(); ++i) {
-        auto rule = readProvisionedRule(rules[i], u"rules[%1]"_s.arg(i));
-        if (!rule)
-            return tl::unexpected(rule.error());
-        group.rules.push_back(withEditedSpelling(*std::move(rule), rules[i], service, caller));
+        auto rule = TRY(readProvisionedRule(rules[i], u"rules[%1]"_s.arg(i)));
+        group.rules.push_back(withEditedFormat(std::move(rule), rules[i], service, caller));
     }
     return group;
 }
@@ -78,59 +75,54 @@ Result<Response> ProvisionedRulesRoutes::list(const Request &, const Principal &
 
 Result<Response> ProvisionedRulesRoutes::get(const Request &request, const Principal &caller)
 {
-    return m_rules.find(caller, request.param("uid")).map([](const AlertRule &rule) { return ruleAnswer(rule); });
+    return m_rules.find(caller, request.param("uid")).map([](const AlertRule &rule) { return ruleResponse(rule); });
 }
 
 Result<Response> ProvisionedRulesRoutes::create(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then([](const JsonDocument &body) { return readProvisionedRule(body.root()); })
-        .and_then([&](AlertRule rule) { return m_rules.create(caller, std::move(rule), provisioningWay(request)); })
-        .map([](const AlertRule &rule) { return ruleAnswer(rule, 201); });
+    const JsonDocument body = TRY(request.json());
+    AlertRule rule = TRY(readProvisionedRule(body.root()));
+    const AlertRule created = TRY(m_rules.create(caller, std::move(rule), changeSourceOf(request)));
+    return ruleResponse(created, 201);
 }
 
 Result<Response> ProvisionedRulesRoutes::update(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    return document.and_then([](const JsonDocument &body) { return readProvisionedRule(body.root()); })
-        .and_then([&](AlertRule rule) {
-            rule.uid = request.param("uid");
-            return m_rules.update(caller, withEditedSpelling(std::move(rule), document->root(), m_rules, caller), provisioningWay(request));
-        })
-        .map([](const AlertRule &rule) { return ruleAnswer(rule); });
+    const JsonDocument body = TRY(request.json());
+    AlertRule rule = TRY(readProvisionedRule(body.root()));
+    rule.uid = request.param("uid");
+    const AlertRule updated =
+        TRY(m_rules.update(caller, withEditedFormat(std::move(rule), body.root(), m_rules, caller), changeSourceOf(request)));
+    return ruleResponse(updated);
 }
 
 Result<Response> ProvisionedRulesRoutes::remove(const Request &request, const Principal &caller)
 {
-    return m_rules.remove(caller, request.param("uid"), provisioningWay(request)).map([] { return Response::empty(); });
+    return m_rules.remove(caller, request.param("uid"), changeSourceOf(request)).map([] { return Response::empty(); });
 }
 
 Result<Response> ProvisionedRulesRoutes::getGroup(const Request &request, const Principal &caller)
 {
-    return m_groups.find(caller, request.param("folderUid"), request.param("group")).map(groupAnswer);
+    return m_groups.find(caller, request.param("folderUid"), request.param("group")).map(groupResponse);
 }
 
 Result<Response> ProvisionedRulesRoutes::replaceGroup(const Request &request, const Principal &caller)
 {
-    auto wanted = readGroup(request, m_rules, caller);
-    if (!wanted)
-        return tl::unexpected(wanted.error());
-    const QString name = wanted->name, folderUid = wanted->folderUid;
-    const std::chrono::seconds interval = wanted->interval;
-    const bool isEmptied = wanted->rules.empty();
-    const auto changed = m_groups.replace(caller, *std::move(wanted), provisioningWay(request), AlertGroupsService::UnknownUids::Create);
-    if (!changed)
-        return tl::unexpected(changed.error());
+    auto wanted = TRY(readGroup(request, m_rules, caller));
+    const QString name = wanted.name, folderUid = wanted.folderUid;
+    const std::chrono::seconds interval = wanted.interval;
+    const bool isEmptied = wanted.rules.empty();
+    TRY(m_groups.replace(caller, std::move(wanted), changeSourceOf(request), AlertGroupsService::UnknownUids::Create));
     if (isEmptied)
-        return groupAnswer({folderUid, {}, name, interval, {}});
-    return m_groups.find(caller, folderUid, name).map(groupAnswer);
+        return groupResponse({folderUid, {}, name, interval, {}});
+    return m_groups.find(caller, folderUid, name).map(groupResponse);
 }
 
 Result<Response> ProvisionedRulesRoutes::removeGroup(const Request &request, const Principal &caller)
 {
-    return m_groups.remove(caller, request.param("folderUid"), request.param("group"), provisioningWay(request)).and_then([](qint64 rules) {
-        return rules > 0 ? Result<Response>(Response::empty()) : fail(ErrorCode::NotFound, u"rulegroup not found"_s);
-    });
+    const qint64 rules = TRY(m_groups.remove(caller, request.param("folderUid"), request.param("group"), changeSourceOf(request)));
+    return rules > 0 ? Result<Response>(Response::empty())
+                     : fail(ErrorCode::NotFound, userText("rules.groupNotFound", u"rulegroup not found"_s));
 }
 
 } // namespace mdash

@@ -1,5 +1,6 @@
 #include "features/alerting/rules/rulefolders.h"
 
+#include "base/try.h"
 #include "features/alerting/rules/rulerows.h"
 
 #include <algorithm>
@@ -18,14 +19,14 @@ std::vector<FolderId> idsDownToFolder(const OrgContent &content, const QString &
     return path;
 }
 
-/// Nullopt unless the rule has the rights of a dashboard.
+/// Nullopt unless the rule inherits the permissions of a dashboard.
 std::optional<SecuredObject> securedDashboardOf(const OrgContent &content, const AlertRule &rule)
 {
     const bool isOfDashboard = rule.provenance == dashboardProvenance || rule.folderUid == generalRuleFolder;
     const DashboardEntry *dashboard = isOfDashboard ? content.dashboard(rule.dashboardUid) : nullptr;
-    const bool isOfFormerDashboard = dashboard && rule.provenance != dashboardProvenance && rule.updatedAt > 0 &&
-                                     dashboard->createdAt > rule.updatedAt; // the rule has outlived one with this uid
-    if (!dashboard || isOfFormerDashboard)
+    const bool isOfPreviousDashboard = dashboard && rule.provenance != dashboardProvenance && rule.updatedAt > 0 &&
+                                       dashboard->createdAt > rule.updatedAt; // the rule belonged to an earlier dashboard with this UID
+    if (!dashboard || isOfPreviousDashboard)
         return std::nullopt;
     return SecuredObject::dashboard(dashboard->id, idsDownToFolder(content, dashboard->folderUid));
 }
@@ -41,7 +42,7 @@ std::optional<SecuredObject> securedFolder(const OrgContent &content, const QStr
     return SecuredObject::folder(id, std::move(path));
 }
 
-/// The first of that title; at any depth without @p parentUid.
+/// The first folder with that title. Searches at any depth if @p parentUid is not given.
 const FolderEntry *folderTitled(const OrgContent &content, const QString &title, const std::optional<QString> &parentUid = {})
 {
     const auto found = std::ranges::find_if(
@@ -75,20 +76,19 @@ std::optional<RuleFolders::Folder> ruleFolderOf(const OrgContent &content, const
 
 Result<FolderPlace> RuleFolders::placeOf(OrgId orgId, const QString &name)
 {
-    return behaviour().and_then([&](Behaviour present) {
-        return m_catalogue.read(m_content, orgId, [&](const OrgContent &content) {
-            const FolderEntry *byUid = content.folder(name);
-            if (present == Behaviour::Legacy) {
-                const FolderEntry *found = byUid ? byUid : folderTitled(content, name);
-                return found ? FolderPlace{found->uid, {}} : FolderPlace{{}, {name}};
-            }
-            const FolderPlace place = placeOfPath(content, name);
-            return !place.missing.isEmpty() && byUid && byUid->title != name ? FolderPlace{name, {}} : place;
-        });
+    Behaviour present = TRY(behaviour());
+    return m_catalogue.read(m_content, orgId, [&](const OrgContent &content) {
+        const FolderEntry *byUid = content.folder(name);
+        if (present == Behaviour::Legacy) {
+            const FolderEntry *found = byUid ? byUid : folderTitled(content, name);
+            return found ? FolderPlace{found->uid, {}} : FolderPlace{{}, {name}};
+        }
+        const FolderPlace place = placeOfPath(content, name);
+        return !place.missing.isEmpty() && byUid && byUid->title != name ? FolderPlace{name, {}} : place;
     });
 }
 
-Result<RuleFolders::Folder> RuleFolders::find(const Principal &caller, const QString &uidOrTitle, Right least)
+Result<RuleFolders::Folder> RuleFolders::find(const Principal &caller, const QString &uidOrTitle, Right minPermission)
 {
     auto found = m_catalogue.read(m_content, caller.orgId,
                                   [&](const OrgContent &content) { return ruleFolderOf(content, content.folder(uidOrTitle)); });
@@ -101,49 +101,47 @@ Result<RuleFolders::Folder> RuleFolders::find(const Principal &caller, const QSt
     }
     if (!found)
         return tl::unexpected(found.error());
-    if (!*found && least == Right::View && uidOrTitle.toLower() == generalRuleFolder)
-        return Folder{generalRuleFolder, u"General"_s}; // each of its rules has rights of its own
+    if (!*found && minPermission == Right::View && uidOrTitle.toLower() == generalRuleFolder)
+        return Folder{generalRuleFolder, u"General"_s}; // each of its rules has its own permissions
     if (!*found)
-        return fail(ErrorCode::NotFound, u"there is no folder \"%1\""_s.arg(uidOrTitle), u"alerting.folderNotFound"_s);
-    return require(caller, (*found)->uid, least).map([&] { return **found; });
+        return fail(ErrorCode::NotFound, userText("rules.folderNotFound", u"there is no folder \"%1\""_s, uidOrTitle),
+                    u"alerting.folderNotFound"_s);
+    return require(caller, (*found)->uid, minPermission).map([&] { return **found; });
 }
 
-Result<void> RuleFolders::require(const Principal &caller, const QString &uid, Right least)
+Result<void> RuleFolders::require(const Principal &caller, const QString &uid, Right minPermission)
 {
     AlertRule inFolder;
     inFolder.folderUid = uid;
-    return require(caller, inFolder, least);
+    return require(caller, inFolder, minPermission);
 }
 
-Result<void> RuleFolders::require(const Principal &caller, const AlertRule &rule, Right least)
+Result<void> RuleFolders::require(const Principal &caller, const AlertRule &rule, Right minPermission)
 {
-    const auto secured = m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
+    const auto secured = TRY(m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
         const auto dashboard = securedDashboardOf(content, rule);
         return dashboard ? dashboard : securedFolder(content, rule.folderUid);
-    });
+    }));
     if (!secured)
-        return tl::unexpected(secured.error());
-    if (!*secured)
-        return caller.role == OrgRole::Admin ? Result<void>() : fail(ErrorCode::Forbidden, u"Access denied"_s);
-    return m_permissions.require(caller, **secured, least, least >= Right::Edit ? u"alert.rules:write"_s : u"alert.rules:read"_s);
+        return caller.role == OrgRole::Admin ? Result<void>() : fail(ErrorCode::Forbidden, userText("access.denied", u"Access denied"_s));
+    return m_permissions.require(caller, *secured, minPermission,
+                                 minPermission >= Right::Edit ? u"alert.rules:write"_s : u"alert.rules:read"_s);
 }
 
-Result<std::vector<Right>> RuleFolders::rightsOn(const Principal &caller, const std::vector<const AlertRule *> &rules)
+Result<std::vector<Right>> RuleFolders::permissionsOn(const Principal &caller, const std::vector<const AlertRule *> &rules)
 {
     if (caller.role == OrgRole::Admin)
         return std::vector(rules.size(), Right::Admin);
-    const auto rights = m_permissions.rightsOf(caller);
-    if (!rights)
-        return tl::unexpected(rights.error());
+    const auto permissions = TRY(m_permissions.rightsOf(caller));
     return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
         std::map<QString, Right> byFolder;
         std::vector<Right> found;
         for (const AlertRule *rule : rules) {
             const auto [folder, isNew] = byFolder.try_emplace(rule->folderUid, Right::None);
             if (const auto secured = isNew ? securedFolder(content, rule->folderUid) : std::nullopt)
-                folder->second = rights->on(*secured);
+                folder->second = permissions.on(*secured);
             const auto dashboard = securedDashboardOf(content, *rule);
-            found.push_back(dashboard ? rights->on(*dashboard) : folder->second);
+            found.push_back(dashboard ? permissions.on(*dashboard) : folder->second);
         }
         return found;
     });
@@ -154,24 +152,20 @@ Result<std::vector<AlertRule>> RuleFolders::visible(const Principal &caller, std
     return allowed(caller, std::move(rules), Right::View, [](const AlertRule &rule) { return &rule; });
 }
 
-Result<std::vector<PastRule>> RuleFolders::allowedDeleted(const Principal &caller, std::vector<PastRule> rules, Right least)
+Result<std::vector<PastRule>> RuleFolders::allowedDeleted(const Principal &caller, std::vector<PastRule> rules, Right minPermission)
 {
     if (rules.empty() || caller.role == OrgRole::Admin)
         return rules;
-    return m_catalogue
-        .read(m_content, caller.orgId,
-              [&](const OrgContent &content) {
-                  std::erase_if(rules, [&](const PastRule &each) {
-                      if (securedDashboardOf(content, each.rule))
-                          return content.dashboard(each.rule.dashboardUid)->createdAt > each.deletedAt;
-                      const FolderEntry *folder = content.folder(each.rule.folderUid);
-                      return folder && folder->createdAt > each.deletedAt;
-                  });
-                  return std::move(rules);
-              })
-        .and_then([&](std::vector<PastRule> left) {
-            return allowed(caller, std::move(left), least, [](const PastRule &each) { return &each.rule; });
+    std::vector<PastRule> left = TRY(m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
+        std::erase_if(rules, [&](const PastRule &each) {
+            if (securedDashboardOf(content, each.rule))
+                return content.dashboard(each.rule.dashboardUid)->createdAt > each.deletedAt;
+            const FolderEntry *folder = content.folder(each.rule.folderUid);
+            return folder && folder->createdAt > each.deletedAt;
         });
+        return std::move(rules);
+    }));
+    return allowed(caller, std::move(left), minPermission, [](const PastRule &each) { return &each.rule; });
 }
 
 } // namespace mdash

@@ -2,13 +2,13 @@
 
 #include "features/alerting/rules/folderpath.h"
 #include "features/alerting/rules/ruleversionsstore.h"
-#include "features/compatibility/compatibilitystore.h"
-#include "features/content/contentcatalogue.h"
-#include "features/permissions/permissionsservice.h"
+#include "features/dashboards/content/contentcatalogue.h"
+#include "features/identity/permissions/permissionsservice.h"
+#include "features/operations/compatibility/compatibilitystore.h"
 
 namespace mdash {
 
-/// Folders as places of alert rules: who may see or change a folder's rules is who may so its dashboards. One per worker.
+/// Folders as containers of alert rules. The permissions on a folder's rules are the same as on its dashboards. One per worker.
 class RuleFolders
 {
 public:
@@ -22,39 +22,40 @@ public:
         QStringList path{}; // as AlertRule::folderPath
     };
     [[nodiscard]] Result<Behaviour> behaviour() { return m_compatibility.behaviour(); }
-    /// What `folder: name` means in a file: a path from the top, or with the legacy behaviour a title at any depth; else a uid.
+    /// Resolves `folder: name` in a file: as a path from the top, or with the legacy behaviour as a title at any depth, and otherwise as a
+    /// UID.
     [[nodiscard]] Result<FolderPlace> placeOf(OrgId orgId, const QString &name);
-    /// By uid, else by path, else by title. Fails with NotFound, or with Forbidden without the right @p least.
-    [[nodiscard]] Result<Folder> find(const Principal &caller, const QString &uidOrTitle, Right least);
-    /// Fails with Forbidden. Rules of a folder that is gone are the administrators'.
-    [[nodiscard]] Result<void> require(const Principal &caller, const QString &uid, Right least);
-    /// The same for a rule. One that follows a panel's alert, or lies in no folder, has the rights of its dashboard.
-    [[nodiscard]] Result<void> require(const Principal &caller, const AlertRule &rule, Right least);
-    /// Those of @p items on whose rule, to which @p ruleOf points, the caller has the right @p least.
+    /// Looks up by UID, then by path, then by title. Fails with NotFound, or with Forbidden if the caller lacks @p minPermission.
+    [[nodiscard]] Result<Folder> find(const Principal &caller, const QString &uidOrTitle, Right minPermission);
+    /// Fails with Forbidden. Only administrators have access to the rules of a deleted folder.
+    [[nodiscard]] Result<void> require(const Principal &caller, const QString &uid, Right minPermission);
+    /// The same for a rule. A rule that is generated from a panel alert, or is in no folder, has the permissions of its dashboard.
+    [[nodiscard]] Result<void> require(const Principal &caller, const AlertRule &rule, Right minPermission);
+    /// The @p items on whose rule the caller has @p minPermission. @p ruleOf returns a pointer to an item's rule.
     template<class Item, class RuleOf>
-    [[nodiscard]] Result<std::vector<Item>> allowed(const Principal &caller, std::vector<Item> items, Right least, RuleOf ruleOf)
+    [[nodiscard]] Result<std::vector<Item>> allowed(const Principal &caller, std::vector<Item> items, Right minPermission, RuleOf ruleOf)
     {
         std::vector<const AlertRule *> rules;
         rules.reserve(items.size());
         for (const Item &item : items)
             rules.push_back(ruleOf(item));
-        return rightsOn(caller, rules).map([&](const std::vector<Right> &rights) {
+        return permissionsOn(caller, rules).map([&](const std::vector<Right> &permissions) {
             std::vector<Item> kept;
             for (std::size_t i = 0; i < items.size(); ++i) {
-                if (rights[i] >= least)
+                if (permissions[i] >= minPermission)
                     kept.push_back(std::move(items[i]));
             }
             return kept;
         });
     }
-    /// Those of @p rules that the caller may see.
+    /// The @p rules that the caller may see.
     [[nodiscard]] Result<std::vector<AlertRule>> visible(const Principal &caller, std::vector<AlertRule> rules);
-    /// Those of the deleted @p rules on which the caller has the right @p least. A folder or dashboard that was created after the deletion
-    /// gives none, although it has the uid.
-    [[nodiscard]] Result<std::vector<PastRule>> allowedDeleted(const Principal &caller, std::vector<PastRule> rules, Right least);
+    /// The deleted @p rules on which the caller has @p minPermission. A folder or dashboard created after the deletion grants no
+    /// permission, even if it has the same UID.
+    [[nodiscard]] Result<std::vector<PastRule>> allowedDeleted(const Principal &caller, std::vector<PastRule> rules, Right minPermission);
 
 private:
-    Result<std::vector<Right>> rightsOn(const Principal &caller, const std::vector<const AlertRule *> &rules);
+    Result<std::vector<Right>> permissionsOn(const Principal &caller, const std::vector<const AlertRule *> &rules);
     CompatibilityStore m_compatibility;
     ContentStore &m_content;
     ContentCatalogue &m_catalogue;

@@ -1,5 +1,7 @@
 #include "features/alerting/rules/rulereceivers.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/routing/alertchange.h"
 #include "features/alerting/routing/policyroutes.h"
@@ -28,31 +30,32 @@ struct DefinedNames
         for (const StoredContactPoint &each : document.contactPoints)
             points.insert(each.name);
         for (const MuteTiming &each : document.muteTimings)
-            timings.insert(each.name);
+            muteTimings.insert(each.name);
     }
-    QSet<QString> points, timings;
+    QSet<QString> points, muteTimings;
 };
 
-std::optional<QString> problemWithOwnRoute(const NotificationPolicy &route, const DefinedNames &defined)
+std::optional<UserText> validateOwnRoute(const NotificationPolicy &route, const DefinedNames &defined)
 {
     if (!defined.points.contains(route.receiver))
-        return u"receiver: there is no contact point \"%1\""_s.arg(route.receiver);
-    for (const auto &[name, timings] : {std::pair(u"mute"_s, &route.muteTimings), std::pair(u"active"_s, &route.activeTimings)}) {
-        for (const std::string &timing : *timings) {
-            if (!defined.timings.contains(fromUtf8(timing)))
-                return u"%1_time_intervals: there is no mute timing \"%2\""_s.arg(name, fromUtf8(timing));
+        return withLabel(u"receiver"_s, userText("routing.contactPointNotFound", u"there is no contact point \"%1\""_s, route.receiver));
+    for (const auto &[name, muteTimings] : {std::pair(u"mute"_s, &route.muteTimings), std::pair(u"active"_s, &route.activeTimings)}) {
+        for (const std::string &muteTiming : *muteTimings) {
+            if (!defined.muteTimings.contains(fromUtf8(muteTiming)))
+                return withLabel(u"%1_time_intervals"_s.arg(name),
+                                 userText("provisioning.muteTimingNotFound", u"there is no mute timing \"%1\""_s, muteTiming));
         }
     }
     return std::nullopt;
 }
 
-/// For each name that a change of the configuration takes away, the new one; empty for what is deleted. A contact point is known by its
-/// integrations, a timing by its times.
+/// Maps each name that a configuration change removes to the new name, or to an empty one if the object is deleted. A contact point is
+/// identified by its integrations, and a mute timing by its intervals.
 struct NameSuccessors
 {
     NameSuccessors(const NotificationDocument &before, const NotificationDocument &after)
     {
-        const DefinedNames former(before), present(after);
+        const DefinedNames previous(before), present(after);
         QHash<QString, QString> pointOfIntegration;
         for (const StoredContactPoint &point : after.contactPoints) {
             for (const StoredIntegration &each : point.integrations)
@@ -65,32 +68,34 @@ struct NameSuccessors
             for (const StoredIntegration &each : point.integrations)
                 name = pointOfIntegration.value(each.uid, name);
         }
-        std::map<std::string, QString> newTimings;
+        std::map<std::string, QString> newMuteTimings;
         for (const MuteTiming &each : after.muteTimings) {
-            if (!former.timings.contains(each.name))
-                newTimings.emplace(each.intervals, each.name);
+            if (!previous.muteTimings.contains(each.name))
+                newMuteTimings.emplace(each.intervals, each.name);
         }
         for (const MuteTiming &each : before.muteTimings) {
-            if (!present.timings.contains(each.name))
-                timings.insert(each.name, newTimings[each.intervals]);
+            if (!present.muteTimings.contains(each.name))
+                muteTimings.insert(each.name, newMuteTimings[each.intervals]);
         }
     }
 
-    /// Answers whether @p route has changed. Fails with Conflict that names what it uses and is deleted.
+    /// Returns whether @p route changed. Fails with Conflict that names the deleted object that the route uses.
     Result<bool> rename(NotificationPolicy &route) const
     {
         bool isChanged = points.contains(route.receiver);
         if (isChanged && points[route.receiver].isEmpty())
-            return fail(ErrorCode::Conflict, u"contact point \"%1\""_s.arg(route.receiver), u"alerting.contactPointInUse"_s);
+            return fail(ErrorCode::Conflict, userText("routing.namedContactPoint", u"contact point \"%1\""_s, route.receiver),
+                        u"alerting.contactPointInUse"_s);
         route.receiver = points.value(route.receiver, route.receiver);
         for (std::vector<std::string> *list : {&route.muteTimings, &route.activeTimings}) {
-            for (std::string &timing : *list) {
-                const QString name = fromUtf8(timing);
-                if (!timings.contains(name))
+            for (std::string &muteTiming : *list) {
+                const QString name = fromUtf8(muteTiming);
+                if (!muteTimings.contains(name))
                     continue;
-                if (timings[name].isEmpty())
-                    return fail(ErrorCode::Conflict, u"mute timing \"%1\""_s.arg(name), u"alerting.muteTimingInUse"_s);
-                timing = timings[name].toStdString();
+                if (muteTimings[name].isEmpty())
+                    return fail(ErrorCode::Conflict, userText("routing.namedMuteTiming", u"mute timing \"%1\""_s, name),
+                                u"alerting.muteTimingInUse"_s);
+                muteTiming = muteTimings[name].toStdString();
                 isChanged = true;
             }
         }
@@ -103,10 +108,8 @@ struct NameSuccessors
         bool isChanged = false;
         QByteArrayList texts;
         for (NotificationPolicy &route : routesNamedBy(rule)) {
-            auto renamed = rename(route);
-            if (!renamed)
-                return renamed;
-            isChanged = isChanged || *renamed;
+            auto renamed = TRY(rename(route));
+            isChanged = isChanged || renamed;
             texts.append(QByteArray::fromStdString(policyText(route)));
         }
         if (!isChanged)
@@ -119,7 +122,7 @@ struct NameSuccessors
         return true;
     }
 
-    QMap<QString, QString> points, timings;
+    QMap<QString, QString> points, muteTimings;
 };
 
 } // namespace
@@ -141,63 +144,60 @@ Result<void> RuleReceivers::check(OrgId orgId, const std::vector<AlertRule> &rul
 {
     if (std::ranges::all_of(rules, [](const AlertRule &rule) { return routesNamedBy(rule).empty(); }))
         return {};
-    const auto document = m_configs.document(orgId);
-    if (!document)
-        return tl::unexpected(document.error());
-    const DefinedNames defined(*document);
+    const auto document = TRY(m_configs.document(orgId));
+    const DefinedNames defined(document);
     for (const AlertRule &rule : rules) {
         for (const NotificationPolicy &route : routesNamedBy(rule)) {
-            const auto problem = problemWithOwnRoute(route, defined);
-            if (problem && rule.provenance == provenanceOf(ChangedBy::File)) // files that an older program started with still start it
+            const auto problem = validateOwnRoute(route, defined);
+            // files that an older release accepted must not prevent startup
+            if (problem && rule.provenance == provenanceOf(ChangedBy::File))
                 qWarning().noquote() << u"alert rule \"%1\": notification_settings.%2"_s.arg(rule.title, *problem);
             else if (problem)
-                return fail(ErrorCode::InvalidInput, u"invalid alert rule: \"%1\": notification_settings.%2"_s.arg(rule.title, *problem));
-            if (auto calm = checkGroupIntervals(route, u"alert rule \"%1\": notification_settings."_s.arg(rule.title)); !calm)
-                return calm;
+                return fail(ErrorCode::InvalidInput,
+                            userText("rules.invalidNotificationSettings", u"invalid alert rule: \"%1\": notification_settings.%2"_s,
+                                     rule.title, *problem));
+            TRY(checkGroupIntervals(route, u"alert rule \"%1\": notification_settings."_s.arg(rule.title)));
         }
     }
     return {};
 }
 
-/// Names only rules that the caller may see.
-Result<void> RuleReceivers::refuseLoss(const Principal &caller, const Error &what, std::vector<AlertRule> users)
+/// The error names only rules that the caller may see.
+Result<void> RuleReceivers::rejectRemoval(const Principal &caller, const Error &what, std::vector<AlertRule> users)
 {
-    constexpr qsizetype mostNamed = 5;
+    constexpr qsizetype maxNamed = 5;
     const auto count = std::ssize(users);
-    return m_folders.visible(caller, std::move(users)).and_then([&](const std::vector<AlertRule> &seen) -> Result<void> {
-        QStringList titles;
-        for (const AlertRule &rule : seen)
-            titles.append(u"\"%1\""_s.arg(rule.title));
-        titles = titles.mid(0, mostNamed);
-        if (titles.size() < count)
-            titles.append(u"%1 not named here"_s.arg(count - titles.size()));
-        return fail(what.code, u"%1 is used by alert rules (%2): change them first"_s.arg(what.detail, titles.join(u", "_s)),
-                    what.messageId);
-    });
+    const std::vector<AlertRule> seen = TRY(m_folders.visible(caller, std::move(users)));
+    QStringList titles;
+    for (const AlertRule &rule : seen)
+        titles.append(u"\"%1\""_s.arg(rule.title));
+    titles = titles.mid(0, maxNamed);
+    if (titles.size() < count)
+        titles.append(userText("common.moreNotShown", u"%1 more"_s, count - titles.size()));
+    return fail(what.code,
+                userText("rules.usedByRules", u"%1 is used by alert rules (%2): change them first"_s, what.detail, titles.join(u", "_s)),
+                what.messageId);
 }
 
 Result<void> RuleReceivers::follow(const Principal &caller, const NotificationDocument &before, const NotificationDocument &after)
 {
     const NameSuccessors successors(before, after);
-    if (successors.points.isEmpty() && successors.timings.isEmpty())
+    if (successors.points.isEmpty() && successors.muteTimings.isEmpty())
         return {};
-    const auto change = raiseAlertChange(m_database, AlertChange::Rules);
-    auto rules = change.and_then([&](qint64) { return m_rules.list(caller.orgId, {.mayHaveOwnRoutes = true}); });
-    if (!rules)
-        return tl::unexpected(rules.error());
+    const auto change = TRY(incrementAlertChange(m_database, AlertChange::Rules));
+    auto rules = TRY(m_rules.list(caller.orgId, {.mayHaveOwnRoutes = true}));
     Error loss;
     std::vector<AlertRule> users;
-    for (AlertRule &rule : *rules) {
+    for (AlertRule &rule : rules) {
         const auto renamed = successors.rename(rule);
         if (!renamed && (users.empty() || renamed.error() == loss)) {
             loss = renamed.error();
             users.push_back(rule);
         } else if (renamed.value_or(false)) {
-            if (const auto done = m_rules.update(rule, *change, caller.login); !done)
-                return tl::unexpected(done.error());
+            TRY(m_rules.update(rule, change, caller.login));
         }
     }
-    return users.empty() ? Result<void>() : refuseLoss(caller, loss, std::move(users));
+    return users.empty() ? Result<void>() : rejectRemoval(caller, loss, std::move(users));
 }
 
 } // namespace mdash

@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// Sees to it that the contact points and timings which rules name are there. One per worker.
+/// Ensures that the contact points and mute timings that rules refer to exist. One per worker.
 class RuleReceivers
 {
 public:
@@ -14,14 +14,15 @@ public:
         : m_database(database), m_rules(rules), m_folders(folders), m_configs(configs)
     {}
 
-    /// Call in the transaction that writes @p rules, with its change number taken. Fails with InvalidInput that names rule and member.
+    /// Call in the transaction that writes @p rules, after taking its change number. Fails with InvalidInput that names the rule and the
+    /// field.
     [[nodiscard]] Result<void> check(OrgId orgId, const std::vector<AlertRule> &rules);
-    /// Call in the transaction that stores @p after. Rules get the new names of what is renamed; fails with Conflict that names those
-    /// which use what goes.
+    /// Call in the transaction that stores @p after. Propagates renames to rules. Fails with Conflict that names the rules that use a
+    /// removed object.
     Result<void> follow(const Principal &caller, const NotificationDocument &before, const NotificationDocument &after);
 
 private:
-    Result<void> refuseLoss(const Principal &caller, const Error &what, std::vector<AlertRule> users);
+    Result<void> rejectRemoval(const Principal &caller, const Error &what, std::vector<AlertRule> users);
 
     Database &m_database;
     AlertRulesStore &m_rules;
@@ -29,10 +30,10 @@ private:
     NotificationConfigStore &m_configs;
 };
 
-/// Names of the contact points that @p rule tells in place of the policies.
+/// The names of the contact points that @p rule notifies directly, bypassing the policies.
 [[nodiscard]] QStringList ownReceiversOf(const AlertRule &rule);
 
-/// Such a one tells nobody.
+/// A recording rule sends no notifications.
 [[nodiscard]] bool isRecordingRule(const AlertRule &rule);
 
 } // namespace mdash

@@ -15,30 +15,29 @@ QString problemOfPanelAlert(const AlertRule &rule)
 
 QString selectRuleRows(const QString &more)
 {
-    return u"SELECT r.id, r.org_id, r.uid, r.folder_uid, COALESCE(f.title, ''), r.rule_group, r.group_index, r.interval_s, r.title,"
-           " r.is_paused, r.version, r.provenance, r.dashboard_uid, r.panel_id, r.updated_at, r.definition%1"
-           " FROM alert_rule r LEFT JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid"_s.arg(more);
+    return u"SELECT %1%2 FROM alert_rule r LEFT JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid"_s.arg(ruleColumns.list(),
+                                                                                                                     more);
 }
 
 AlertRule readRuleRow(const Row &row)
 {
     AlertRule rule;
-    rule.id = row.integer(0);
-    rule.orgId = row.id<OrgId>(1);
-    rule.uid = row.text(2);
-    rule.folderUid = row.text(3);
-    rule.folderTitle = rule.folderUid == generalRuleFolder ? u"General"_s : row.text(4);
-    rule.group = row.text(5);
-    rule.groupIndex = static_cast<int>(row.integer(6));
-    rule.interval = std::chrono::seconds(row.integer(7));
-    rule.title = row.text(8);
-    rule.isPaused = row.truth(9);
-    rule.version = static_cast<int>(row.integer(10));
-    rule.provenance = row.text(11);
-    rule.dashboardUid = row.text(12);
-    rule.panelId = row.integer(13);
-    rule.updatedAt = row.integer(14);
-    readDefinition(row.utf8(15), rule);
+    rule.id = row.integer(ruleColumns["id"]);
+    rule.orgId = row.id<OrgId>(ruleColumns["org_id"]);
+    rule.uid = row.text(ruleColumns["uid"]);
+    rule.folderUid = row.text(ruleColumns["folder_uid"]);
+    rule.folderTitle = rule.folderUid == generalRuleFolder ? u"General"_s : row.text(ruleColumns["folder_title"]);
+    rule.group = row.text(ruleColumns["rule_group"]);
+    rule.groupIndex = static_cast<int>(row.integer(ruleColumns["group_index"]));
+    rule.interval = std::chrono::seconds(row.integer(ruleColumns["interval_s"]));
+    rule.title = row.text(ruleColumns["title"]);
+    rule.isPaused = row.truth(ruleColumns["is_paused"]);
+    rule.version = static_cast<int>(row.integer(ruleColumns["version"]));
+    rule.provenance = row.text(ruleColumns["provenance"]);
+    rule.dashboardUid = row.text(ruleColumns["dashboard_uid"]);
+    rule.panelId = row.integer(ruleColumns["panel_id"]);
+    rule.updatedAt = row.integer(ruleColumns["updated_at"]);
+    readDefinition(row.utf8(ruleColumns["definition"]), rule);
     return rule;
 }
 

@@ -1,13 +1,16 @@
 #include "features/alerting/rules/rulerroutes.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
+
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-constexpr int accepted = 202; // what clients of this API expect of reads, too
+constexpr int acceptedStatus = 202; // clients of this API expect it for reads too
 
-/// `{folder name: [group]}`; folders of one name share an entry.
+/// `{folder name: [group]}`. Folders with the same name share an entry.
 std::string groupsByFolder(const std::vector<AlertRuleGroup> &groups)
 {
     std::map<QString, std::vector<const AlertRuleGroup *>> folders;
@@ -35,7 +38,7 @@ void writeUids(JsonWriter &json, std::string_view name, const QStringList &uids)
     json.endArray();
 }
 
-Response changeAnswer(const AlertGroupChange &change)
+Response changeResponse(const AlertGroupChange &change)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
                               json.beginObject().member("message", change.isEmpty() ? "no changes detected in the rule group"
@@ -45,7 +48,7 @@ Response changeAnswer(const AlertGroupChange &change)
                               writeUids(json, "deleted", change.deleted);
                               json.endObject();
                           }),
-                          accepted);
+                          acceptedStatus);
 }
 
 } // namespace
@@ -68,7 +71,8 @@ Result<Response> RulerRoutes::list(const Request &request, const Principal &call
     const AlertRulesStore::Filter filter{.dashboardUid = request.query("dashboard_uid").value_or(QString()),
                                          .panelId = request.queryInteger("panel_id", 0)};
     if (filter.panelId != 0 && filter.dashboardUid.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"panel_id: expected dashboard_uid with it"_s);
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"panel_id"_s, userText("alerts.dashboardUidRequired", u"requires dashboard_uid"_s)));
     return m_groups.list(caller, filter).map([](const std::vector<AlertRuleGroup> &groups) {
         return Response::json(groupsByFolder(groups));
     });
@@ -76,44 +80,37 @@ Result<Response> RulerRoutes::list(const Request &request, const Principal &call
 
 Result<Response> RulerRoutes::listFolder(const Request &request, const Principal &caller)
 {
-    return m_groups.folder(caller, request.param("folder"), Right::View)
-        .and_then([&](const RuleFolders::Folder &folder) { return m_groups.list(caller, {.folderUid = folder.uid}); })
-        .map([](const std::vector<AlertRuleGroup> &groups) { return Response::json(groupsByFolder(groups), accepted); });
+    const RuleFolders::Folder folder = TRY(m_groups.folder(caller, request.param("folder"), Right::View));
+    return m_groups.list(caller, {.folderUid = folder.uid}).map([](const std::vector<AlertRuleGroup> &groups) {
+        return Response::json(groupsByFolder(groups), acceptedStatus);
+    });
 }
 
 Result<Response> RulerRoutes::getGroup(const Request &request, const Principal &caller)
 {
-    return m_groups.folder(caller, request.param("folder"), Right::View)
-        .and_then([&](const RuleFolders::Folder &folder) { return m_groups.find(caller, folder.uid, request.param("group")); })
-        .map([](const AlertRuleGroup &group) {
-            return Response::json(jsonBody([&](JsonWriter &json) { writeRulerGroup(json, group); }), accepted);
-        });
+    const RuleFolders::Folder folder = TRY(m_groups.folder(caller, request.param("folder"), Right::View));
+    return m_groups.find(caller, folder.uid, request.param("group")).map([](const AlertRuleGroup &group) {
+        return Response::json(jsonBody([&](JsonWriter &json) { writeRulerGroup(json, group); }), acceptedStatus);
+    });
 }
 
 Result<Response> RulerRoutes::putGroup(const Request &request, const Principal &caller)
 {
-    const auto folder = m_groups.folder(caller, request.param("folder"), Right::Edit);
-    if (!folder)
-        return tl::unexpected(folder.error());
-    return request.json()
-        .and_then([](const JsonDocument &body) { return readRulerGroup(body.root()); })
-        .and_then([&](AlertRuleGroup group) {
-            group.folderUid = folder->uid;
-            return m_groups.replace(caller, std::move(group), ChangedBy::People, AlertGroupsService::UnknownUids::Refuse);
-        })
-        .map(changeAnswer);
+    const auto folder = TRY(m_groups.folder(caller, request.param("folder"), Right::Edit));
+    const JsonDocument body = TRY(request.json());
+    AlertRuleGroup group = TRY(readRulerGroup(body.root()));
+    group.folderUid = folder.uid;
+    return m_groups.replace(caller, std::move(group), ChangedBy::User, AlertGroupsService::UnknownUids::Reject).map(changeResponse);
 }
 
 Result<Response> RulerRoutes::remove(const Request &request, const Principal &caller)
 {
     const QString group = request.param("group");
-    return m_groups.folder(caller, request.param("folder"), Right::Edit)
-        .and_then([&](const RuleFolders::Folder &folder) { return m_groups.remove(caller, folder.uid, group, ChangedBy::People); })
-        .and_then([&](qint64 rules) -> Result<Response> {
-            if (rules == 0 && !group.isEmpty())
-                return fail(ErrorCode::NotFound, u"rulegroup not found"_s);
-            return Response::json(R"({"message":"rules deleted"})", accepted);
-        });
+    const RuleFolders::Folder folder = TRY(m_groups.folder(caller, request.param("folder"), Right::Edit));
+    const qint64 rules = TRY(m_groups.remove(caller, folder.uid, group, ChangedBy::User));
+    if (rules == 0 && !group.isEmpty())
+        return fail(ErrorCode::NotFound, userText("rules.groupNotFound", u"rulegroup not found"_s));
+    return Response::json(R"({"message":"rules deleted"})", acceptedStatus);
 }
 
 Result<Response> RulerRoutes::getRule(const Request &request, const Principal &caller)

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// `/api/ruler/grafana/api/v1/…`: rule groups by folder, as people's editors write them. A folder is named by uid or title. One per worker.
+/// `/api/ruler/grafana/api/v1/…`: rule groups by folder, as editors write them. A folder is identified by UID or title. One per worker.
 class RulerRoutes
 {
 public:

@@ -1,6 +1,8 @@
 #include "features/alerting/rules/rulesettings.h"
 
 #include "api/bodyreader.h"
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "features/alerting/routing/policyjson.h"
 
 using namespace Qt::StringLiterals;
@@ -21,7 +23,8 @@ void readOwnRoutes(BodyReader &body, RuleSettings &settings)
         if (!policy)
             body.note("notification_settings", policy.error().detail);
         else if (policy->receiver.isEmpty())
-            body.note("notification_settings", u"receiver: expected the name of a contact point, got none"_s);
+            body.note("notification_settings",
+                      withLabel(u"receiver"_s, userText("rules.contactPointMissing", u"expected the name of a contact point, got none"_s)));
         else
             settings.routes->push_back(*std::move(policy));
     }
@@ -31,21 +34,19 @@ void readOwnRoutes(BodyReader &body, RuleSettings &settings)
 
 Result<RuleSettings> settingsOf(const AlertRule &rule)
 {
-    constexpr qint64 mostEvaluations = 1'000'000;
+    constexpr qint64 maxEvaluations = 1'000'000;
     RuleSettings settings;
     if (rule.otherSettings == "{}")
         return settings;
-    const auto document = JsonDocument::parse(rule.otherSettings);
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    const auto document = TRY(JsonDocument::parse(rule.otherSettings));
+    BodyReader body(document.root());
     readOwnRoutes(body, settings);
     if (const JsonValue record = body.object("record"); record.exists()) {
         settings.recording = RuleRecording{std::string(record["metric"].string()), std::string(record["from"].string()),
                                            std::string(record["target_datasource_uid"].string())};
     }
-    if (const qint64 missing = body.integer("missing_series_evals_to_resolve"); missing > 0) // clients say "not set" by 0 and -1
-        settings.missingEvaluations = std::min(missing, mostEvaluations);
+    if (const qint64 missing = body.integer("missing_series_evals_to_resolve"); missing > 0) // clients send 0 or -1 for "not set"
+        settings.missingEvaluations = std::min(missing, maxEvaluations);
     settings.alertName = body.text("alert_name").toStdString();
     if (!body.problem().isEmpty())
         return fail(ErrorCode::InvalidInput, body.problem());

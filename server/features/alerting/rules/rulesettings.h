@@ -10,21 +10,21 @@ struct RuleRecording
 {
     std::string metric;
     std::string from; // refId
-    std::string targetUid; // of a data source; empty: `[recording_rules] default_datasource_uid`, else the one that the rule asks
+    std::string targetUid; // a data source; empty: `[recording_rules] default_datasource_uid`, or else the one that the rule queries
 };
 
-/// What AlertRule::otherSettings say, by the names of the API.
+/// The parsed AlertRule::otherSettings, with the names of the API.
 struct RuleSettings
 {
-    /// Who is told instead of whom the policies name: `notification_settings`, or the list `notification_routes` of such objects, which
-    /// may be empty. What they leave open is as at the root policy.
+    /// Routes that override the policy tree: `notification_settings`, or `notification_routes`, a possibly empty list of such objects.
+    /// Unset fields are inherited from the root policy.
     std::optional<std::vector<NotificationPolicy>> routes;
     std::optional<RuleRecording> recording; // `record`
     qint64 missingEvaluations = 2; // `missing_series_evals_to_resolve`
-    std::string alertName; // `alert_name`: the label alertname where it is not the title, as several Prometheus rules share one
+    std::string alertName; // `alert_name`: the alertname label if it differs from the title; Prometheus rules can share one
 };
 
-/// Fails with InvalidInput that names the member.
+/// Fails with InvalidInput that names the field.
 [[nodiscard]] Result<RuleSettings> settingsOf(const AlertRule &rule);
 
 } // namespace mdash

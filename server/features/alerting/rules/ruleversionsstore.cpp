@@ -1,5 +1,6 @@
 #include "features/alerting/rules/ruleversionsstore.h"
 
+#include "base/try.h"
 #include "features/alerting/rules/rulerows.h"
 
 #include <algorithm>
@@ -9,8 +10,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 ruleVersionsKept = 100, ruleBinMs = qint64{30} * 24 * 3'600'000;
+constexpr qint64 ruleVersionsKept = 100, ruleTrashMs = qint64{30} * 24 * 3'600'000;
 
+/// In the order of ruleColumns, followed by three more.
 const QString pastRuleColumns =
     u"rule_id, org_id, uid, folder_uid, folder_title, rule_group, group_index, interval_s, title, is_paused, version, provenance,"
     " dashboard_uid, panel_id, updated_at, definition, updated_by, deleted_at, deleted_by"_s;
@@ -23,7 +25,7 @@ QString pastRuleOutline()
     return QString(pastRuleColumns).replace("definition"_L1, "'{}'"_L1);
 }
 
-QString selectLivingRules()
+QString selectLiveRules()
 {
     return selectRuleRows(u", r.updated_by, 0, ''"_s);
 }
@@ -36,32 +38,35 @@ QString copyRuleRows(const QString &select, const QString &column)
 
 PastRule readPastRule(const Row &row)
 {
-    return {readRuleRow(row), row.text(16), std::abs(row.integer(17)), row.text(18)};
+    constexpr int updatedByColumn = ruleColumns.size(), deletedAtColumn = updatedByColumn + 1, deletedByColumn = deletedAtColumn + 1;
+    return {readRuleRow(row), row.text(updatedByColumn), std::abs(row.integer(deletedAtColumn)), row.text(deletedByColumn)};
 }
 
 } // namespace
 
 Result<void> RuleVersionsStore::keep(OrgId orgId, const QString &uid)
 {
-    return m_database.execute(copyRuleRows(selectLivingRules(), u"uid"_s), {orgId, uid}).map([](qint64) {});
+    TRY(m_database.execute(copyRuleRows(selectLiveRules(), u"uid"_s), {orgId, uid}));
+    return {};
 }
 
-Result<void> RuleVersionsStore::putInBin(OrgId orgId, const QString &column, const QString &value, const QString &by)
+Result<void> RuleVersionsStore::moveToTrash(OrgId orgId, const QString &column, const QString &value, const QString &by)
 {
-    return m_database.execute(copyRuleRows(selectRuleRows(u", r.updated_by, DBNOW, ?"_s), column), {by, orgId, value}).map([](qint64) {});
+    TRY(m_database.execute(copyRuleRows(selectRuleRows(u", r.updated_by, DBNOW, ?"_s), column), {by, orgId, value}));
+    return {};
 }
 
 Result<std::vector<PastRule>> RuleVersionsStore::of(qint64 ruleId)
 {
     return m_database.select(
-        u"%1 WHERE r.id = ? UNION ALL SELECT %2 FROM alert_rule_version WHERE rule_id = ? ORDER BY 11 DESC LIMIT ?"_s.arg(
-            selectLivingRules(), pastRuleColumns),
+        u"%1 WHERE r.id = ? UNION ALL SELECT %2 FROM alert_rule_version WHERE rule_id = ? ORDER BY %3 DESC LIMIT ?"_s.arg(
+            selectLiveRules(), pastRuleColumns, QString::number(ruleColumns["version"] + 1)),
         {ruleId, ruleId, ruleVersionsKept}, readPastRule);
 }
 
-Result<std::vector<PastRule>> RuleVersionsStore::bin(OrgId orgId, const QString &uid)
+Result<std::vector<PastRule>> RuleVersionsStore::trash(OrgId orgId, const QString &uid)
 {
-    SqlValues values{orgId, ruleBinMs};
+    SqlValues values{orgId, ruleTrashMs};
     if (!uid.isEmpty())
         values.emplace_back(uid);
     const QString sql = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at > SCANNOW - ?%2 AND NOT %3"
@@ -71,7 +76,7 @@ Result<std::vector<PastRule>> RuleVersionsStore::bin(OrgId orgId, const QString 
                              values, readPastRule);
 }
 
-Result<std::optional<PastRule>> RuleVersionsStore::inBin(qint64 ruleId)
+Result<std::optional<PastRule>> RuleVersionsStore::inTrash(qint64 ruleId)
 {
     return m_database.selectOne(u"SELECT %1 FROM alert_rule_version WHERE rule_id = ? AND deleted_at > 0"_s.arg(pastRuleColumns), {ruleId},
                                 readPastRule);
@@ -79,7 +84,7 @@ Result<std::optional<PastRule>> RuleVersionsStore::inBin(qint64 ruleId)
 
 Result<std::vector<PastRule>> RuleVersionsStore::deleted(OrgId orgId, Deleted which)
 {
-    // Two ranges of the index, where `<> 0` would read every version of every rule.
+    // Uses two index ranges, because `<> 0` would read every version of every rule.
     const QString range = u"SELECT %1 FROM alert_rule_version v WHERE org_id = ? AND deleted_at %2 0%3"_s;
     const QString more = which == Deleted::All ? QString() : u" AND "_s + isRuleUidInUse;
     auto rules =
@@ -96,51 +101,45 @@ Result<std::multimap<qint64, std::string>> RuleVersionsStore::alertsOfDeleted(Or
     const QString sql = u"SELECT v.rule_id, t.labels_hash FROM alert_rule_version v JOIN alert_transition t ON t.org_id = v.org_id"
                         " AND t.rule_uid = v.uid WHERE v.org_id = ? AND v.deleted_at <> 0 AND %1 GROUP BY v.rule_id, t.labels_hash"
                         " HAVING MAX(CASE WHEN t.from_state = 'Normal' THEN t.tick ELSE 0 END) <= MAX(ABS(v.deleted_at))"_s;
-    return m_database.forEach(sql.arg(isRuleUidInUse), {orgId}, [&](const Row &row) { hashes.emplace(row.integer(0), row.utf8(1)); })
-        .map([&] { return std::move(hashes); });
+    TRY(m_database.forEach(sql.arg(isRuleUidInUse), {orgId}, [&](const Row &row) { hashes.emplace(row.integer(0), row.utf8(1)); }));
+    return hashes;
 }
 
 Result<void> RuleVersionsStore::resume(const AlertRule &deleted, qint64 ruleId)
 {
-    return m_database.execute(u"UPDATE alert_rule_version SET rule_id = ?, deleted_at = 0 WHERE rule_id = ?"_s, {ruleId, deleted.id})
-        .and_then([&](qint64) {
-            return m_database.execute(u"UPDATE alert_rule SET version = ? WHERE id = ?"_s, {deleted.version + 1, ruleId});
-        })
-        .map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE alert_rule_version SET rule_id = ?, deleted_at = 0 WHERE rule_id = ?"_s, {ruleId, deleted.id}));
+    TRY(m_database.execute(u"UPDATE alert_rule SET version = ? WHERE id = ?"_s, {deleted.version + 1, ruleId}));
+    return {};
 }
 
 Result<void> RuleVersionsStore::purge(const AlertRule &deleted)
 {
-    return m_database
-        .execute(u"UPDATE alert_rule_version SET deleted_at = -deleted_at, definition = '{}' WHERE rule_id = ? AND deleted_at > 0"_s,
-                 {deleted.id})
-        .and_then([&](qint64 rows) {
-            const QString earlier = u"DELETE FROM alert_rule_version WHERE rule_id = ? AND deleted_at = 0"_s;
-            return rows > 0 ? m_database.execute(earlier, {deleted.id}) : Result<qint64>(0);
-        })
-        .map([](qint64) {});
+    TRY(m_database
+            .execute(u"UPDATE alert_rule_version SET deleted_at = -deleted_at, definition = '{}' WHERE rule_id = ? AND deleted_at > 0"_s,
+                     {deleted.id})
+            .and_then([&](qint64 rows) {
+                const QString earlier = u"DELETE FROM alert_rule_version WHERE rule_id = ? AND deleted_at = 0"_s;
+                return rows > 0 ? m_database.execute(earlier, {deleted.id}) : Result<qint64>(0);
+            }));
+    return {};
 }
 
-Result<qint64> RuleVersionsStore::removeOld(qint64 most, Millis historyKeptFor)
+Result<qint64> RuleVersionsStore::removeOld(qint64 limit, Millis historyRetention)
 {
-    const qint64 keptFor = std::max<qint64>(ruleBinMs, historyKeptFor.count());
-    std::map<qint64, qint64> lastToGo; // version, by rule
-    const auto found = m_database.forEach(
+    const qint64 retention = std::max<qint64>(ruleTrashMs, historyRetention.count());
+    std::map<qint64, qint64> lastToGo; // last version to delete, by rule
+    TRY(m_database.forEach(
         u"SELECT v.rule_id, v.version FROM alert_rule_version v LEFT JOIN alert_rule r ON r.id = v.rule_id"
         " WHERE v.version <= r.version - ? OR (r.id IS NULL AND NOT EXISTS"
         " (SELECT 1 FROM alert_rule_version b WHERE b.rule_id = v.rule_id AND ABS(b.deleted_at) > SCANNOW - ?)) LIMIT ?"_s,
-        {ruleVersionsKept, keptFor, most}, [&](const Row &row) {
+        {ruleVersionsKept, retention, limit}, [&](const Row &row) {
             qint64 &last = lastToGo[row.integer(0)];
             last = std::max(last, row.integer(1));
-        });
-    if (!found)
-        return tl::unexpected(found.error());
+        }));
     qint64 rows = 0;
     for (const auto &[ruleId, last] : lastToGo) {
-        auto gone = m_database.execute(u"DELETE FROM alert_rule_version WHERE rule_id = ? AND version <= ?"_s, {ruleId, last});
-        if (!gone)
-            return gone;
-        rows += *gone;
+        auto gone = TRY(m_database.execute(u"DELETE FROM alert_rule_version WHERE rule_id = ? AND version <= ?"_s, {ruleId, last}));
+        rows += gone;
     }
     return rows;
 }

@@ -7,16 +7,16 @@
 
 namespace mdash {
 
-/// A rule as it once was.
+/// An earlier or deleted version of a rule.
 struct PastRule
 {
     AlertRule rule;
     QString updatedBy;
-    qint64 deletedAt = 0; // ms; 0: not in the bin
+    qint64 deletedAt = 0; // ms; 0: not in the trash
     QString deletedBy;
 };
 
-/// Rows of alert_rule_version: former versions of rules, and the bin.
+/// Rows of alert_rule_version: earlier versions of rules, and the trash.
 class RuleVersionsStore
 {
 public:
@@ -24,27 +24,27 @@ public:
 
     /// Call before the rule's row changes.
     Result<void> keep(OrgId orgId, const QString &uid);
-    /// Call before the rules go whose @p column has @p value.
-    Result<void> putInBin(OrgId orgId, const QString &column, const QString &value, const QString &by);
+    /// Call before deleting the rules whose @p column has @p value.
+    Result<void> moveToTrash(OrgId orgId, const QString &column, const QString &value, const QString &by);
 
-    /// Newest first, beginning with the present one.
+    /// Newest first, starting with the current version.
     [[nodiscard]] Result<std::vector<PastRule>> of(qint64 ruleId);
-    /// What was deleted last comes first; without uids that a rule has again. An empty @p uid asks for all, without their definitions.
-    [[nodiscard]] Result<std::vector<PastRule>> bin(OrgId orgId, const QString &uid);
-    /// None if the rule has left the bin.
-    [[nodiscard]] Result<std::optional<PastRule>> inBin(qint64 ruleId);
+    /// Most recently deleted first. Omits UIDs that are in use again. An empty @p uid returns all rules, without their definitions.
+    [[nodiscard]] Result<std::vector<PastRule>> trash(OrgId orgId, const QString &uid);
+    /// Nullopt if the rule is no longer in the trash.
+    [[nodiscard]] Result<std::optional<PastRule>> inTrash(qint64 ruleId);
     /// Deleted rules, also permanently deleted ones, without their definitions; newest first.
     enum class Deleted { All, WithReusedUid };
     [[nodiscard]] Result<std::vector<PastRule>> deleted(OrgId orgId, Deleted which);
-    /// By the id of a deleted rule whose uid is in use again: the label hashes of its alerts that no later rule has had.
+    /// For each deleted rule whose UID is in use again, by id: the label hashes of its alerts that no later rule has had.
     [[nodiscard]] Result<std::multimap<qint64, std::string>> alertsOfDeleted(OrgId orgId);
-    /// The new rule @p ruleId goes on with the versions of @p deleted, which leaves the bin.
+    /// The new rule @p ruleId continues the version history of @p deleted, which is removed from the trash.
     Result<void> resume(const AlertRule &deleted, qint64 ruleId);
-    /// Deletes a rule in the bin permanently. Its place is remembered, since its history stays.
+    /// Permanently deletes a rule in the trash. Its location is kept, because its history remains.
     Result<void> purge(const AlertRule &deleted);
-    /// Deletes about @p most versions that are kept no longer; answers how many. @p historyKeptFor: the longest time for which alerts
-    /// and notifications of a rule are kept, if that is longer than its time in the bin.
-    Result<qint64> removeOld(qint64 most, Millis historyKeptFor = {});
+    /// Deletes expired versions, roughly up to the given number, and returns how many. @p historyRetention is the longest time for which a
+    /// rule's alerts and notifications are kept, if that exceeds its time in the trash.
+    Result<qint64> removeOld(qint64 limit, Millis historyRetention = {});
 
 private:
     Database &m_database;

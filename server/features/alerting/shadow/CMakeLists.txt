@@ -1,4 +1,4 @@
 mdash_add_feature(
-    STORE alerttrialstore.cpp
-    SERVICE alerttrialservice.cpp trialcomparison.cpp
-    ROUTES alerttrialroutes.cpp)
+    STORE alertshadowstore.cpp
+    SERVICE alertshadowservice.cpp shadowcomparison.cpp
+    ROUTES alertshadowroutes.cpp)

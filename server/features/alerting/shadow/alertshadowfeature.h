@@ -2,21 +2,21 @@
 
 #include "features/alerting/import/alertimportfeature.h"
 #include "features/alerting/received/receivedalertsfeature.h"
-#include "features/alerting/trial/alerttrialroutes.h"
+#include "features/alerting/shadow/alertshadowroutes.h"
 
 namespace mdash {
 
-struct AlertTrialWorker
+struct AlertShadowWorker final : WorkerPart
 {
-    using Needs = Uses<AlertImportWorker, ReceivedAlertsWorker>;
-    AlertTrialWorker(WorkerBase &worker, Needs needs)
-        : service(needs.get<AlertImportWorker>().means, needs.get<AlertImportWorker>().service, needs.get<ReceivedAlertsWorker>().service),
-          routes(service, needs.get<ReceivedAlertsWorker>().routes, worker.node.rootUrl)
+    using Dependencies = Uses<AlertImportWorker, ReceivedAlertsWorker>;
+    AlertShadowWorker(WorkerBase &worker, Dependencies deps)
+        : service(deps.get<AlertImportWorker>().deps, deps.get<AlertImportWorker>().service, deps.get<ReceivedAlertsWorker>().service),
+          routes(service, deps.get<ReceivedAlertsWorker>().routes, worker.node.rootUrl)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
-    AlertTrialService service;
-    AlertTrialRoutes routes;
+    AlertShadowService service;
+    AlertShadowRoutes routes;
 };
 
 } // namespace mdash

@@ -1,7 +1,8 @@
-#include "features/alerting/trial/alerttrialroutes.h"
+#include "features/alerting/shadow/alertshadowroutes.h"
 
 #include "api/alertimport.h"
 #include "api/describedjson.h"
+#include "base/try.h"
 #include "features/alerting/import/alertimportroutes.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -9,81 +10,78 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-void addTrialAddresses(AlertTrialStart &trial, const QUrl &root)
+void addShadowUrls(AlertShadowStart &shadowRun, const QUrl &root)
 {
-    const QUrl base = root.resolved(QUrl(u"api/alerting/trial/"_s + trial.token));
-    trial.alertsUrl = base.toString(QUrl::FullyEncoded) + u"/api/v2/alerts"_s;
-    trial.webhookUrl = base.toString(QUrl::FullyEncoded) + u"/told"_s;
-    trial.prometheusSnippet = u"alerting:\n"
-                              "  alertmanagers: # beside those that are there\n"
-                              "    - scheme: %1\n"
-                              "      path_prefix: %2\n"
-                              "      static_configs:\n"
-                              "        - targets: [\"%3\"]\n"_s.arg(base.scheme(), base.path(), base.authority());
-    trial.alertmanagerSnippet = u"# in each receiver that tells somebody\n"
-                                "webhook_configs:\n"
-                                "  - url: %1\n"_s.arg(trial.webhookUrl);
+    const QUrl base = root.resolved(QUrl(u"api/alerting/trial/"_s + shadowRun.token));
+    shadowRun.alertsUrl = base.toString(QUrl::FullyEncoded) + u"/api/v2/alerts"_s;
+    shadowRun.webhookUrl = base.toString(QUrl::FullyEncoded) + u"/told"_s;
+    shadowRun.prometheusSnippet = u"alerting:\n"
+                                  "  alertmanagers: # in addition to the existing ones\n"
+                                  "    - scheme: %1\n"
+                                  "      path_prefix: %2\n"
+                                  "      static_configs:\n"
+                                  "        - targets: [\"%3\"]\n"_s.arg(base.scheme(), base.path(), base.authority());
+    shadowRun.alertmanagerSnippet = u"# add to each receiver that sends notifications\n"
+                                    "webhook_configs:\n"
+                                    "  - url: %1\n"_s.arg(shadowRun.webhookUrl);
 }
 
 } // namespace
 
-void AlertTrialRoutes::declare(Router &router)
+void AlertShadowRoutes::declare(Router &router)
 {
     const auto write = Access::to("alert.provisioning:write");
     const std::string base = "/api/alerting/trial";
-    router.add({Method::Post, base, write, AlertImportRoutes::bodyLimit, handler(this, &AlertTrialRoutes::start)});
-    router.add({Method::Get, base, Access::to("alert.provisioning:read"), 1_KiB, handler(this, &AlertTrialRoutes::report)});
-    router.add({Method::Delete, base, write, 1_KiB, handler(this, &AlertTrialRoutes::end)});
-    router.add({Method::Post, base + "/promote", write, 1_KiB, handler(this, &AlertTrialRoutes::promote)});
-    router.add({Method::Post, base + "/revert", write, 1_KiB, handler(this, &AlertTrialRoutes::revert)});
-    router.add({Method::Post, base + "/:code/api/v2/alerts", Access::everyone(), 4_MiB, handler(this, &AlertTrialRoutes::alerts)});
-    router.add({Method::Post, base + "/:code/told", Access::everyone(), 4_MiB, handler(this, &AlertTrialRoutes::told)});
+    router.add({Method::Post, base, write, AlertImportRoutes::bodyLimit, handler(this, &AlertShadowRoutes::start)});
+    router.add({Method::Get, base, Access::to("alert.provisioning:read"), 1_KiB, handler(this, &AlertShadowRoutes::report)});
+    router.add({Method::Delete, base, write, 1_KiB, handler(this, &AlertShadowRoutes::end)});
+    router.add({Method::Post, base + "/promote", write, 1_KiB, handler(this, &AlertShadowRoutes::promote)});
+    router.add({Method::Post, base + "/revert", write, 1_KiB, handler(this, &AlertShadowRoutes::revert)});
+    router.add({Method::Post, base + "/:code/api/v2/alerts", Access::everyone(), 4_MiB, handler(this, &AlertShadowRoutes::alerts)});
+    router.add({Method::Post, base + "/:code/told", Access::everyone(), 4_MiB, handler(this, &AlertShadowRoutes::notified)});
 }
 
-Result<Response> AlertTrialRoutes::start(const Request &request, const Principal &caller)
+Result<Response> AlertShadowRoutes::start(const Request &request, const Principal &caller)
 {
-    return AlertImportRoutes::read(request)
-        .and_then([&](const AlertImportRequest &wanted) { return m_service.start(caller, wanted); })
-        .map([&](AlertTrialStart trial) {
-            if (!trial.token.isEmpty())
-                addTrialAddresses(trial, m_rootUrl);
-            return Response::json(jsonOf(trial));
-        });
-}
-
-Result<Response> AlertTrialRoutes::report(const Request &, const Principal &caller)
-{
-    return m_service.report(caller.orgId).map([](const AlertTrialReport &trial) { return Response::json(jsonOf(trial)); });
-}
-
-Result<Response> AlertTrialRoutes::promote(const Request &, const Principal &caller)
-{
-    return m_service.setReal(caller, true).map([] { return Response::message("the trial's messages are sent"); });
-}
-
-Result<Response> AlertTrialRoutes::revert(const Request &, const Principal &caller)
-{
-    return m_service.setReal(caller, false).map([] { return Response::message("the trial's messages are withheld"); });
-}
-
-Result<Response> AlertTrialRoutes::end(const Request &, const Principal &caller)
-{
-    return m_service.end(caller).map([] { return Response::message("the trial has ended"); });
-}
-
-Result<Response> AlertTrialRoutes::alerts(const Request &request, const Principal &)
-{
-    return m_service.ownerOf(request.param("code")).and_then([&](OrgId orgId) {
-        return m_received.receive(request, orgId, ReceivedAlertsService::Address::OfTrial);
+    const AlertImportRequest wanted = TRY(AlertImportRoutes::read(request));
+    return m_service.start(caller, wanted).map([&](AlertShadowStart shadowRun) {
+        if (!shadowRun.token.isEmpty())
+            addShadowUrls(shadowRun, m_rootUrl);
+        return Response::json(jsonOf(shadowRun));
     });
 }
 
-Result<Response> AlertTrialRoutes::told(const Request &request, const Principal &)
+Result<Response> AlertShadowRoutes::report(const Request &, const Principal &caller)
 {
-    const auto orgId = m_service.ownerOf(request.param("code"));
-    return orgId.and_then([&](OrgId) { return request.json(); })
-        .and_then([&](const JsonDocument &body) { return m_service.noteTheirs(*orgId, body.root()); })
-        .map([] { return Response::message("noted"); });
+    return m_service.report(caller.orgId).map([](const AlertShadowReport &shadowRun) { return Response::json(jsonOf(shadowRun)); });
+}
+
+Result<Response> AlertShadowRoutes::promote(const Request &, const Principal &caller)
+{
+    return m_service.setPromoted(caller, true).map([] { return Response::message("promoted: notifications are now sent"); });
+}
+
+Result<Response> AlertShadowRoutes::revert(const Request &, const Principal &caller)
+{
+    return m_service.setPromoted(caller, false).map([] { return Response::message("shadow mode is on: notifications are not sent"); });
+}
+
+Result<Response> AlertShadowRoutes::end(const Request &, const Principal &caller)
+{
+    return m_service.end(caller).map([] { return Response::message("shadow mode has ended"); });
+}
+
+Result<Response> AlertShadowRoutes::alerts(const Request &request, const Principal &)
+{
+    OrgId orgId = TRY(m_service.ownerOf(request.param("code")));
+    return m_received.receive(request, orgId, ReceivedAlertsService::Address::OfShadow);
+}
+
+Result<Response> AlertShadowRoutes::notified(const Request &request, const Principal &)
+{
+    const auto orgId = TRY(m_service.ownerOf(request.param("code")));
+    const JsonDocument body = TRY(request.json());
+    return m_service.recordExternal(orgId, body.root()).map([] { return Response::message("recorded"); });
 }
 
 } // namespace mdash

@@ -1,17 +1,17 @@
 #pragma once
 
 #include "features/alerting/received/receivedalertsroutes.h"
-#include "features/alerting/trial/alerttrialservice.h"
+#include "features/alerting/shadow/alertshadowservice.h"
 
 #include <QUrl>
 
 namespace mdash {
 
 /// `/api/alerting/trial`. One per worker.
-class AlertTrialRoutes
+class AlertShadowRoutes
 {
 public:
-    AlertTrialRoutes(AlertTrialService &service, ReceivedAlertsRoutes &received, QUrl rootUrl)
+    AlertShadowRoutes(AlertShadowService &service, ReceivedAlertsRoutes &received, QUrl rootUrl)
         : m_service(service), m_received(received), m_rootUrl(std::move(rootUrl))
     {}
     void declare(Router &router);
@@ -23,9 +23,9 @@ private:
     Result<Response> revert(const Request &request, const Principal &caller);
     Result<Response> end(const Request &request, const Principal &caller);
     Result<Response> alerts(const Request &request, const Principal &caller);
-    Result<Response> told(const Request &request, const Principal &caller);
+    Result<Response> notified(const Request &request, const Principal &caller);
 
-    AlertTrialService &m_service;
+    AlertShadowService &m_service;
     ReceivedAlertsRoutes &m_received;
     const QUrl m_rootUrl;
 };

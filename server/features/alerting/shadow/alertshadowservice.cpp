@@ -1,11 +1,12 @@
-#include "features/alerting/trial/alerttrialservice.h"
+#include "features/alerting/shadow/alertshadowservice.h"
 
+#include "base/try.h"
 #include "features/alerting/import/inhibitionmerge.h"
 #include "features/alerting/import/notificationsmerge.h"
 #include "features/alerting/received/postedalerts.h"
 #include "features/alerting/routing/notificationsservice.h"
 #include "features/alerting/rules/alertrulesservice.h"
-#include "features/alerting/trial/alerttrialstore.h"
+#include "features/alerting/shadow/alertshadowstore.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
 
@@ -14,148 +15,141 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 trialComparedFor = 30 * 86'400'000LL;
+constexpr qint64 shadowComparisonWindow = 30 * 86'400'000LL;
 
-QString trialTokenHash(const QString &token)
+QString shadowTokenHash(const QString &token)
 {
     return QString::fromLatin1(sha256Hex(token.toUtf8()));
 }
 
 } // namespace
 
-Result<AlertTrialStart> AlertTrialService::start(const Principal &caller, const AlertImportRequest &request)
+Result<AlertShadowStart> AlertShadowService::start(const Principal &caller, const AlertImportRequest &request)
 {
-    auto report = m_imports.import(caller, request, AlertImportService::Purpose::NewTrial);
-    if (!report)
-        return tl::unexpected(report.error());
-    AlertTrialStart started{.report = *std::move(report)};
+    auto report = TRY(m_imports.import(caller, request, AlertImportService::Purpose::NewShadowRun));
+    AlertShadowStart started{.report = std::move(report)};
     if (request.dryRun)
         return started;
     started.token = QString::fromStdString(randomAlphanumeric(40));
     const auto begin = [&](AlertOrigins origins) -> Result<void> {
-        if (origins.hasTrial())
-            return fail(ErrorCode::Conflict, u"someone else has started shadow mode meanwhile"_s);
-        origins.trialState = u"running"_s;
-        origins.tokenHash = trialTokenHash(started.token);
+        if (origins.hasShadowRun())
+            return fail(ErrorCode::Conflict, userText("shadow.startedConcurrently", u"someone else has just started shadow mode"_s));
+        origins.shadowState = u"running"_s;
+        origins.tokenHash = shadowTokenHash(started.token);
         origins.startedAt = origins.now;
         return m_origins.write(caller.orgId, origins);
     };
-    return m_means.database.transact([&](Transaction &) { return m_origins.lock(caller.orgId).and_then(begin); }).map([&] {
-        return started;
-    });
+    TRY(m_deps.database.transact([&](Transaction &) { return m_origins.lock(caller.orgId).and_then(begin); }));
+    return started;
 }
 
-Result<AlertTrialReport> AlertTrialService::report(OrgId orgId)
+Result<AlertShadowReport> AlertShadowService::report(OrgId orgId)
 {
     const auto origins = m_origins.find(orgId);
-    if (!origins || !origins->hasTrial())
-        return origins.map([](const AlertOrigins &none) { return AlertTrialReport{.state = none.trialState}; });
-    AlertTrialStore store(m_means.database);
-    TrialMessages ours;
+    if (!origins || !origins->hasShadowRun())
+        return origins.map([](const AlertOrigins &none) { return AlertShadowReport{.state = none.shadowState}; });
+    AlertShadowStore store(m_deps.database);
+    ShadowNotifications ours;
     const auto addOurs = [&](qint64 at, const QString &receiver, const std::string &payload) {
         if (const auto body = JsonDocument::parse(payload))
-            addTrialMessages(ours, body->root(), receiver, at);
+            addShadowNotifications(ours, body->root(), receiver, at);
     };
-    const qint64 from = std::max(origins->startedAt, origins->now - trialComparedFor);
-    const auto theirs = store.forEachOfOurs(orgId, from, addOurs).and_then([&] { return store.theirs(orgId); });
-    const auto config = theirs ? m_means.configs.find(orgId) : tl::unexpected(theirs.error());
-    if (!config)
-        return tl::unexpected(config.error());
-    AlertTrialReport compared = compareTrial(ours, *theirs, **config, ImportOrigin(origins->ofTrial(), {}).suffix(), origins->now);
-    compared.state = origins->trialState;
+    const qint64 from = std::max(origins->startedAt, origins->now - shadowComparisonWindow);
+    TRY(store.forEachShadowed(orgId, from, addOurs));
+    const auto theirs = TRY(store.theirs(orgId));
+    const auto config = TRY(m_deps.configs.find(orgId));
+    AlertShadowReport compared = compareShadow(ours, theirs, *config, ImportOrigin(origins->ofShadow(), {}).suffix(), origins->now);
+    compared.state = origins->shadowState;
     compared.startedAt = origins->startedAt;
     return compared;
 }
 
-Result<void> AlertTrialService::change(const Principal &caller, const Edit &edit)
+Result<void> AlertShadowService::change(const Principal &caller, const Edit &edit)
 {
-    return m_means.notifications.change(caller, [&](NotificationDocument &document) {
+    return m_deps.notifications.change(caller, [&](NotificationDocument &document) {
         return m_origins.lock(caller.orgId).and_then([&](AlertOrigins origins) -> Result<void> {
-            if (!origins.hasTrial())
-                return fail(ErrorCode::NotFound, u"shadow mode has not been started"_s);
-            return edit(document, origins).and_then([&] { return m_origins.write(caller.orgId, origins); });
+            if (!origins.hasShadowRun())
+                return fail(ErrorCode::NotFound, userText("shadow.notStarted", u"shadow mode has not been started"_s));
+            TRY(edit(document, origins));
+            return m_origins.write(caller.orgId, origins);
         });
     });
 }
 
-Result<void> AlertTrialService::setReal(const Principal &caller, bool isReal)
+Result<void> AlertShadowService::setPromoted(const Principal &caller, bool isPromoted)
 {
     return change(caller, [&](NotificationDocument &document, AlertOrigins &origins) {
-        const ImportOrigin origin(origins.ofTrial(), {});
+        const ImportOrigin origin(origins.ofShadow(), {});
         for (StoredContactPoint &point : document.contactPoints) {
             for (StoredIntegration &each : point.integrations)
-                each.isWithheld = !isReal && origin.madeUid(each.uid);
+                each.isShadowed = !isPromoted && origin.isGeneratedUid(each.uid);
         }
-        shieldInhibitRules(document, origin.name(), !isReal);
-        origins.trialState = isReal ? u"real"_s : u"running"_s;
+        isolateInhibitRules(document, origin.name(), !isPromoted);
+        origins.shadowState = isPromoted ? u"real"_s : u"running"_s;
         return Result<void>();
     });
 }
 
-Result<void> AlertTrialService::removeRules(const Principal &caller, const ImportOrigin &origin)
+Result<void> AlertShadowService::removeRules(const Principal &caller, const ImportOrigin &origin)
 {
-    return m_means.rules.list(caller, {}).and_then([&](const std::vector<AlertRule> &rules) {
-        Result<void> done;
-        for (const AlertRule &rule : rules) {
-            if (done && origin.madeUid(rule.uid))
-                done = m_means.rules.remove(caller, rule.uid, ChangedBy::ApiUnmarked);
-        }
-        return done;
-    });
+    const std::vector<AlertRule> rules = TRY(m_deps.rules.list(caller, {}));
+    Result<void> done;
+    for (const AlertRule &rule : rules) {
+        if (done && origin.isGeneratedUid(rule.uid))
+            done = m_deps.rules.remove(caller, rule.uid, ChangedBy::ApiUnmarked);
+    }
+    return done;
 }
 
-Result<void> AlertTrialService::end(const Principal &caller)
+Result<void> AlertShadowService::end(const Principal &caller)
 {
-    const auto before = m_origins.find(caller.orgId);
-    auto marks = before ? m_origins.marks(caller.orgId) : tl::unexpected(before.error());
-    if (!marks)
-        return tl::unexpected(marks.error());
-    ImportOrigin origin(before->ofTrial(), *std::move(marks));
-    // Its alerts end before its tree goes, or people's policies would tell of them.
-    if (auto removed = before->isTrialRunning() ? removeRules(caller, origin) : Result<void>(); !removed)
-        return removed;
+    const auto before = TRY(m_origins.find(caller.orgId));
+    auto marks = TRY(m_origins.marks(caller.orgId));
+    ImportOrigin origin(before.ofShadow(), std::move(marks));
+    // Resolves its alerts before removing its tree. Otherwise the user's policies would send notifications for them.
+    if (before.isShadowRunning())
+        TRY(removeRules(caller, origin));
     return change(caller, [&](NotificationDocument &document, AlertOrigins &origins) -> Result<void> {
-        if (origins.trialState != before->trialState || origins.endedTrials != before->endedTrials)
-            return fail(ErrorCode::Conflict, u"someone else has changed shadow mode meanwhile"_s);
-        if (origins.isTrialRunning()) {
+        if (origins.shadowState != before.shadowState || origins.endedShadowRuns != before.endedShadowRuns)
+            return fail(ErrorCode::Conflict, userText("shadow.changedConcurrently", u"someone else has just changed shadow mode"_s));
+        if (origins.isShadowRunning()) {
             removeImportedNotifications(document, origin);
-            if (auto ended = m_received.endTrial(caller.orgId, origins); !ended)
-                return ended;
+            TRY(m_received.endShadow(caller.orgId, origins));
         } else {
-            origins.keptTrial = origins.endedTrials + 1;
+            origins.retainedShadowRun = origins.endedShadowRuns + 1;
         }
-        ++origins.endedTrials;
-        origins.trialState = u"none"_s;
+        ++origins.endedShadowRuns;
+        origins.shadowState = u"none"_s;
         origins.tokenHash.clear();
-        return AlertTrialStore(m_means.database).removeTheirs(caller.orgId, std::numeric_limits<qint64>::max());
+        return AlertShadowStore(m_deps.database).removeExternal(caller.orgId, std::numeric_limits<qint64>::max());
     });
 }
 
-Result<OrgId> AlertTrialService::ownerOf(const QString &token)
+Result<OrgId> AlertShadowService::ownerOf(const QString &token)
 {
-    return m_origins.ownerOfToken(trialTokenHash(token)).and_then([](const std::optional<OrgId> &owner) -> Result<OrgId> {
-        if (!owner)
-            return fail(ErrorCode::Unauthenticated, u"no trial has this address"_s);
-        return *owner;
-    });
+    const std::optional<OrgId> owner = TRY(m_origins.ownerOfToken(shadowTokenHash(token)));
+    if (!owner)
+        return fail(ErrorCode::Unauthenticated, userText("shadow.unknownUrl", u"this URL does not belong to an active shadow mode"_s));
+    return *owner;
 }
 
-Result<void> AlertTrialService::noteTheirs(OrgId orgId, const JsonValue &body)
+Result<void> AlertShadowService::recordExternal(OrgId orgId, const JsonValue &body)
 {
-    constexpr qsizetype longestName = 190;
+    constexpr qsizetype maxNameLength = 190;
     BodyReader reader(body);
     // Alertmanager writes the name as a regular expression.
-    const QString receiver = reader.requiredText("receiver").remove(u'\\').left(longestName);
-    if (const QString problem = readPostedAlerts(body["alerts"]).problem; !problem.isEmpty())
+    const QString receiver = reader.requiredText("receiver").remove(u'\\').left(maxNameLength);
+    if (const UserText problem = readPostedAlerts(body["alerts"]).problem; !problem.isEmpty())
         reader.note("alerts", problem);
-    return reader.done().and_then([&] { return m_origins.find(orgId); }).and_then([&](const AlertOrigins &origins) -> Result<void> {
-        if (!origins.isTrialRunning())
-            return {};
-        TrialMessages messages;
-        addTrialMessages(messages, body, receiver, origins.now);
-        AlertTrialStore store(m_means.database);
-        return store.removeTheirs(orgId, origins.now - trialComparedFor).and_then([&] { return store.addTheirs(orgId, messages); });
-    });
+    TRY(reader.done());
+    const AlertOrigins origins = TRY(m_origins.find(orgId));
+    if (!origins.isShadowRunning())
+        return {};
+    ShadowNotifications messages;
+    addShadowNotifications(messages, body, receiver, origins.now);
+    AlertShadowStore store(m_deps.database);
+    TRY(store.removeExternal(orgId, origins.now - shadowComparisonWindow));
+    return store.addExternal(orgId, messages);
 }
 
 } // namespace mdash

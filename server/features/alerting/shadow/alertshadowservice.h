@@ -6,37 +6,37 @@
 
 namespace mdash {
 
-struct AlertTrialReport;
-struct AlertTrialStart;
+struct AlertShadowReport;
+struct AlertShadowStart;
 
-/// An import whose messages are withheld and compared with those of the system that it came from; an organisation has one at a time.
-/// Without one, what changes it fails with NotFound. One per worker.
-class AlertTrialService
+/// Manages shadow mode: an import whose notifications are not sent but compared with those of the source system. An organisation has at
+/// most one shadow run. Without one, the functions that change it fail with NotFound. One per worker.
+class AlertShadowService
 {
 public:
-    AlertTrialService(const ImportMeans &means, AlertImportService &imports, ReceivedAlertsService &received)
-        : m_means(means), m_origins(means.database), m_imports(imports), m_received(received)
+    AlertShadowService(const ImportDependencies &deps, AlertImportService &imports, ReceivedAlertsService &received)
+        : m_deps(deps), m_origins(deps.database), m_imports(imports), m_received(received)
     {}
 
-    /// Answers report and token.
-    Result<AlertTrialStart> start(const Principal &caller, const AlertImportRequest &request);
-    [[nodiscard]] Result<AlertTrialReport> report(OrgId orgId);
-    /// What was withheld counts as told, so nothing is told anew either way.
-    Result<void> setReal(const Principal &caller, bool isReal);
-    /// What a real one brought stays, what a running one brought goes.
+    /// Returns the report and the token.
+    Result<AlertShadowStart> start(const Principal &caller, const AlertImportRequest &request);
+    [[nodiscard]] Result<AlertShadowReport> report(OrgId orgId);
+    /// Notifications from shadow mode count as sent, so switching in either direction resends nothing.
+    Result<void> setPromoted(const Principal &caller, bool isPromoted);
+    /// Keeps the objects of a promoted run, and deletes those of a run that is still in shadow mode.
     Result<void> end(const Principal &caller);
 
     /// Fails with Unauthenticated.
     [[nodiscard]] Result<OrgId> ownerOf(const QString &token);
     /// @p body is what the old system posts to a webhook.
-    Result<void> noteTheirs(OrgId orgId, const JsonValue &body);
+    Result<void> recordExternal(OrgId orgId, const JsonValue &body);
 
 private:
     using Edit = std::function<Result<void>(NotificationDocument &, AlertOrigins &)>;
     Result<void> change(const Principal &caller, const Edit &edit);
     Result<void> removeRules(const Principal &caller, const ImportOrigin &origin);
 
-    const ImportMeans &m_means;
+    const ImportDependencies &m_deps;
     AlertOriginStore m_origins;
     AlertImportService &m_imports;
     ReceivedAlertsService &m_received;

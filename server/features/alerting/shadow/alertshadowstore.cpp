@@ -1,13 +1,14 @@
-#include "features/alerting/trial/alerttrialstore.h"
+#include "features/alerting/shadow/alertshadowstore.h"
 
-#include "features/alerting/evaluation/severalrows.h"
+#include "base/try.h"
+#include "features/alerting/evaluation/batchwrite.h"
 #include "features/alerting/states/alertinstance.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<void> AlertTrialStore::addTheirs(OrgId orgId, const TrialMessages &messages)
+Result<void> AlertShadowStore::addExternal(OrgId orgId, const ShadowNotifications &messages)
 {
     std::vector<SqlValues> rows;
     for (const auto &[mark, each] : messages)
@@ -18,42 +19,39 @@ Result<void> AlertTrialStore::addTheirs(OrgId orgId, const TrialMessages &messag
     });
 }
 
-Result<void> AlertTrialStore::removeTheirs(OrgId orgId, qint64 before)
+Result<void> AlertShadowStore::removeExternal(OrgId orgId, qint64 before)
 {
-    return m_database.execute(u"DELETE FROM alert_trial_told WHERE org_id = ? AND told_at < ?"_s, {orgId, before}).map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM alert_trial_told WHERE org_id = ? AND told_at < ?"_s, {orgId, before}));
+    return {};
 }
 
-Result<TrialMessages> AlertTrialStore::theirs(OrgId orgId)
+Result<ShadowNotifications> AlertShadowStore::theirs(OrgId orgId)
 {
-    TrialMessages messages;
-    return m_database
-        .forEach(
-            u"SELECT mark, told_at, receiver, status, labels FROM alert_trial_told WHERE org_id = ? ORDER BY told_at DESC LIMIT 100000"_s,
-            {orgId},
-            [&](const Row &row) {
-                messages[row.text(0)] = {row.integer(1), row.text(2), row.text(3), readLabels(row.utf8(4))};
-            })
-        .map([&] { return std::move(messages); });
+    ShadowNotifications messages;
+    TRY(m_database.forEach(
+        u"SELECT mark, told_at, receiver, status, labels FROM alert_trial_told WHERE org_id = ? ORDER BY told_at DESC LIMIT 100000"_s,
+        {orgId}, [&](const Row &row) {
+            messages[row.text(0)] = {row.integer(1), row.text(2), row.text(3), readLabels(row.utf8(4))};
+        }));
+    return messages;
 }
 
-Result<void> AlertTrialStore::forEachOfOurs(OrgId orgId, qint64 from,
-                                            const std::function<void(qint64, const QString &, const std::string &)> &read)
+Result<void> AlertShadowStore::forEachShadowed(OrgId orgId, qint64 from,
+                                               const std::function<void(qint64, const QString &, const std::string &)> &read)
 {
-    constexpr qint64 most = 20'000, page = 200; // drivers hold a whole result, and a payload may have 1 MiB
+    constexpr qint64 limit = 20'000, page = 200; // drivers buffer a whole result, and a payload can be 1 MiB
     qint64 lastAt = std::numeric_limits<qint64>::max(), rows = 0;
     QString lastKey;
-    for (qint64 asked = 0; rows == asked && asked < most; asked += page) {
-        auto done = m_database.forEach(u"SELECT decided_at, nkey, receiver, payload FROM alert_outbox WHERE org_id = ? AND decided_at >= ?"
-                                       " AND decided_at <= ? AND (decided_at < ? OR nkey < ?) AND state = 'withheld' AND kind <> 'repeat'"
-                                       " ORDER BY decided_at DESC, nkey DESC LIMIT ?"_s,
-                                       {orgId, from, lastAt, lastAt, lastKey, page}, [&](const Row &row) {
-                                           ++rows;
-                                           lastAt = row.integer(0);
-                                           lastKey = row.text(1);
-                                           read(lastAt, row.text(2), row.utf8(3));
-                                       });
-        if (!done)
-            return done;
+    for (qint64 requested = 0; rows == requested && requested < limit; requested += page) {
+        TRY(m_database.forEach(u"SELECT decided_at, nkey, receiver, payload FROM alert_outbox WHERE org_id = ? AND decided_at >= ?"
+                               " AND decided_at <= ? AND (decided_at < ? OR nkey < ?) AND state = 'withheld' AND kind <> 'repeat'"
+                               " ORDER BY decided_at DESC, nkey DESC LIMIT ?"_s,
+                               {orgId, from, lastAt, lastAt, lastKey, page}, [&](const Row &row) {
+                                   ++rows;
+                                   lastAt = row.integer(0);
+                                   lastKey = row.text(1);
+                                   read(lastAt, row.text(2), row.utf8(3));
+                               }));
     }
     return {};
 }

@@ -1,23 +1,23 @@
 #pragma once
 
-#include "features/alerting/trial/trialcomparison.h"
+#include "features/alerting/shadow/shadowcomparison.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// What both sides of a trial told: rows of alert_trial_told, and the withheld ones of alert_outbox.
-class AlertTrialStore
+/// The notifications of both systems in a shadow run: rows of alert_trial_told, and the shadowed rows of alert_outbox.
+class AlertShadowStore
 {
 public:
-    explicit AlertTrialStore(Database &database) : m_database(database) {}
+    explicit AlertShadowStore(Database &database) : m_database(database) {}
 
-    /// What is known keeps its time.
-    Result<void> addTheirs(OrgId orgId, const TrialMessages &messages);
-    Result<void> removeTheirs(OrgId orgId, qint64 before);
+    /// An entry that already exists keeps its time.
+    Result<void> addExternal(OrgId orgId, const ShadowNotifications &messages);
+    Result<void> removeExternal(OrgId orgId, qint64 before);
     /// The newest 100,000.
-    [[nodiscard]] Result<TrialMessages> theirs(OrgId orgId);
-    /// Calls @p read with time, receiver and payload of the newest 20,000 since @p from.
-    Result<void> forEachOfOurs(OrgId orgId, qint64 from, const std::function<void(qint64, const QString &, const std::string &)> &read);
+    [[nodiscard]] Result<ShadowNotifications> theirs(OrgId orgId);
+    /// Calls @p read with the time, receiver and payload of the newest 20,000 notifications since @p from.
+    Result<void> forEachShadowed(OrgId orgId, qint64 from, const std::function<void(qint64, const QString &, const std::string &)> &read);
 
 private:
     Database &m_database;

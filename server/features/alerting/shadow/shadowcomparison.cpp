@@ -1,4 +1,4 @@
-#include "features/alerting/trial/trialcomparison.h"
+#include "features/alerting/shadow/shadowcomparison.h"
 
 #include "base/utf8.h"
 #include "features/alerting/files/alertingyaml.h"
@@ -12,21 +12,21 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// How much later than one side the other may tell a receiver: their groups flush at different instants.
-void addTrialPatience(std::map<QString, qint64> &byReceiver, const NotificationRoute &route)
+/// How much later than one system the other may notify a receiver, because their groups flush at different times.
+void addShadowGracePeriod(std::map<QString, qint64> &byReceiver, const NotificationRoute &route)
 {
-    qint64 &patience = byReceiver[route.receiver];
-    patience = std::max<qint64>(patience, (route.groupWait + route.groupInterval).count());
+    qint64 &timeout = byReceiver[route.receiver];
+    timeout = std::max<qint64>(timeout, (route.groupWait + route.groupInterval).count());
     for (const NotificationRoute &each : route.routes)
-        addTrialPatience(byReceiver, each);
+        addShadowGracePeriod(byReceiver, each);
 }
 
-/// What both sides said of the same thing to the same receiver, by time.
-struct TrialSides
+/// The notifications of both systems about the same event to the same receiver, by time.
+struct ShadowSides
 {
-    std::multimap<qint64, const AlertTrialMessage *> ours, theirs;
+    std::multimap<qint64, const AlertShadowNotification *> ours, theirs;
 
-    /// Takes the pairs out, and answers their number.
+    /// Removes the matching pairs and returns their number.
     qint64 pair(qint64 farthest)
     {
         qint64 pairs = 0;
@@ -43,59 +43,59 @@ struct TrialSides
     }
 };
 
-void keepNewestTrialMessages(std::vector<AlertTrialMessage> &messages)
+void keepNewestShadowNotifications(std::vector<AlertShadowNotification> &messages)
 {
-    constexpr std::size_t most = 1'000;
-    std::ranges::stable_sort(messages, std::greater(), &AlertTrialMessage::at);
-    messages.resize(std::min(messages.size(), most));
+    constexpr std::size_t limit = 1'000;
+    std::ranges::stable_sort(messages, std::greater(), &AlertShadowNotification::at);
+    messages.resize(std::min(messages.size(), limit));
 }
 
 } // namespace
 
-void addTrialMessages(TrialMessages &messages, const JsonValue &body, const QString &receiver, qint64 at)
+void addShadowNotifications(ShadowNotifications &messages, const JsonValue &body, const QString &receiver, qint64 at)
 {
     for (const JsonValue &alert : body["alerts"].elements()) {
         const QString status = alert["status"].string(body["status"].string()) == "resolved" ? u"resolved"_s : u"firing"_s;
         const Labels labels = readLabels(alert["labels"].json());
-        const QString mark = uidMadeOf({receiver, status, fromUtf8(writeLabels(labels)), alert["startsAt"].text()});
-        qint64 &first = messages.try_emplace(mark, AlertTrialMessage{at, receiver, status, labels}).first->second.at;
+        const QString mark = derivedUid({receiver, status, fromUtf8(writeLabels(labels)), alert["startsAt"].text()});
+        qint64 &first = messages.try_emplace(mark, AlertShadowNotification{at, receiver, status, labels}).first->second.at;
         first = std::min(first, at);
     }
 }
 
-AlertTrialReport compareTrial(const TrialMessages &ours, const TrialMessages &theirs, const NotificationConfig &config,
-                              const QString &suffix, qint64 now)
+AlertShadowReport compareShadow(const ShadowNotifications &ours, const ShadowNotifications &theirs, const NotificationConfig &config,
+                                const QString &suffix, qint64 now)
 {
-    constexpr qint64 delivery = 5'000, evaluation = 900'000; // ms that one side may be later by
-    AlertTwins twins;
-    std::map<std::tuple<QString, QString, Labels>, TrialSides> all;
+    constexpr qint64 delivery = 5'000, evaluation = 900'000; // ms by which one system may be later
+    DuplicateAlertIndex duplicates;
+    std::map<std::tuple<QString, QString, Labels>, ShadowSides> all;
     for (const auto &[mark, each] : ours)
-        all[{each.receiver, each.status, twins.add(each.labels)}].ours.emplace(each.at, &each);
+        all[{each.receiver, each.status, duplicates.add(each.labels)}].ours.emplace(each.at, &each);
     for (const auto &[mark, each] : theirs) {
         const QString name = config.find(each.receiver + suffix) ? each.receiver + suffix : each.receiver;
         const ContactPoint *point = config.find(name);
-        // The webhook hears of ends also where the receiver's own integrations do not.
-        if (each.status == "firing"_L1 || !point || std::ranges::any_of(point->integrations, &Integration::tellsResolved))
-            all[{name, each.status, twins.of(each.labels).value_or(each.labels)}].theirs.emplace(each.at, &each);
+        // The webhook receives resolved notifications even if the receiver's own integrations do not.
+        if (each.status == "firing"_L1 || !point || std::ranges::any_of(point->integrations, &Integration::sendResolved))
+            all[{name, each.status, duplicates.of(each.labels).value_or(each.labels)}].theirs.emplace(each.at, &each);
     }
-    std::map<QString, qint64> patienceOf;
-    addTrialPatience(patienceOf, config.root);
-    AlertTrialReport report;
+    std::map<QString, qint64> timeoutOf;
+    addShadowGracePeriod(timeoutOf, config.root);
+    AlertShadowReport report;
     for (auto &[subject, sides] : all) {
-        const qint64 patience = patienceOf[std::get<0>(subject)] + delivery;
-        report.paired += sides.pair(patience);
-        report.paired += sides.pair(patience + evaluation);
+        const qint64 timeout = timeoutOf[std::get<0>(subject)] + delivery;
+        report.paired += sides.pair(timeout);
+        report.paired += sides.pair(timeout + evaluation);
         for (const auto &[left, list] : {std::pair(&sides.ours, &report.onlyOurs), std::pair(&sides.theirs, &report.onlyTheirs)}) {
             for (const auto &[at, message] : *left) {
-                if (at + patience > now)
+                if (at + timeout > now)
                     ++report.waiting;
                 else
                     list->push_back(*message);
             }
         }
     }
-    keepNewestTrialMessages(report.onlyOurs);
-    keepNewestTrialMessages(report.onlyTheirs);
+    keepNewestShadowNotifications(report.onlyOurs);
+    keepNewestShadowNotifications(report.onlyTheirs);
     return report;
 }
 

@@ -6,14 +6,15 @@
 
 namespace mdash {
 
-/// What one side told, by a hash of receiver, alert, its start and its status: repeats and further integrations add nothing.
-using TrialMessages = std::map<QString, AlertTrialMessage>;
+/// One system's notifications, by a hash of receiver, alert, start time and status. Repeats and further integrations add no entries.
+using ShadowNotifications = std::map<QString, AlertShadowNotification>;
 
-/// Adds what @p body of a webhook, of either side, says of each alert.
-void addTrialMessages(TrialMessages &messages, const JsonValue &body, const QString &receiver, qint64 at);
+/// Adds an entry for each alert in the webhook @p body of either system.
+void addShadowNotifications(ShadowNotifications &messages, const JsonValue &body, const QString &receiver, qint64 at);
 
-/// Pairs what both sides told, and fills in the numbers and lists of the report. @p suffix follows names of contact points that were taken.
-[[nodiscard]] AlertTrialReport compareTrial(const TrialMessages &ours, const TrialMessages &theirs, const NotificationConfig &config,
-                                            const QString &suffix, qint64 now);
+/// Pairs the notifications of both systems, and fills in the counts and lists of the report. @p suffix was appended to contact point names
+/// that were already in use.
+[[nodiscard]] AlertShadowReport compareShadow(const ShadowNotifications &ours, const ShadowNotifications &theirs,
+                                              const NotificationConfig &config, const QString &suffix, qint64 now);
 
 } // namespace mdash

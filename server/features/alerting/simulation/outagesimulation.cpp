@@ -1,5 +1,7 @@
-#include "features/whatif/outagesimulation.h"
+#include "features/alerting/simulation/outagesimulation.h"
 
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
 #include "features/alerting/rules/alertrulesstore.h"
 #include "platform/cluster/nodesstore.h"
@@ -9,7 +11,7 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
-using HoldersOfShards = std::array<QString, AlertGrid::shards>; // ids of nodes; empty: nobody
+using OwnersOfShards = std::array<QString, EvaluationSchedule::shards>; // node ids; empty: no owner
 using NodesInOutage = std::map<QString, NodeInOutage>; // by id
 
 QString nodeIdOfOwner(const QString &owner)
@@ -17,49 +19,49 @@ QString nodeIdOfOwner(const QString &owner)
     return owner.section(u'/', 0, 0);
 }
 
-HoldersOfShards presentHolders(const AlertClusterLook &look)
+OwnersOfShards presentOwners(const AlertClusterSnapshot &snapshot)
 {
-    HoldersOfShards holders;
-    for (std::size_t i = 0; i < holders.size(); ++i)
-        holders[i] = look.shards[i].leaseUntil >= look.now ? nodeIdOfOwner(look.shards[i].owner) : QString();
-    return holders;
+    OwnersOfShards owners;
+    for (std::size_t i = 0; i < owners.size(); ++i)
+        owners[i] = snapshot.shards[i].leaseUntil >= snapshot.now ? nodeIdOfOwner(snapshot.shards[i].owner) : QString();
+    return owners;
 }
 
-HoldersOfShards holdersInOutage(AlertClusterLook look, EvaluationMode mode, const NodesInOutage &nodes,
-                                const AlertShards::ShardsOfSources &shardsOfSources)
+OwnersOfShards ownersInOutage(AlertClusterSnapshot snapshot, EvaluationMode mode, const NodesInOutage &nodes,
+                              const AlertShards::ShardsOfSources &shardsOfSources)
 {
     const auto isOut = [&nodes](const QString &owner) {
         const auto node = nodes.find(nodeIdOfOwner(owner));
         return node == nodes.end() || node->second.isDown;
     };
-    std::erase_if(look.evaluators, isOut);
-    for (AlertClusterLook::Shard &shard : look.shards) {
-        if (isOut(shard.owner) || shard.leaseUntil < look.now)
-            shard.leaseUntil = look.now - 1;
+    std::erase_if(snapshot.evaluators, isOut);
+    for (AlertClusterSnapshot::Shard &shard : snapshot.shards) {
+        if (isOut(shard.owner) || shard.leaseUntil < snapshot.now)
+            shard.leaseUntil = snapshot.now - Millis(1);
     }
-    HoldersOfShards holders = presentHolders(look);
-    for (const Millis later : {Millis(0), AlertShards::lookEvery}) { // at its second look any node takes what is still free
-        look.now += later.count();
-        for (const QString &owner : look.evaluators) {
-            for (const int shard : AlertShards::plan(look, owner, mode, false, true, shardsOfSources).take) {
-                if (QString &holder = holders.at(static_cast<std::size_t>(shard)); holder.isEmpty())
-                    holder = nodeIdOfOwner(owner);
+    OwnersOfShards owners = presentOwners(snapshot);
+    for (const Millis later : {Millis(0), AlertShards::pollInterval}) { // at the second poll, any node acquires shards that are still free
+        snapshot.now += later;
+        for (const QString &owner : snapshot.evaluators) {
+            for (const int shard : AlertShards::plan(snapshot, owner, mode, false, true, shardsOfSources).acquire) {
+                if (QString &leaseholder = owners.at(static_cast<std::size_t>(shard)); leaseholder.isEmpty())
+                    leaseholder = nodeIdOfOwner(owner);
             }
         }
     }
-    return holders;
+    return owners;
 }
 
-/// Rules are read only while some node does not reach a data source.
-Result<AlertShards::ShardsOfSources> shardsOfUnreachedSources(Database &database, const AlertClusterLook &look)
+/// Reads the rules only while some node cannot reach a data source.
+Result<AlertShards::ShardsOfSources> shardsOfUnreachedSources(Database &database, const AlertClusterSnapshot &snapshot)
 {
-    if (look.sources.empty())
+    if (snapshot.sources.empty())
         return AlertShards::ShardsOfSources();
     return AlertRulesStore(database).all().map([](const std::vector<AlertRule> &rules) {
         AlertShards::ShardsOfSources shards;
         for (const AlertRule &rule : rules) {
             for (std::size_t i = 0; i < rule.data.size() && !rule.isPaused; ++i)
-                shards[{rule.orgId, rule.data[i].datasourceUid}].insert(AlertGrid::of(rule).shard);
+                shards[{rule.orgId, rule.data[i].datasourceUid}].insert(EvaluationSchedule::of(rule).shard);
         }
         return shards;
     });
@@ -67,12 +69,10 @@ Result<AlertShards::ShardsOfSources> shardsOfUnreachedSources(Database &database
 
 Result<NodesInOutage> liveNodesInOutage(Database &database, const QStringList &down)
 {
-    const auto cluster = NodesStore(database).state();
-    if (!cluster)
-        return tl::unexpected(cluster.error());
+    const auto cluster = TRY(NodesStore(database).state());
     NodesInOutage nodes;
     QStringList known;
-    for (const ClusterNode &node : cluster->nodes) {
+    for (const ClusterNode &node : cluster.nodes) {
         if (!node.isLive())
             continue;
         const bool isDown = down.contains(node.name);
@@ -81,20 +81,21 @@ Result<NodesInOutage> liveNodesInOutage(Database &database, const QStringList &d
     }
     for (const QString &name : down) {
         if (!known.contains(name))
-            return fail(ErrorCode::InvalidInput, u"down: expected one of %1, got \"%2\""_s.arg(known.join(u", "_s), name.left(190)));
+            return fail(ErrorCode::InvalidInput, withLabel(u"down"_s, userText("validation.notOneOf", u"expected one of %1, got \"%2\""_s,
+                                                                               known.join(u", "_s), name.left(190))));
     }
     return nodes;
 }
 
-AlertOutage outageBetween(const HoldersOfShards &before, const HoldersOfShards &after, NodesInOutage nodes,
-                          const std::vector<AlertGroupHolder> &groups)
+AlertOutage outageBetween(const OwnersOfShards &before, const OwnersOfShards &after, NodesInOutage nodes,
+                          const std::vector<AlertGroupOwner> &groups)
 {
     AlertOutage outage;
     for (std::size_t i = 0; i < before.size(); ++i) {
         ++nodes[before[i]].shardsBefore;
         ++nodes[after[i]].shardsAfter;
     }
-    for (const AlertGroupHolder &group : groups) {
+    for (const AlertGroupOwner &group : groups) {
         const auto shard = static_cast<std::size_t>(group.shard);
         NodeInOutage &from = nodes[before.at(shard)], &to = nodes[after.at(shard)];
         from.rulesBefore += group.rules;
@@ -103,7 +104,7 @@ AlertOutage outageBetween(const HoldersOfShards &before, const HoldersOfShards &
             outage.groups.push_back({group.orgId, group.folderUid, group.group, group.rules, from.name, to.name});
     }
     for (const auto &[id, node] : nodes) {
-        if (!node.name.isEmpty()) // else it stands for nobody, or for a node that is gone
+        if (!node.name.isEmpty()) // otherwise the entry is for no owner, or for a node that has left
             outage.nodes.push_back(node);
     }
     std::ranges::sort(outage.nodes, {}, &NodeInOutage::name);
@@ -114,15 +115,13 @@ AlertOutage outageBetween(const HoldersOfShards &before, const HoldersOfShards &
 
 Result<AlertOutage> simulateOutage(Database &database, EvaluationMode mode, const QStringList &down)
 {
-    const auto nodes = liveNodesInOutage(database, down);
-    const auto held = nodes.and_then([&](const auto &) { return ShardHolders(database).all(); });
-    const auto look = held.and_then([&](const auto &) { return lookAtAlertCluster(database); });
-    const auto sources = look.and_then([&](const AlertClusterLook &seen) { return shardsOfUnreachedSources(database, seen); });
-    if (!sources)
-        return tl::unexpected(sources.error());
-    AlertOutage outage = outageBetween(presentHolders(*look), holdersInOutage(*look, mode, *nodes, *sources), *nodes, held->groups);
+    const auto nodes = TRY(liveNodesInOutage(database, down));
+    const auto held = TRY(ShardOwners(database).all());
+    const auto snapshot = TRY(readAlertClusterSnapshot(database));
+    const auto sources = TRY(shardsOfUnreachedSources(database, snapshot));
+    AlertOutage outage = outageBetween(presentOwners(snapshot), ownersInOutage(snapshot, mode, nodes, sources), nodes, held.groups);
     outage.mode = evaluationModeName(mode);
-    outage.takeOverMs = (AlertShards::leaseTime + AlertShards::lookEvery).count();
+    outage.failoverMs = (AlertShards::leaseDuration + AlertShards::pollInterval).count();
     return outage;
 }
 

@@ -5,8 +5,8 @@
 
 namespace mdash {
 
-/// Who would hold which rules if the nodes called @p down were killed now: each other node is asked for its AlertShards::plan(). Writes
-/// nothing. Fails with InvalidInput if one of them is no live node.
+/// Computes which node would own which rules if the nodes named in @p down were killed now, by running AlertShards::plan() for each
+/// remaining node. Writes nothing. Fails with InvalidInput if a name is not a live node.
 [[nodiscard]] Result<AlertOutage> simulateOutage(Database &database, EvaluationMode mode, const QStringList &down);
 
 } // namespace mdash

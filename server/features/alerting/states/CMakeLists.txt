@@ -1,3 +1,3 @@
-# How things stand with each rule: written by evaluation, read by delivery and by the API.
+# The state of each rule. Written by evaluation, and read by delivery and the API.
 mdash_add_feature(
     STORE alertinstance.cpp alertstatesstore.cpp alertvalues.cpp storabletext.cpp)

@@ -57,7 +57,7 @@ QString sourceRuleUid(const std::string &sourceUid)
 std::string labelsHashOf(const Labels &labels)
 {
     constexpr qsizetype digits = 16;
-    constexpr char end = '\xff'; // in no UTF-8 text
+    constexpr char end = '\xff'; // never occurs in UTF-8
     std::string text;
     for (const auto &[name, value] : labels)
         text.append(name).append(1, end).append(value).append(1, end);

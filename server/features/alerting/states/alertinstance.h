@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/epochtime.h"
 #include "base/id.h"
 #include "frames/frame.h"
 
@@ -16,35 +17,35 @@ enum class AlertState { Normal, Pending, Alerting, NoData, Error, Recovering };
 /// AlertInstance::ruleUid of alerts that another program posted to the Alertmanager API. No rule can have it.
 inline constexpr QLatin1StringView receivedRuleUid("(received)");
 
-/// One label set of a rule and how things stand with it: a row of alert_instance. Times are ms of the database's clock.
+/// One label set of a rule and its state: a row of alert_instance. Times are by the database's clock.
 struct AlertInstance
 {
     OrgId orgId;
     QString ruleUid;
     std::string labelsHash; // 16 hex digits, over all labels
-    Labels labels, annotations; // with their values put in
+    Labels labels, annotations; // with templates expanded
     AlertState state = AlertState::Normal;
     std::string reason; // "", "NoData", "Error", "MissingSeries", "Paused", "Updated", "RuleDeleted"
     std::string value; // as the API shows it: `[ var='B' labels={} value=1 ]`
-    qint64 startsAt = 0; // of what is told: when it began to fire
-    qint64 since = 0; // in this state
-    std::optional<qint64> resolvedAt;
-    qint64 lastTick = 0;
+    TimePoint startsAt{}; // for notifications: when it started firing
+    TimePoint since{}; // when it entered this state
+    std::optional<TimePoint> resolvedAt;
+    TimePoint lastTick{};
 
-    /// Whether people are told of it: Alerting, NoData and Error; Recovering too.
+    /// Whether the state causes notifications: Alerting, NoData, Error and Recovering.
     [[nodiscard]] bool isFiring() const { return state != AlertState::Normal && state != AlertState::Pending; }
 };
 
-[[nodiscard]] QString nameOf(AlertState state); // "Normal", "Alerting", …: as stored and as the API says it
-[[nodiscard]] AlertState alertStateOf(QStringView name); // Normal for what is no name
-/// The label alertname, for sentences.
+[[nodiscard]] QString nameOf(AlertState state); // "Normal", "Alerting", …: as stored and as returned by the API
+[[nodiscard]] AlertState alertStateOf(QStringView name); // Normal for an unknown name
+/// The label alertname, for use in messages.
 [[nodiscard]] QString alertNameOf(const Labels &labels);
-/// Without those that begin with `__`, which are ours.
+/// Removes the internal labels, which start with `__`.
 [[nodiscard]] Labels withoutInternal(Labels labels);
-/// AlertInstance::ruleUid of the alert which says that a data source does not answer.
+/// AlertInstance::ruleUid of the alert that reports an unreachable data source.
 [[nodiscard]] QString sourceRuleUid(const std::string &sourceUid);
 
-/// 16 hex digits, equal on each node. Made from all of @p labels.
+/// 16 hex digits over all @p labels, the same on every node.
 [[nodiscard]] std::string labelsHashOf(const Labels &labels);
 /// `{"alertname":"High load"}`: how labels and annotations are stored.
 [[nodiscard]] std::string writeLabels(const Labels &labels);

@@ -1,6 +1,8 @@
 #include "features/alerting/states/alertstatesstore.h"
 
 #include "base/json.h"
+#include "base/try.h"
+#include "platform/storage/columns.h"
 
 #include <map>
 
@@ -9,22 +11,36 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostNormalBytes = 1u << 20; // as text
+constexpr std::size_t maxNormalBytes = 1u << 20; // as text
+
+constexpr Columns alertInstanceColumns({"org_id", "rule_uid", "labels_hash", "labels", "annotations", "state", "reason", "value",
+                                        "starts_at", "since", "resolved_at", "last_tick"});
+constexpr Columns ruleStateColumns({"org_id",
+                                    "rule_uid",
+                                    "version",
+                                    "epoch",
+                                    "last_tick",
+                                    "rule_version",
+                                    "config_version",
+                                    "health",
+                                    "last_error",
+                                    "normal",
+                                    {"error_reason", errorReasonColumn.data()}});
 
 AlertRuleState readRuleState(const Row &row)
 {
     AlertRuleState state;
-    state.orgId = row.id<OrgId>(0);
-    state.ruleUid = row.text(1);
-    state.version = row.integer(2);
-    state.epoch = row.integer(3);
-    state.lastTick = row.integer(4);
-    state.ruleVersion = static_cast<int>(row.integer(5));
-    state.configVersion = row.integer(6);
-    state.health = row.utf8(7);
-    state.lastError = row.utf8(8);
-    state.normal = unpackNormal(row.bytes(9));
-    state.errorReason = row.text(10);
+    state.orgId = row.id<OrgId>(ruleStateColumns["org_id"]);
+    state.ruleUid = row.text(ruleStateColumns["rule_uid"]);
+    state.version = row.integer(ruleStateColumns["version"]);
+    state.epoch = row.integer(ruleStateColumns["epoch"]);
+    state.lastTick = fromEpochMillis(row.integer(ruleStateColumns["last_tick"]));
+    state.ruleVersion = static_cast<int>(row.integer(ruleStateColumns["rule_version"]));
+    state.configVersion = row.integer(ruleStateColumns["config_version"]);
+    state.health = row.utf8(ruleStateColumns["health"]);
+    state.lastError = row.utf8(ruleStateColumns["last_error"]);
+    state.normal = unpackNormal(row.bytes(ruleStateColumns["normal"]));
+    state.errorReason = row.text(ruleStateColumns["error_reason"]);
     return state;
 }
 
@@ -32,28 +48,25 @@ AlertRuleState readRuleState(const Row &row)
 
 QString instanceColumns(const QString &table)
 {
-    QStringList columns{u"org_id"_s, u"rule_uid"_s, u"labels_hash"_s, u"labels"_s, u"annotations"_s, u"state"_s,
-                        u"reason"_s, u"value"_s,    u"starts_at"_s,   u"since"_s,  u"resolved_at"_s, u"last_tick"_s};
-    for (QString &column : columns)
-        column.prepend(table + u'.');
-    return columns.join(u", "_s);
+    return alertInstanceColumns.list(table);
 }
 
 AlertInstance readInstance(const Row &row, int first)
 {
     AlertInstance instance;
-    instance.orgId = row.id<OrgId>(first);
-    instance.ruleUid = row.text(first + 1);
-    instance.labelsHash = row.utf8(first + 2);
-    instance.labels = readLabels(row.utf8(first + 3));
-    instance.annotations = readLabels(row.utf8(first + 4));
-    instance.state = alertStateOf(row.text(first + 5));
-    instance.reason = row.utf8(first + 6);
-    instance.value = row.utf8(first + 7);
-    instance.startsAt = row.integer(first + 8);
-    instance.since = row.integer(first + 9);
-    instance.resolvedAt = row.optionalInteger(first + 10);
-    instance.lastTick = row.integer(first + 11);
+    instance.orgId = row.id<OrgId>(first + alertInstanceColumns["org_id"]);
+    instance.ruleUid = row.text(first + alertInstanceColumns["rule_uid"]);
+    instance.labelsHash = row.utf8(first + alertInstanceColumns["labels_hash"]);
+    instance.labels = readLabels(row.utf8(first + alertInstanceColumns["labels"]));
+    instance.annotations = readLabels(row.utf8(first + alertInstanceColumns["annotations"]));
+    instance.state = alertStateOf(row.text(first + alertInstanceColumns["state"]));
+    instance.reason = row.utf8(first + alertInstanceColumns["reason"]);
+    instance.value = row.utf8(first + alertInstanceColumns["value"]);
+    instance.startsAt = fromEpochMillis(row.integer(first + alertInstanceColumns["starts_at"]));
+    instance.since = fromEpochMillis(row.integer(first + alertInstanceColumns["since"]));
+    if (const auto resolvedAt = row.optionalInteger(first + alertInstanceColumns["resolved_at"]))
+        instance.resolvedAt = fromEpochMillis(*resolvedAt);
+    instance.lastTick = fromEpochMillis(row.integer(first + alertInstanceColumns["last_tick"]));
     return instance;
 }
 
@@ -63,11 +76,11 @@ QByteArray packNormal(const NormalInstances &normal)
     for (const Labels &labels : normal.labels) {
         text += text.size() > 1 ? "," : "";
         text += writeLabels(labels);
-        if (text.size() > mostNormalBytes)
+        if (text.size() > maxNormalBytes)
             break;
     }
-    text = text.size() > mostNormalBytes || normal.count != static_cast<qint64>(normal.labels.size()) ? std::to_string(normal.count)
-                                                                                                      : text + ']';
+    text = text.size() > maxNormalBytes || normal.count != static_cast<qint64>(normal.labels.size()) ? std::to_string(normal.count)
+                                                                                                     : text + ']';
     return qCompress(QByteArray::fromStdString(text));
 }
 
@@ -90,23 +103,19 @@ NormalInstances unpackNormal(const QByteArray &packed)
 
 Result<std::vector<AlertRuleState>> AlertStatesStore::read(const QString &where, const SqlValues &values)
 {
-    auto states =
-        m_database.select(u"SELECT org_id, rule_uid, version, epoch, last_tick, rule_version, config_version, health, last_error, normal,"
-                          " %1 FROM alert_rule_state%2 ORDER BY org_id, rule_uid"_s.arg(errorReasonColumn, where),
-                          values, readRuleState);
-    if (!states)
-        return states;
+    auto states = TRY(m_database.select(ruleStateColumns.select(u"FROM alert_rule_state%1 ORDER BY org_id, rule_uid"_s).arg(where), values,
+                                        readRuleState));
     std::map<std::pair<OrgId, QString>, AlertRuleState *> byRule;
-    for (AlertRuleState &state : *states)
+    for (AlertRuleState &state : states)
         byRule.emplace(std::pair(state.orgId, state.ruleUid), &state);
-    const auto done = m_database.forEach(
+    TRY(m_database.forEach(
         u"SELECT %1 FROM alert_instance%2 ORDER BY org_id, rule_uid, labels_hash"_s.arg(instanceColumns(u"alert_instance"_s), where),
         values, [&](const Row &row) {
             AlertInstance instance = readInstance(row);
             if (const auto state = byRule.find({instance.orgId, instance.ruleUid}); state != byRule.end())
                 state->second->instances.push_back(std::move(instance));
-        });
-    return done.map([&] { return std::move(*states); });
+        }));
+    return states;
 }
 
 Result<std::vector<AlertRuleState>> AlertStatesStore::all()
@@ -119,7 +128,7 @@ Result<std::vector<AlertRuleState>> AlertStatesStore::of(OrgId orgId, QStringLis
     constexpr qsizetype few = 50;
     if (ruleUids.isEmpty() || ruleUids.size() > few)
         return read(u" WHERE org_id = ?"_s, {orgId});
-    ruleUids.resize(few); // one statement to prepare
+    ruleUids.resize(few); // pads the list, so that only one statement is prepared
     SqlValues values{orgId};
     values.insert(values.end(), ruleUids.begin(), ruleUids.end());
     return read(u" WHERE org_id = ? AND rule_uid IN (?%1)"_s.arg(u", ?"_s.repeated(few - 1)), values);
@@ -149,75 +158,67 @@ Result<std::vector<AlertInstance>> AlertStatesStore::firing(OrgId orgId)
 Result<std::string> AlertStatesStore::ownRoutes(OrgId orgId, const QString &ruleUid)
 {
     std::string routes;
-    return m_database
-        .forEach(u"SELECT DISTINCT g.own_route FROM alert_group_member m JOIN alert_group g ON g.group_id = m.group_id"
-                 " WHERE m.org_id = ? AND m.rule_uid = ? AND g.own_route <> ''"_s,
-                 {orgId, ruleUid}, [&](const Row &row) { routes += (routes.empty() ? '[' : ',') + row.utf8(0); })
-        .map([&] { return routes.empty() ? routes : routes + ']'; });
+    TRY(m_database.forEach(u"SELECT DISTINCT g.own_route FROM alert_group_member m JOIN alert_group g ON g.group_id = m.group_id"
+                           " WHERE m.org_id = ? AND m.rule_uid = ? AND g.own_route <> ''"_s,
+                           {orgId, ruleUid}, [&](const Row &row) { routes += (routes.empty() ? '[' : ',') + row.utf8(0); }));
+    return routes.empty() ? routes : routes + ']';
 }
 
-Result<std::vector<AlertStatesStore::Change>> AlertStatesStore::changes(qint64 after, qint64 to, qint64 most)
+Result<std::vector<AlertStatesStore::Change>> AlertStatesStore::changes(TimePoint after, TimePoint to, qint64 limit)
 {
     return m_database.select(
         u"SELECT org_id, rule_uid, labels_hash, tick, to_state FROM alert_transition WHERE tick > ? AND tick <= ? LIMIT ?"_s,
-        {after, to, most}, [](const Row &row) {
-            return Change{row.id<OrgId>(0), row.text(1), row.utf8(2), row.integer(3), alertStateOf(row.text(4))};
+        {epochMillisOf(after), epochMillisOf(to), limit}, [](const Row &row) {
+            return Change{row.id<OrgId>(0), row.text(1), row.utf8(2), fromEpochMillis(row.integer(3)), alertStateOf(row.text(4))};
         });
 }
 
 Result<std::vector<AlertRuleState>> AlertStatesStore::withoutRule()
 {
-    const auto deleted =
+    const auto deleted = TRY(
         m_database.select(u"SELECT org_id, rule_uid FROM alert_rule_state WHERE NOT EXISTS"
                           " (SELECT 1 FROM alert_rule WHERE alert_rule.org_id = alert_rule_state.org_id AND alert_rule.uid = rule_uid)"_s,
-                          {}, [](const Row &row) { return std::pair(row.id<OrgId>(0), row.text(1)); });
-    if (!deleted)
-        return tl::unexpected(deleted.error());
+                          {}, [](const Row &row) { return std::pair(row.id<OrgId>(0), row.text(1)); }));
     std::vector<AlertRuleState> states;
-    for (const auto &[orgId, ruleUid] : *deleted) {
-        auto state = find(orgId, ruleUid);
-        if (!state)
-            return tl::unexpected(state.error());
-        if (*state)
-            states.push_back(std::move(**state));
+    for (const auto &[orgId, ruleUid] : deleted) {
+        auto state = TRY(find(orgId, ruleUid));
+        if (state)
+            states.push_back(std::move(*state));
     }
     return states;
 }
 
 Result<void> AlertStatesStore::remove(OrgId orgId, const QString &ruleUid, qint64 version)
 {
-    return m_database
-        .execute(u"DELETE FROM alert_rule_state WHERE org_id = ? AND rule_uid = ? AND version = ?"_s, {orgId, ruleUid, version})
-        .map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM alert_rule_state WHERE org_id = ? AND rule_uid = ? AND version = ?"_s, {orgId, ruleUid, version}));
+    return {};
 }
 
-Result<qint64> AlertStatesStore::removeOld(qint64 most)
+Result<qint64> AlertStatesStore::removeOld(qint64 limit)
 {
-    constexpr qint64 historyKeptFor = 30 * 86'400'000LL, endedKeptFor = 900'000;
-    const auto history = m_database.execute(
+    constexpr qint64 historyRetention = Millis(std::chrono::days(30)).count(), endedRetention = Millis(std::chrono::minutes(15)).count();
+    const auto history = TRY(m_database.execute(
         u"DELETE FROM alert_transition WHERE (org_id, rule_uid, labels_hash, tick) IN (SELECT org_id, rule_uid, labels_hash,"
         " tick FROM (SELECT org_id, rule_uid, labels_hash, tick FROM alert_transition t WHERE tick < SCANNOW - ?"
         " AND (to_state = 'Normal' OR EXISTS (SELECT 1 FROM alert_transition n WHERE n.org_id = t.org_id AND n.rule_uid = t.rule_uid"
         " AND n.labels_hash = t.labels_hash AND n.tick > t.tick AND n.tick < SCANNOW - ?)) ORDER BY tick LIMIT ?) AS old)"_s,
-        {historyKeptFor, historyKeptFor, most});
-    if (!history)
-        return history;
+        {historyRetention, historyRetention, limit}));
     return m_database
         .execute(u"DELETE FROM alert_instance WHERE (org_id, rule_uid, labels_hash) IN (SELECT org_id, rule_uid, labels_hash FROM"
                  " (SELECT i.org_id, i.rule_uid, i.labels_hash FROM alert_instance i WHERE i.state = 'Normal' AND i.last_tick < SCANNOW - ?"
                  " AND NOT EXISTS (SELECT 1 FROM alert_group_member m WHERE m.org_id = i.org_id AND m.rule_uid = i.rule_uid"
                  " AND m.labels_hash = i.labels_hash) LIMIT ?) AS old)"_s,
-                 {endedKeptFor, most})
-        .map([&](qint64 instances) { return std::max(instances, *history); });
+                 {endedRetention, limit})
+        .map([&](qint64 instances) { return std::max(instances, history); });
 }
 
-Result<std::array<qint64, 64>> AlertStatesStore::evaluatedTo()
+Result<std::array<TimePoint, 64>> AlertStatesStore::evaluatedTo()
 {
-    std::array<qint64, 64> instants{};
-    return m_database
-        .forEach(u"SELECT shard, evaluated_to FROM alert_shard"_s, {},
-                 [&](const Row &row) { instants.at(static_cast<std::size_t>(row.integer(0)) % instants.size()) = row.integer(1); })
-        .map([&] { return instants; });
+    std::array<TimePoint, 64> instants{};
+    TRY(m_database.forEach(u"SELECT shard, evaluated_to FROM alert_shard"_s, {}, [&](const Row &row) {
+        instants.at(static_cast<std::size_t>(row.integer(0)) % instants.size()) = fromEpochMillis(row.integer(1));
+    }));
+    return instants;
 }
 
 } // namespace mdash

@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// Label sets of a rule that are Normal. Where they are too many to be kept, only their number.
+/// The label sets of a rule that are Normal. If there are too many to store, only their number is kept.
 struct NormalInstances
 {
     std::vector<Labels> labels;
@@ -17,38 +17,39 @@ struct NormalInstances
     friend bool operator==(const NormalInstances &, const NormalInstances &) = default;
 };
 
-/// How things stand with one rule, as the node that holds its shard has written it: a row of alert_rule_state with its instances.
+/// The state of one rule as its shard's owner wrote it: a row of alert_rule_state with its instances.
 struct AlertRuleState
 {
     OrgId orgId;
     QString ruleUid;
-    qint64 version = 0; // of the row; 0: there is none
-    qint64 epoch = 0, lastTick = 0;
+    qint64 version = 0; // of the row; 0: no row
+    qint64 epoch = 0;
+    TimePoint lastTick{};
     int ruleVersion = 0;
     qint64 configVersion = 0;
     std::string health = "ok"; // ok, nodata or error
     std::string lastError;
     NormalInstances normal;
-    std::vector<AlertInstance> instances; // what is not Normal, or lately was
+    std::vector<AlertInstance> instances; // those that are not Normal or recently were not
     QString errorReason{}; // Error::reason of lastError: for server administrators only
 };
 
-/// Reads what evaluation has written.
+/// Reads the states that evaluation has written.
 class AlertStatesStore
 {
 public:
     explicit AlertStatesStore(Database &database) : m_database(database) {}
 
-    /// Of all organisations, in the order of organisation and rule.
+    /// For all organisations, ordered by organisation and rule.
     [[nodiscard]] Result<std::vector<AlertRuleState>> all();
-    /// Of @p ruleUids if they are few, else of all rules.
+    /// The states of @p ruleUids if these are few, otherwise of all rules.
     [[nodiscard]] Result<std::vector<AlertRuleState>> of(OrgId orgId, QStringList ruleUids = {});
-    /// Nullopt while nothing was written of it.
+    /// Nullopt if no state has been written for the rule.
     [[nodiscard]] Result<std::optional<AlertRuleState>> find(OrgId orgId, const QString &ruleUid);
     [[nodiscard]] Result<std::optional<AlertInstance>> instance(OrgId orgId, const QString &ruleUid, const std::string &labelsHash);
-    /// Of all rules, and those that have none.
+    /// The firing instances of all rules, and those without a rule.
     [[nodiscard]] Result<std::vector<AlertInstance>> firing(OrgId orgId);
-    /// For ownRoutesIn(): those by which instances are grouped whose rule is not at hand.
+    /// For ownRoutesIn(): the routes that group the instances of a rule that is not available.
     [[nodiscard]] Result<std::string> ownRoutes(OrgId orgId, const QString &ruleUid);
 
     struct Change
@@ -56,20 +57,21 @@ public:
         OrgId orgId;
         QString ruleUid;
         std::string labelsHash;
-        qint64 tick = 0;
+        TimePoint tick{};
         AlertState to = AlertState::Normal;
     };
-    /// What the history got of the ticks after @p after up to @p to; at most @p most.
-    [[nodiscard]] Result<std::vector<Change>> changes(qint64 after, qint64 to, qint64 most);
-    /// Of rules that were deleted.
+    /// The history entries of the ticks after @p after up to @p to, limited to the given number.
+    [[nodiscard]] Result<std::vector<Change>> changes(TimePoint after, TimePoint to, qint64 limit);
+    /// The states of deleted rules.
     [[nodiscard]] Result<std::vector<AlertRuleState>> withoutRule();
-    /// Removes the state of a deleted rule, unless it went on from @p version. Its instances stay until they were told.
+    /// Removes the state of a deleted rule, unless it has changed since @p version. Its instances stay until they have been notified.
     Result<void> remove(OrgId orgId, const QString &ruleUid, qint64 version);
-    /// Deletes at most @p most rows of each kind: history that says nothing of the last 30 days, and what was over 15 minutes ago and
-    /// is known to nobody. Answers the highest number.
-    Result<qint64> removeOld(qint64 most);
-    /// By shard: its rules are evaluated up to this instant. A rule without changes was last evaluated at AlertGrid::newest() of it.
-    [[nodiscard]] Result<std::array<qint64, 64>> evaluatedTo();
+    /// Deletes up to the given number of rows of each kind: history that is irrelevant to the last 30 days, and instances that ended over
+    /// 15 minutes ago and are in no group. Returns the larger count.
+    Result<qint64> removeOld(qint64 limit);
+    /// By shard, the time up to which its rules have been evaluated. A rule without changes was last evaluated at
+    /// EvaluationSchedule::newest() of that time.
+    [[nodiscard]] Result<std::array<TimePoint, 64>> evaluatedTo();
 
 private:
     [[nodiscard]] Result<std::vector<AlertRuleState>> read(const QString &where, const SqlValues &values);
@@ -82,7 +84,7 @@ inline constexpr QLatin1StringView errorReasonColumn{"CASE WHEN reason_version =
 
 /// Columns of alert_instance for readInstance(), in its order, without "SELECT".
 [[nodiscard]] QString instanceColumns(const QString &table);
-/// The instance whose columns begin at @p first.
+/// Reads the instance whose columns start at @p first.
 [[nodiscard]] AlertInstance readInstance(const Row &row, int first = 0);
 
 [[nodiscard]] QByteArray packNormal(const NormalInstances &normal);

@@ -10,7 +10,7 @@
 
 namespace mdash {
 
-/// What one query or expression of a rule gave for an instance.
+/// The result of one query or expression of a rule for an instance.
 struct AlertValue
 {
     std::string refId;
@@ -20,11 +20,11 @@ struct AlertValue
 };
 using AlertValues = std::vector<AlertValue>;
 
-/// As people read it: `3`, `0.25`, `1e+21`, `NaN`; `null` for no value.
+/// Formats a value for display: `3`, `0.25`, `1e+21`, `NaN`, or `null` for no value.
 [[nodiscard]] std::string valueText(const std::optional<double> &value);
 /// `[ var='B' labels={host=a} value=3 ], [ var='C' labels={host=a} value=1 ]`: what AlertInstance::value holds.
 [[nodiscard]] std::string writeAlertValues(const AlertValues &values);
-/// The numbers in such a text by refId; `null` is left out.
+/// The numbers in such a text, by refId. Omits `null`.
 [[nodiscard]] std::map<std::string, double> readAlertValues(std::string_view text);
 
 } // namespace mdash

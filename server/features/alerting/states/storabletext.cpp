@@ -15,11 +15,11 @@ bool isStorableText(const std::string &text)
 
 std::string shortenedLabelText(const std::string &text)
 {
-    constexpr std::size_t longest = 1u << 10;
+    constexpr std::size_t maxLength = 1u << 10;
     constexpr qsizetype hashDigits = 16;
-    if (text.size() <= longest)
+    if (text.size() <= maxLength)
         return text;
-    std::size_t end = longest;
+    std::size_t end = maxLength;
     while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) // inside a character
         --end;
     return text.substr(0, end) + "… (cut from " + std::to_string(text.size()) + " bytes, " +
@@ -37,7 +37,7 @@ std::string storableText(std::string text)
 
 Labels storableLabels(Labels labels)
 {
-    const bool isTooLong = textBytesOf(labels) > mostAlertLabelBytes;
+    const bool isTooLong = textBytesOf(labels) > maxAlertLabelBytes;
     if (!isTooLong &&
         std::ranges::all_of(labels, [](const auto &each) { return isStorableText(each.first) && isStorableText(each.second); }))
         return labels;

@@ -1,6 +1,6 @@
-# The template language: Go's text/template with the functions of the field.
+# The template language: Go's text/template with the functions of Grafana, Alertmanager and Prometheus.
 mdash_add_feature(
     STORE alerttemplate.cpp builtintemplates.cpp collectionfunctions.cpp numberfunctions.cpp scalarformat.cpp templatefunctions.cpp
-        templatelexer.cpp htmlplace.cpp
+        templatelexer.cpp htmlcontext.cpp
         templatelibrary.cpp templatemembers.cpp templateparser.cpp templatepattern.cpp templateprint.cpp templaterun.cpp templatetime.cpp
         templatevalue.cpp textfunctions.cpp timelayout.cpp urlfunctions.cpp)

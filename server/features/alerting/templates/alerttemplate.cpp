@@ -11,7 +11,7 @@ namespace mdash {
 
 namespace {
 
-/// Places in RuleVariables. Slots of a template are higher by one, since $ is the first.
+/// Indexes into RuleVariables. A template's slots are higher by one, because $ is the first.
 enum RuleVariable : std::size_t { OfLabels, OfValues, OfValue, OfExternalLabels, OfExternalUrl, RuleVariableCount };
 using RuleVariables = std::array<tmpl::Value, RuleVariableCount>;
 
@@ -27,7 +27,7 @@ tl::expected<tmpl::Template, tmpl::Failure> parseRuleTemplate(std::string_view t
     return tmpl::parse(text, options);
 }
 
-/// Of a rule that came from Prometheus, the result of its expression; else null.
+/// The result of the expression of a rule imported from Prometheus, otherwise null.
 const AlertValue *prometheusResult(const AlertValues &values)
 {
     const auto query = std::ranges::find(values, "query", &AlertValue::refId);
@@ -37,7 +37,7 @@ const AlertValue *prometheusResult(const AlertValues &values)
 tmpl::RunOptions ruleRunOptions(bool isOfPrometheus)
 {
     return {.steps = 20'000,
-            .longestOutput = 64u << 10,
+            .maxOutputLength = 64u << 10,
             .printing = {"[no value]", !isOfPrometheus},
             .rootUrl = isOfPrometheus ? trimmed(rootUrlOfRules(), "/") : rootUrlOfRules(),
             .isOfRule = true};
@@ -93,15 +93,15 @@ bool readsSlot(const std::vector<tmpl::Statement> &body, std::size_t slot)
 
 std::string expandedOneByOne(std::string_view text, tmpl::Run run, const tmpl::Value &dot, const RuleVariables &variables)
 {
-    constexpr int mostActions = 50;
+    constexpr int maxActions = 50;
     std::string out;
-    for (int i = 0; i < mostActions && out.size() < run.options().longestOutput; ++i) {
+    for (int i = 0; i < maxActions && out.size() < run.options().maxOutputLength; ++i) {
         const std::size_t begin = text.find("{{"), end = text.find("}}", begin);
         if (end == std::string_view::npos)
             break;
         const std::string action(text.substr(begin, end + 2 - begin));
         const auto read = parseRuleTemplate(action);
-        const bool isAlone = read && trimmed(action, "{}- ") != "."; // the dot of a loop or a with
+        const bool isAlone = read && trimmed(action, "{}- ") != "."; // a bare dot belongs to a range or with
         out.append(text.substr(0, begin)).append(isAlone ? run.expand(*read, dot, variables).value_or(action) : action);
         text.remove_prefix(end + 2);
     }
@@ -117,16 +117,16 @@ void AlertTemplate::setRootUrl(std::string url)
 
 AlertTemplate::AlertTemplate(std::string_view text, std::vector<std::string> queries) : m_text(text), m_queries(std::move(queries))
 {
-    constexpr std::size_t longestShown = 200;
+    constexpr std::size_t maxShownLength = 200;
     const std::size_t firstAction = text.find("{{");
     if (firstAction == std::string_view::npos)
         return;
     auto read = parseRuleTemplate(text);
     const auto tried = read.and_then([](const tmpl::Template &each) { return tmpl::Run(ruleRunOptions(false)).expand(each, {}); });
     if (!tried && tried.error().isLimit)
-        m_unreadable = repairedUtf8(text.substr(firstAction, longestShown)) + " (" + tried.error().sentence + ')';
+        m_unreadable = repairedUtf8(text.substr(firstAction, maxShownLength)) + " (" + tried.error().message.toStdString() + ')';
     else if (!read)
-        m_unreadable = repairedUtf8(read.error().action.substr(0, longestShown));
+        m_unreadable = repairedUtf8(read.error().action.substr(0, maxShownLength));
     else
         m_template = std::make_shared<const tmpl::Template>(*std::move(read));
     m_wantsDot = !m_template || readsSlot(m_template->main.body, 0);

@@ -50,7 +50,7 @@ constexpr std::string_view builtInTexts = R"go(
   "title" (tmpl "default.title" .) "message" (tmpl "default.message" .) | toJson }}{{ end }}
 )go";
 
-/// A template, and the names of those that only call it.
+/// A template, and the names of the aliases that call it.
 constexpr std::pair<const char *, const char *> builtInAliases[] = {
     {"__subject", "default.title slack.default.title slack.default.fallback pagerduty.default.description opsgenie.default.message"
                   " victorops.default.entity_display_name pushover.default.title discord.default.title email.default.subject"

@@ -4,7 +4,8 @@
 
 namespace mdash::tmpl {
 
-/// The templates that configurations of the field name without defining them: `default.title`, `__subject`, `slack.default.text`, …
+/// The templates that Grafana and Alertmanager configurations use without defining them: `default.title`, `__subject`,
+/// `slack.default.text`, …
 [[nodiscard]] const Definitions &builtInDefinitions();
 
 } // namespace mdash::tmpl

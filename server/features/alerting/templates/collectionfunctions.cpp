@@ -60,7 +60,7 @@ Value sortedByLabel(const Call &call)
     return listOf(std::move(items));
 }
 
-/// filterLabels keeps what removeLabels drops; with Re the name is a pattern.
+/// filterLabels keeps the labels that removeLabels drops. In the Re variants, the name is a pattern.
 Value chosenLabels(const Call &call)
 {
     const std::string name = call.text(1);
@@ -111,7 +111,7 @@ Value parsedJson(const Call &call)
     call.run.spend(text.size() / 2);
     const auto document = JsonDocument::parse(text);
     if (!document)
-        call.refuse("JSON", '"' + text + '"');
+        call.reject(u"JSON"_s, u'"' + fromUtf8(text) + u'"');
     return valueOfJson(document->root());
 }
 
@@ -125,7 +125,7 @@ constexpr Function collectionTable[] = {
     {"append", 1, Function::any, [](const Call &call) { return appended(call.collection(0), call.values.subspan(1)); }},
     {"coll.Append", 2, 2, [](const Call &call) { return appended(call.collection(1), call.values.first(1)); }},
     {"join", 2, 2, [](const Call &call) { return Value{call.joined(call.collection(1), call.text(0))}; }},
-    {"query", 1, 1, [](const Call &) { return listOf({}); }}, // templates wait for no data source
+    {"query", 1, 1, [](const Call &) { return listOf({}); }}, // templates never query a data source
     {"first", 1, 1, firstItem},
     {"value", 1, 1, [](const Call &call) { return fieldOf(call, call.at(0), {"Value"}); }},
     {"label", 2, 2,

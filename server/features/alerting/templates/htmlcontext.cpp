@@ -1,4 +1,4 @@
-#include "features/alerting/templates/htmlplace.h"
+#include "features/alerting/templates/htmlcontext.h"
 
 #include "base/asciitext.h"
 #include "base/percentencoding.h"
@@ -26,7 +26,7 @@ bool isUrlAttribute(std::string_view name)
            std::ranges::any_of(parts, [name](std::string_view part) { return name.find(part) != std::string_view::npos; });
 }
 
-/// What is encoded already, for example by `urlquery`, is not encoded again.
+/// Does not re-encode text that is already encoded, for example by `urlquery`.
 std::string percentEncodedOnce(std::string_view value, const char *kept)
 {
     return QByteArray::fromStdString(percentEncode(value, kept)).replace("%25", "%").toStdString();
@@ -56,7 +56,7 @@ std::string inHtmlStyle(std::string_view before, std::string_view value)
     return isPlain ? std::string(value) : unsafeInHtml;
 }
 
-/// Right within a string literal; elsewhere it can neither call nor assign.
+/// The result is correct within a string literal. Elsewhere it can neither call nor assign.
 std::string inHtmlScript(std::string_view value)
 {
     std::string out;
@@ -77,7 +77,7 @@ std::string inUnquotedAttribute(std::string_view escapedValue)
 
 } // namespace
 
-std::string HtmlPlace::escaped(std::string_view written, std::string_view value)
+std::string HtmlContext::escaped(std::string_view written, std::string_view value)
 {
     follow(written);
     switch (m_state) {
@@ -86,7 +86,7 @@ std::string HtmlPlace::escaped(std::string_view written, std::string_view value)
     case State::BeforeValue: return value.empty() ? unsafeInHtml : inUnquotedAttribute(inAttribute(value));
     case State::Value: return m_quote ? inAttribute(value) : inUnquotedAttribute(inAttribute(value));
     case State::TagName:
-        if (m_tag.empty()) // the value would begin a tag
+        if (m_tag.empty()) // the value would start a tag
             return value.empty() || !isWord(value.front()) ? escapedHtml(value) : ' ' + escapedHtml(value);
         break;
     default: break;
@@ -94,15 +94,15 @@ std::string HtmlPlace::escaped(std::string_view written, std::string_view value)
     return std::ranges::all_of(value, isWord) ? std::string(value) : unsafeInHtml;
 }
 
-HtmlPlace HtmlPlace::after(std::string_view written)
+HtmlContext HtmlContext::after(std::string_view written)
 {
     follow(written);
-    HtmlPlace inner = *this;
+    HtmlContext inner = *this;
     inner.m_followed = 0;
     return inner;
 }
 
-std::string HtmlPlace::inAttribute(std::string_view value) const
+std::string HtmlContext::inAttribute(std::string_view value) const
 {
     if (m_attribute.starts_with("on"))
         return inHtmlScript(value);
@@ -111,14 +111,14 @@ std::string HtmlPlace::inAttribute(std::string_view value) const
     return isUrlAttribute(m_attribute) ? escapedHtml(inHtmlUrl(m_content, value)) : escapedHtml(value);
 }
 
-void HtmlPlace::follow(std::string_view written)
+void HtmlContext::follow(std::string_view written)
 {
     for (; m_followed < written.size(); ++m_followed)
         take(written[m_followed]);
 }
 
-/// Comments count as markup, because Outlook shows what conditional ones contain.
-void HtmlPlace::take(char c)
+/// Comments count as markup, because Outlook renders the content of conditional comments.
+void HtmlContext::take(char c)
 {
     if (m_state == State::Text) {
         m_tag.clear();
@@ -138,7 +138,7 @@ void HtmlPlace::take(char c)
     }
 }
 
-void HtmlPlace::takeInTag(char c)
+void HtmlContext::takeInTag(char c)
 {
     m_content.clear();
     if (c == '>') {

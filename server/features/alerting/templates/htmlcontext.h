@@ -5,15 +5,15 @@
 
 namespace mdash::tmpl {
 
-/// Follows the HTML that a template writes, and escapes each value for the place where it is inserted: text, a tag, an attribute, a URL,
-/// CSS or a script. As in Go's html/template, a value that cannot be made safe there becomes ZgotmplZ.
-class HtmlPlace
+/// Tracks the HTML that a template writes, and escapes each value for its context: text, tag, attribute, URL, CSS or script. As in Go's
+/// html/template, a value that cannot be made safe there becomes ZgotmplZ.
+class HtmlContext
 {
 public:
     /// @p written is the whole output so far; it only grows between calls.
     [[nodiscard]] std::string escaped(std::string_view written, std::string_view value);
-    /// The place at the end of @p written, for an output that begins empty and will be appended to it.
-    [[nodiscard]] HtmlPlace after(std::string_view written);
+    /// The context at the end of @p written, for a new output that will be appended to it.
+    [[nodiscard]] HtmlContext after(std::string_view written);
 
 private:
     enum class State { Text, TagName, Tag, AttributeName, BeforeValue, Value, ScriptOrStyle };
@@ -26,7 +26,7 @@ private:
     std::size_t m_followed = 0;
     State m_state = State::Text;
     std::string m_tag, m_attribute; // lower case
-    std::string m_content; // of the attribute's value, the script or the style, so far
+    std::string m_content; // the attribute value, script or style so far
     char m_quote = 0; // of the attribute's value; 0 if it has none
 };
 

@@ -6,6 +6,8 @@
 
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {
@@ -47,7 +49,7 @@ std::string inTimeUnits(double seconds)
 {
     if (std::abs(seconds) < 60)
         return inDecimalUnits(seconds) + 's';
-    const qint64 whole = wholeOf(std::abs(seconds));
+    const qint64 whole = integerOf(std::abs(seconds));
     std::string text = seconds < 0 ? "-" : "";
     if (whole >= 86'400)
         text += std::to_string(whole / 86'400) + "d ";
@@ -56,12 +58,13 @@ std::string inTimeUnits(double seconds)
     return text + std::to_string(whole / 60 % 60) + "m " + std::to_string(whole % 60) + 's';
 }
 
-/// With the arithmetic and the range of Prometheus.
+/// Uses the same arithmetic and range as Prometheus.
 Value timeAt(double seconds)
 {
     constexpr double limit = 0x1p63;
     if (!(std::abs(seconds * 1e9) < limit))
-        throw Failure{"expected seconds since 1970, before the year 2262, got " + numberText(seconds, 'g', -1)};
+        throw Failure{userText("templates.invalidUnixTime", u"expected Unix time in seconds, before the year 2262, got %1"_s,
+                               numberText(seconds, 'g', -1))};
     return {Time{static_cast<qint64>(seconds * 1e9) / 1'000'000}};
 }
 
@@ -70,7 +73,7 @@ std::string asInstant(double seconds)
     return printed(timeAt(seconds), {});
 }
 
-/// What is no finite number stays as it is.
+/// A value that is not a finite number is returned unchanged.
 template<std::string (*write)(double)>
 Value humanized(const Call &call)
 {
@@ -86,32 +89,31 @@ double secondsIn(const Call &call)
     const bool isNegative = text.starts_with('-');
     const auto duration = parseDuration(std::string_view(text).substr(isNegative ? 1 : 0));
     if (!duration)
-        call.refuse("a duration such as 1h30m", '"' + text + '"');
+        call.reject(userText("expected.duration1h30m", u"a duration such as 1h30m"_s), u'"' + fromUtf8(text) + u'"');
     return static_cast<double>(duration->count()) / (isNegative ? -1e3 : 1e3);
 }
 
-qint64 presentMillis()
+qint64 nowMillis()
 {
     return SystemClock().now().time_since_epoch().count();
 }
 
 Value present(const Call &call)
 {
-    return call.name == "now" && call.run.options().isOfRule ? Value{static_cast<double>(presentMillis()) / 1e3}
-                                                             : Value{Time{presentMillis()}};
+    return call.name == "now" && call.run.options().isOfRule ? Value{static_cast<double>(nowMillis()) / 1e3} : Value{Time{nowMillis()}};
 }
 
 Value timeSince(const Call &call)
 {
-    return {durationOfMillis(presentMillis() - call.time(0).millis)};
+    return {durationOfMillis(nowMillis() - call.time(0).millis)};
 }
 
-/// toDate gives the zero time where mustToDate fails.
+/// toDate returns the zero time where mustToDate fails.
 Value parsedDate(const Call &call)
 {
     const auto time = parseTime(call.text(1), call.text(0));
     if (!time && call.name == "mustToDate")
-        call.refuse("a time like \"" + call.text(0) + '"', '"' + call.text(1) + '"');
+        call.reject(userText("expected.timeLike", u"a time such as \"%1\""_s, call.text(0)), u'"' + fromUtf8(call.text(1)) + u'"');
     return {time.value_or(Time())};
 }
 
@@ -122,9 +124,9 @@ constexpr Function numberTable[] = {
     {"humanizeDuration", 1, 1, humanized<inTimeUnits>},
     {"humanizeTimestamp", 1, 1, humanized<asInstant>},
     {"toTime", 1, 1, [](const Call &call) { return timeAt(call.number(0)); }},
-    {"toDuration", 1, 1, [](const Call &call) { return Value{Duration{wholeOf(call.number(0) * 1e9)}}; }},
+    {"toDuration", 1, 1, [](const Call &call) { return Value{Duration{integerOf(call.number(0) * 1e9)}}; }},
     {"parseDuration", 1, 1, [](const Call &call) { return Value{secondsIn(call)}; }},
-    {"parseDurationTime", 1, 1, [](const Call &call) { return Value{Duration{wholeOf(secondsIn(call) * 1e9)}}; }},
+    {"parseDurationTime", 1, 1, [](const Call &call) { return Value{Duration{integerOf(secondsIn(call) * 1e9)}}; }},
     {"now", 0, 0, present},
     {"time.Now", 0, 0, present},
     {"since", 1, 1, timeSince},

@@ -17,7 +17,7 @@ bool beginsCharacter(char byte)
     return (static_cast<unsigned char>(byte) & 0xc0u) != 0x80u;
 }
 
-/// With the flag 0, zeros go in at @p zerosAt, unless that is npos.
+/// With the flag 0, zeros are inserted at @p zerosAt, unless that is npos.
 std::string padded(std::string text, const Conversion &how, std::size_t zerosAt = 0)
 {
     const auto lack = how.width == 0 ? 0 : how.width - std::ranges::count_if(text, beginsCharacter);
@@ -39,9 +39,9 @@ std::string inCaseOfVerb(const std::string &digits, const Conversion &how)
     return how.isOneOf("XEG") ? QByteArray::fromStdString(digits).toUpper().toStdString() : digits;
 }
 
-std::string digitsOf(quint64 number, int base, int leastDigits)
+std::string digitsOf(quint64 number, int base, int minDigits)
 {
-    return QByteArray::number(number, base).rightJustified(leastDigits, '0').toStdString();
+    return QByteArray::number(number, base).rightJustified(minDigits, '0').toStdString();
 }
 
 std::string characterText(char32_t character)
@@ -52,8 +52,8 @@ std::string characterText(char32_t character)
 std::string escapedCharacter(char32_t c, char quote, bool isAsciiOnly)
 {
     constexpr std::u32string_view special = U"\a\b\f\n\r\t\v\\";
-    if (const std::size_t place = special.find(c); place != std::u32string_view::npos)
-        return {'\\', "abfnrtv\\"[place]};
+    if (const std::size_t position = special.find(c); position != std::u32string_view::npos)
+        return {'\\', "abfnrtv\\"[position]};
     if (c == static_cast<char32_t>(quote))
         return {'\\', quote};
     if (isPrintable(c) && (c < 0x80 || !isAsciiOnly))
@@ -69,8 +69,8 @@ std::string inQuotes(std::string_view text, char quote, bool isAsciiOnly)
     return out + quote;
 }
 
-/// By the verb c, q or U.
-std::string wholeAsCharacter(qint64 number, const Conversion &how)
+/// For the verbs c, q and U.
+std::string integerAsCharacter(qint64 number, const Conversion &how)
 {
     const bool isValid = number >= 0 && number <= QChar::LastValidCodePoint && !QChar::isSurrogate(static_cast<char32_t>(number));
     const char32_t character = isValid ? static_cast<char32_t>(number) : U'\uFFFD';
@@ -98,7 +98,7 @@ std::string hexadecimalRealText(double size, int precision)
 {
     int exponent = 0;
     const double fraction = 2 * std::frexp(size, &exponent);
-    std::array<char, widestField + 30> buffer{};
+    std::array<char, maxFieldWidth + 30> buffer{};
     char *const begin = buffer.data(), *const end = begin + buffer.size();
     constexpr auto hex = std::chars_format::hex;
     std::string text(begin,
@@ -110,7 +110,7 @@ std::string hexadecimalRealText(double size, int precision)
     return "0x" + text + (exponent < 0 ? "p-" : "p+") + digitsOf(static_cast<quint64>(std::abs(exponent)), 10, 2);
 }
 
-/// The flag #: with a decimal point, and with zeros up to @p digits significant digits.
+/// The flag #: forces a decimal point and pads with zeros to @p digits significant digits.
 std::string withDecimalPoint(std::string text, int digits, bool isHexadecimal)
 {
     const std::size_t tail = std::min(text.find(isHexadecimal ? 'p' : 'e'), text.size());
@@ -121,7 +121,7 @@ std::string withDecimalPoint(std::string text, int digits, bool isHexadecimal)
     return text.insert(tail, (mantissa.find('.') == std::string::npos ? "." : "") + zeros);
 }
 
-/// Of @p size, which is finite and has no sign.
+/// @p size must be finite and non-negative.
 std::string realDigits(double size, const Conversion &how, bool isPlain)
 {
     const int precisionOrSix = how.precision < 0 ? 6 : how.precision;
@@ -157,10 +157,10 @@ std::string bytesInHexadecimal(std::string_view text, const Conversion &how)
 
 } // namespace
 
-std::string formatWhole(qint64 number, const Conversion &how)
+std::string formatInteger(qint64 number, const Conversion &how)
 {
     if (how.isOneOf("cqU"))
-        return wholeAsCharacter(number, how);
+        return integerAsCharacter(number, how);
     if (number == 0 && how.precision == 0)
         return std::string(static_cast<std::size_t>(how.width), ' ');
     const int base = how.isOneOf("xX") ? 16 : how.isOneOf("oO") ? 8 : how.verb == 'b' ? 2 : 10;
@@ -204,7 +204,7 @@ std::string numberText(double number, char verb, int precision)
     if (verb == 'g' && precision < 0)
         verb = number == 0 || (std::abs(number) >= 1e-4 && std::abs(number) < 1e6) ? 'f' : 'e';
     const auto form = verb == 'f' ? std::chars_format::fixed : verb == 'e' ? std::chars_format::scientific : std::chars_format::general;
-    std::array<char, widestField + 400> text{};
+    std::array<char, maxFieldWidth + 400> text{};
     char *const end = text.data() + text.size();
     return {text.data(),
             (precision < 0 ? std::to_chars(text.data(), end, number, form) : std::to_chars(text.data(), end, number, form, precision)).ptr};

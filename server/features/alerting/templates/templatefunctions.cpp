@@ -1,14 +1,17 @@
 #include "features/alerting/templates/templatefunctions.h"
 
+#include "base/commontexts.h"
 #include "features/alerting/templates/templateparser.h"
 
 #include <compare>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::tmpl {
 
 namespace {
 
-/// Numbers of all kinds compare with each other, and what is missing is like an empty text.
+/// Numbers of all types are comparable, and a missing value compares like an empty string.
 std::partial_ordering orderOf(const Call &call, const Value &a, const Value &b)
 {
     if (a.isMissing() || b.isMissing()) {
@@ -28,7 +31,8 @@ std::partial_ordering orderOf(const Call &call, const Value &a, const Value &b)
         return a.isTrue() <=> b.isTrue();
     if (const auto left = a.number(), right = b.number(); left && right)
         return *left <=> *right;
-    call.refuse("two texts or two numbers", a.kindName() + " and " + b.kindName());
+    call.reject(userText("expected.twoStringsOrNumbers", u"two strings or two numbers"_s),
+                userText("text.and", u"%1 and %2"_s, a.kindName(), b.kindName()));
 }
 
 template<bool (*holds)(std::partial_ordering)>
@@ -44,16 +48,17 @@ std::size_t lengthOf(const Call &call, const Value &value)
     if (const Collection *all = value.collection(); all && !all->isRecord())
         return all->items.size();
     if (!value.isMissing())
-        call.refuse("a text, a list or a map", value.kindName());
+        call.reject(userText("expected.stringListOrMap", u"a string, a list or a map"_s), value.kindName());
     return 0;
 }
 
-/// The argument at @p place, from @p least to below @p end.
-std::size_t positionOf(const Call &call, std::size_t place, std::size_t least, std::size_t end)
+/// The argument at the given index, which must be at least the minimum and below @p end.
+std::size_t positionOf(const Call &call, std::size_t index, std::size_t minimum, std::size_t end)
 {
-    const qint64 position = wholeOf(call.number(place));
-    if (std::cmp_less(position, least) || std::cmp_greater_equal(position, end))
-        call.refuse("a position from " + std::to_string(least) + " to below " + std::to_string(end), std::to_string(position));
+    const qint64 position = integerOf(call.number(index));
+    if (std::cmp_less(position, minimum) || std::cmp_greater_equal(position, end))
+        call.reject(userText("expected.indexRange", u"an index of at least %1 and less than %2"_s, minimum, end),
+                    QString::number(position));
     return static_cast<std::size_t>(position);
 }
 
@@ -84,7 +89,7 @@ Value sliced(const Call &call)
         return {call.text(0).substr(from, to - from)};
     const Collection &all = call.collection(0);
     if (!all.isList())
-        call.refuse("a text or a list", "a map");
+        call.reject(userText("expected.stringOrList", u"a string or a list"_s), userText("expected.map", u"a map"_s));
     const auto part = std::span(all.items).subspan(from, to - from);
     return listOf({part.begin(), part.end()}, all.kind);
 }
@@ -117,7 +122,8 @@ constexpr Function languageTable[] = {
     {"len", 1, 1, [](const Call &call) { return Value{static_cast<qint64>(lengthOf(call, call.at(0)))}; }},
     {"index", 1, Function::any, indexed},
     {"slice", 1, 4, sliced},
-    {"call", 1, Function::any, [](const Call &call) -> Value { call.refuse("a function", call.at(0).kindName()); }},
+    {"call", 1, Function::any,
+     [](const Call &call) -> Value { call.reject(userText("expected.function", u"a function"_s), call.at(0).kindName()); }},
     {"tmpl", 2, 2, executed},
     {"tmpl.Exec", 1, 2, executed},
     {"tmpl.Inline", 1, 2, inlined},
@@ -125,16 +131,16 @@ constexpr Function languageTable[] = {
 
 } // namespace
 
-void Call::refuse(const std::string &expected, const std::string &got) const
+void Call::reject(const UserText &expected, const UserText &got) const
 {
-    throw Failure{std::string(name) + ": expected " + expected + ", got " + got};
+    throw Failure{withLabel(name, userText("validation.expectedGot", u"expected %1, got %2"_s, expected, got))};
 }
 
-const Value &Call::at(std::size_t place) const
+const Value &Call::at(std::size_t position) const
 {
-    if (place >= values.size())
-        refuse(std::to_string(place + 1) + " arguments", std::to_string(values.size()));
-    return values[place];
+    if (position >= values.size())
+        reject(userText("expected.argumentCount", u"%1 arguments"_s, position + 1), QString::number(values.size()));
+    return values[position];
 }
 
 std::string Call::textOf(const Value &value) const
@@ -143,27 +149,27 @@ std::string Call::textOf(const Value &value) const
     return printed(value, run.options().printing);
 }
 
-double Call::number(std::size_t place) const
+double Call::number(std::size_t position) const
 {
-    const auto found = at(place).numberInText();
+    const auto found = at(position).numberInText();
     if (!found)
-        refuse("a number", at(place).kindName());
+        reject(userText("expected.number", u"a number"_s), at(position).kindName());
     return *found;
 }
 
-const Time &Call::time(std::size_t place) const
+const Time &Call::time(std::size_t position) const
 {
-    const auto *found = at(place).as<Time>();
+    const auto *found = at(position).as<Time>();
     if (!found)
-        refuse("a time", at(place).kindName());
+        reject(userText("expected.time", u"a time"_s), at(position).kindName());
     return *found;
 }
 
-Time Call::inZone(std::size_t place, const Time &time) const
+Time Call::inZone(std::size_t position, const Time &time) const
 {
-    const auto moved = tmpl::inZone(time, text(place));
+    const auto moved = tmpl::inZone(time, text(position));
     if (!moved)
-        refuse("a time zone such as Europe/Berlin", '"' + text(place) + '"');
+        reject(userText("expected.timeZone", u"a time zone such as Europe/Berlin"_s), u'"' + UserText::from(text(position)) + u'"');
     return *moved;
 }
 
@@ -175,14 +181,14 @@ std::string Call::joined(const Collection &list, const std::string &separator) c
     return all;
 }
 
-const Collection &Call::collection(std::size_t place) const
+const Collection &Call::collection(std::size_t position) const
 {
     static const Collection none;
-    if (at(place).isMissing())
+    if (at(position).isMissing())
         return none;
-    const Collection *found = at(place).collection();
+    const Collection *found = at(position).collection();
     if (!found)
-        refuse("a list or a map", at(place).kindName());
+        reject(userText("expected.listOrMap", u"a list or a map"_s), at(position).kindName());
     std::size_t bytes = 0;
     for (const Value &item : found->items)
         bytes += item.collection() ? sizeof(Value) : item.weight();

@@ -6,25 +6,25 @@
 
 namespace mdash::tmpl {
 
-/// What a function is called with. Its getters throw Failure for an argument that is absent or of another kind.
+/// The arguments of a function call. The getters throw Failure if an argument is absent or has the wrong type.
 struct Call
 {
     Run &run;
     std::string_view name;
     std::span<const Value> values;
 
-    [[noreturn]] void refuse(const std::string &expected, const std::string &got) const;
-    [[nodiscard]] const Value &at(std::size_t place) const;
-    /// Anything, as it is printed.
-    [[nodiscard]] std::string text(std::size_t place) const { return textOf(at(place)); }
+    [[noreturn]] void reject(const UserText &expected, const UserText &got) const;
+    [[nodiscard]] const Value &at(std::size_t position) const;
+    /// Any value, in its printed form.
+    [[nodiscard]] std::string text(std::size_t position) const { return textOf(at(position)); }
     [[nodiscard]] std::string textOf(const Value &value) const;
-    [[nodiscard]] double number(std::size_t place) const;
-    [[nodiscard]] const Time &time(std::size_t place) const;
-    /// @p time in the zone that the argument at @p place names.
-    [[nodiscard]] Time inZone(std::size_t place, const Time &time) const;
+    [[nodiscard]] double number(std::size_t position) const;
+    [[nodiscard]] const Time &time(std::size_t position) const;
+    /// @p time in the zone named by the given argument.
+    [[nodiscard]] Time inZone(std::size_t position, const Time &time) const;
     [[nodiscard]] std::string joined(const Collection &list, const std::string &separator) const;
-    /// Costs the steps of going through it. What is missing is empty.
-    [[nodiscard]] const Collection &collection(std::size_t place) const;
+    /// Charges the steps for iterating over it. A missing value is an empty collection.
+    [[nodiscard]] const Collection &collection(std::size_t position) const;
 };
 
 struct Function
@@ -32,22 +32,22 @@ struct Function
     static constexpr std::size_t any = std::numeric_limits<std::size_t>::max();
 
     std::string_view name;
-    std::size_t least = 0, most = 0; // arguments
+    std::size_t minimum = 0, limit = 0; // arguments
     Value (*apply)(const Call &) = nullptr;
 };
 
 /// Null if there is none of that name.
 [[nodiscard]] const Function *findFunction(std::string_view name);
 
-// The tables that it looks in, besides that of the language's own functions.
+// The tables that findFunction() searches in addition to the built-in functions.
 [[nodiscard]] std::span<const Function> textFunctions();
 [[nodiscard]] std::span<const Function> urlFunctions();
 [[nodiscard]] std::span<const Function> numberFunctions();
 [[nodiscard]] std::span<const Function> collectionFunctions();
 
-/// As Go's Sprint, which puts a space between two arguments that are no texts, or as Sprintln.
+/// Like Go's Sprint, which puts a space between two non-string arguments, or like Sprintln.
 [[nodiscard]] std::string allPrinted(const Call &call, bool isSpaced = false);
-/// For text and attributes of HTML.
+/// For HTML text and attributes.
 [[nodiscard]] std::string escapedHtml(std::string_view text);
 
 } // namespace mdash::tmpl

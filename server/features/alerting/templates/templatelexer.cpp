@@ -1,9 +1,12 @@
 #include "features/alerting/templates/templatelexer.h"
 
 #include "base/asciitext.h"
+#include "base/usertext.h"
 #include "base/utf8.h"
 
 #include <charconv>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::tmpl {
 
@@ -21,13 +24,13 @@ bool isNameAt(std::string_view text, std::size_t at)
     return at < text.size() && (isWord(text[at]) || static_cast<unsigned char>(text[at]) >= 0x80u);
 }
 
-/// Appends what the escape at the beginning of @p text, after its backslash, stands for. Answers its length.
+/// Appends the value of the escape sequence at the start of @p text, which follows the backslash. Returns the length of the sequence.
 std::size_t appendEscape(std::string &out, std::string_view text)
 {
     constexpr std::string_view letters = "abfnrtv\\\"'", meant = "\a\b\f\n\r\t\v\\\"'";
     const char letter = text.front();
-    if (const std::size_t place = letters.find(letter); place != std::string_view::npos) {
-        out += meant[place];
+    if (const std::size_t position = letters.find(letter); position != std::string_view::npos) {
+        out += meant[position];
         return 1;
     }
     const bool isUnicode = letter == 'u' || letter == 'U', isHex = isUnicode || letter == 'x';
@@ -35,7 +38,8 @@ std::size_t appendEscape(std::string &out, std::string_view text)
     quint32 code = 0;
     if (text.size() < length ||
         std::from_chars(text.data() + (isHex ? 1 : 0), text.data() + length, code, isHex ? 16 : 8).ptr != text.data() + length)
-        throw Failure{"\\" + repairedUtf8(text.substr(0, 1)) + " is no escape: write \\\\ for a backslash"};
+        throw Failure{userText("templates.invalidEscape", u"\\%1 is not a valid escape sequence: write \\\\ for a backslash"_s,
+                               repairedUtf8(text.substr(0, 1)))};
     const char32_t character = code;
     out += isUnicode ? QString::fromUcs4(&character, 1).toStdString() : std::string(1, static_cast<char>(code));
     return length;
@@ -73,16 +77,16 @@ std::string_view Lexer::action() const
     return close == std::string_view::npos ? m_fromAction : m_fromAction.substr(0, close + 2);
 }
 
-Passage Lexer::next()
+Segment Lexer::next()
 {
-    Passage passage{take(m_rest.find("{{"))};
+    Segment segment{take(m_rest.find("{{"))};
     if (isOver())
-        return passage;
+        return segment;
     m_fromAction = m_rest;
     m_line = m_lineOfRest;
     take(2);
     if (m_rest.size() > 1 && m_rest[0] == '-' && whiteSpace.find(m_rest[1]) != std::string_view::npos) {
-        passage.text = passage.text.substr(0, passage.text.find_last_not_of(whiteSpace) + 1);
+        segment.text = segment.text.substr(0, segment.text.find_last_not_of(whiteSpace) + 1);
         take(1);
     }
     skipSpace();
@@ -91,16 +95,16 @@ Passage Lexer::next()
         take(2);
         skipSpace();
         if (!takeClose())
-            throw Failure{"expected */}} at the end of the comment"};
-        return passage;
+            throw Failure{userText("templates.unclosedComment", u"expected */}} at the end of the comment"_s)};
+        return segment;
     }
     for (bool followsSpace = true; !takeClose(); followsSpace = skipSpace())
-        passage.tokens.emplace_back(token()).followsSpace = followsSpace;
-    passage.tokens.push_back({Token::Kind::End, "}}"});
-    return passage;
+        segment.tokens.emplace_back(token()).followsSpace = followsSpace;
+    segment.tokens.push_back({Token::Kind::End, "}}"});
+    return segment;
 }
 
-/// @p joints may stand between the letters.
+/// The characters in @p joints are allowed between letters.
 std::size_t Lexer::endOfName(std::size_t from, std::string_view joints) const
 {
     while (isNameAt(m_rest, from) || (isNameAt(m_rest, from + 1) && joints.find(m_rest[from]) != std::string_view::npos))
@@ -112,7 +116,7 @@ Token Lexer::token()
 {
     using enum Token::Kind;
     if (isOver() || m_rest.starts_with("{{"))
-        throw Failure{"{{ is not closed: expected }}"};
+        throw Failure{userText("templates.unclosedAction", u"{{ is not closed: expected }}"_s)};
     const char first = m_rest.front();
     const bool followsName = isNameAt(m_fromAction, m_fromAction.size() - m_rest.size() - 1);
     if (first == '"' || first == '`' || first == '\'')
@@ -138,12 +142,13 @@ Token Lexer::quoted()
             text += m_rest[at];
     }
     if (at >= m_rest.size() || m_rest[at] != quote)
-        throw Failure{std::string("a text is not closed: expected ") + quote};
+        throw Failure{userText("templates.unclosedString", u"unterminated string: expected %1"_s, quote)};
     if (quote != '\'')
         return {Token::Kind::Constant, take(at + 1), {std::move(text)}};
     const auto characters = fromUtf8(text).toUcs4();
     if (characters.size() != 1)
-        throw Failure{"expected one character between ' and ': texts stand between \" and \""};
+        throw Failure{
+            userText("templates.invalidCharacterConstant", u"expected one character in single quotes: use double quotes for strings"_s)};
     return {Token::Kind::Constant, take(at + 1), {qint64{characters.front()}}};
 }
 
@@ -164,7 +169,7 @@ Token Lexer::number()
         (prefix == 0 || prefix == 1) && digits.contains('p') &&
         std::from_chars(digits.constBegin() + prefix + 2, digits.constEnd(), real, std::chars_format::hex).ptr == digits.constEnd())
         return {Token::Kind::Constant, written, {digits.startsWith('-') ? -real : real}};
-    throw Failure{"expected a number, got " + std::string(written)};
+    throw Failure{userText("validation.notNumber", u"expected a number, got %1"_s, std::string(written))};
 }
 
 } // namespace mdash::tmpl

@@ -15,22 +15,22 @@ struct Token
 };
 
 /// Text, and the `{{ … }}` after it.
-struct Passage
+struct Segment
 {
-    std::string_view text; // without the white space that `{{-` and `-}}` take
-    std::vector<Token> tokens; // the last one is End; none for a comment and where the template ends
+    std::string_view text; // without the white space that `{{-` and `-}}` trim
+    std::vector<Token> tokens; // ends with End; empty for a comment and at the end of the template
 };
 
-/// Takes a template apart. Throws Failure.
+/// Splits a template into tokens. Throws Failure.
 class Lexer
 {
 public:
-    /// @p text outlives the lexer and what it gives.
+    /// @p text must outlive the lexer and its results.
     explicit Lexer(std::string_view text) : m_rest(text) {}
 
     [[nodiscard]] bool isOver() const { return m_rest.empty(); }
-    [[nodiscard]] Passage next();
-    /// Of the newest action: its line, and how it was written.
+    [[nodiscard]] Segment next();
+    /// The line and source text of the latest action.
     [[nodiscard]] int line() const { return m_line; }
     [[nodiscard]] std::string_view action() const;
 

@@ -22,7 +22,7 @@ TemplateLibrary::TemplateLibrary(Files files) : m_files(std::move(files)), m_def
         auto file = tmpl::parse(text, {name.toStdString()});
         if (!file) {
             if (m_problem.empty())
-                m_problem = file.error().text();
+                m_problem = file.error().text().toStdString();
             continue;
         }
         if (file->definitions.empty() || !m_definitions.contains(name.toStdString()))
@@ -34,22 +34,22 @@ TemplateLibrary::TemplateLibrary(Files files) : m_files(std::move(files)), m_def
 
 TemplateLibrary &TemplateLibrary::of(OrgId orgId, const Files &files)
 {
-    constexpr std::size_t mostKept = 256;
+    constexpr std::size_t maxKept = 256;
     thread_local std::map<OrgId, TemplateLibrary> kept;
-    // By text and not by version: a fail-over gives version numbers again, and a rehearsal makes configurations up.
+    // Compares the text, not the version: version numbers are reused after a failover, and a backtest uses unsaved configurations.
     if (const auto known = kept.find(orgId); known != kept.end() && known->second.m_files == files)
         return known->second;
-    if (kept.size() >= mostKept)
+    if (kept.size() >= maxKept)
         kept.clear();
     return kept.insert_or_assign(orgId, TemplateLibrary(files)).first->second;
 }
 
 const tl::expected<tmpl::Template, tmpl::Failure> &TemplateLibrary::read(const std::string &text)
 {
-    constexpr std::size_t mostBytes = 256u << 10;
+    constexpr std::size_t maxBytes = 256u << 10;
     if (const auto known = m_settings.find(text); known != m_settings.end())
         return known->second;
-    if (m_settingsBytes > mostBytes) {
+    if (m_settingsBytes > maxBytes) {
         m_settings.clear();
         m_settingsBytes = 0;
     }
@@ -60,7 +60,7 @@ const tl::expected<tmpl::Template, tmpl::Failure> &TemplateLibrary::read(const s
 Result<void> checkTemplate(const QString &place, std::string_view text)
 {
     if (const auto read = tmpl::parse(text, {place.toStdString()}); !read)
-        return fail(ErrorCode::InvalidInput, fromUtf8(read.error().text()));
+        return fail(ErrorCode::InvalidInput, read.error().text());
     return {};
 }
 

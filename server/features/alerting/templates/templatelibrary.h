@@ -13,21 +13,21 @@ namespace tmpl {
 void addCalledTemplates(std::set<std::string> &called, const std::vector<Statement> &body);
 } // namespace tmpl
 
-/// The message templates of an organisation over the built-in ones, each read once. Of one thread.
+/// The notification templates of an organisation, which override the built-in ones. Each is parsed once. Use from one thread.
 class TemplateLibrary
 {
 public:
     using Files = std::vector<std::pair<QString, std::string>>; // name and text
 
-    /// Of two definitions of one name the later counts. A file that cannot be read defines nothing.
+    /// If a name is defined twice, the later definition wins. A file that cannot be parsed defines nothing.
     explicit TemplateLibrary(Files files);
-    /// This thread's library of the organisation, read anew when @p files have changed. Valid until the next call.
+    /// This thread's library for the organisation, re-parsed when @p files have changed. Valid until the next call.
     [[nodiscard]] static TemplateLibrary &of(OrgId orgId, const Files &files);
 
     [[nodiscard]] const tmpl::Definitions &definitions() const { return m_definitions; }
-    /// What is wrong with the first file that cannot be read; else empty.
+    /// The error in the first file that cannot be parsed, or empty.
     [[nodiscard]] const std::string &problem() const { return m_problem; }
-    /// The template that a setting holds. Valid until the next call.
+    /// Parses the template in a setting. The result is valid until the next call.
     [[nodiscard]] const tl::expected<tmpl::Template, tmpl::Failure> &read(const std::string &text);
 
 private:
@@ -38,9 +38,9 @@ private:
     std::size_t m_settingsBytes = 0;
 };
 
-/// Fails with InvalidInput, naming @p place and the line, if @p text cannot be read.
+/// Fails with InvalidInput, naming @p place and the line, if @p text cannot be parsed.
 [[nodiscard]] Result<void> checkTemplate(const QString &place, std::string_view text);
-/// @p text as a definition of the template @p name, unless it defines some itself.
+/// Wraps @p text in a definition of the template @p name, unless it contains definitions itself.
 [[nodiscard]] std::string withDefinition(const QString &name, const std::string &text);
 
 } // namespace mdash

@@ -7,20 +7,22 @@
 #include <cmath>
 #include <set>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {
 
 using Member = std::optional<Value>;
 
-/// @p count to a multiple of @p unit, by Round or Truncate.
+/// Rounds or truncates @p count to a multiple of @p unit.
 qint64 inMultiples(const Call &call, qint64 count, qint64 unit)
 {
     if (unit <= 0)
         return count;
     const qint64 rest = count % unit;
     const bool goesAway = call.name == "Round" && std::abs(rest) >= unit - std::abs(rest);
-    constexpr qint64 largest = 4'600'000'000'000'000'000; // of both, so the sum does not overflow
+    constexpr qint64 largest = 4'600'000'000'000'000'000; // bounds both values, so that their sum does not overflow
     return std::clamp(count - rest + (goesAway ? (count < 0 ? -unit : unit) : 0), -largest, largest);
 }
 
@@ -64,11 +66,11 @@ Member movedTime(const Time &time, const Call &call)
     if (name == "In")
         return Value{call.inZone(0, time)};
     if (name == "Add")
-        return Value{time.at(time.millis + wholeOf(call.number(0) / 1e6))};
+        return Value{time.at(time.millis + integerOf(call.number(0) / 1e6))};
     if (name == "AddDate")
-        return Value{time.plusDate(wholeOf(call.number(0)), wholeOf(call.number(1)), wholeOf(call.number(2)))};
-    if (name == "Round" || name == "Truncate") // counted from the year 1, so weeks begin on Monday
-        return Value{time.at(Time::unset + inMultiples(call, time.millis - Time::unset, wholeOf(call.number(0) / 1e6)))};
+        return Value{time.plusDate(integerOf(call.number(0)), integerOf(call.number(1)), integerOf(call.number(2)))};
+    if (name == "Round" || name == "Truncate") // counted from the year 1, so weeks start on Monday
+        return Value{time.at(Time::unset + inMultiples(call, time.millis - Time::unset, integerOf(call.number(0) / 1e6)))};
     return std::nullopt;
 }
 
@@ -104,7 +106,7 @@ Member methodOfDuration(Duration duration, const Call &call)
     if (name == "Milliseconds" || name == "Microseconds" || name == "Nanoseconds")
         return Value{duration.nanos / (name == "Milliseconds" ? 1'000'000 : name == "Microseconds" ? 1'000 : 1)};
     if (name == "Round" || name == "Truncate")
-        return Value{Duration{inMultiples(call, duration.nanos, wholeOf(call.number(0)))}};
+        return Value{Duration{inMultiples(call, duration.nanos, integerOf(call.number(0)))}};
     return name == "Abs" ? Member(Value{Duration{std::abs(duration.nanos)}}) : std::nullopt;
 }
 
@@ -163,7 +165,7 @@ Member memberOfCollection(const Collection &all, const Call &call)
             !found && (all.kind == Texts || all.kind == AlertLabels || all.kind == RuleLabels) ? methodOfLabels(all, call) : std::nullopt)
         return result;
     if (!call.values.empty())
-        call.refuse("no arguments", std::to_string(call.values.size()));
+        call.reject(userText("expected.noArguments", u"no arguments"_s), QString::number(call.values.size()));
     if (found)
         return *found;
     if (all.isRecord())
@@ -184,15 +186,15 @@ Value memberOf(const Value &value, const Call &call)
         return *std::move(member);
     if (call.name == "String")
         return {call.textOf(value)};
-    throw Failure{"there is no ." + std::string(call.name) + " in " + value.kindName() + " at this place"};
+    throw Failure{userText("templates.unknownField", u"cannot evaluate the field .%1 in %2"_s, std::string(call.name), value.kindName())};
 }
 
 /// The label `service.name` for the path service, name; null if there is none.
 const Value *labelWithDots(const Value &value, std::span<const std::string> path)
 {
-    constexpr std::size_t mostParts = 16;
+    constexpr std::size_t maxParts = 16;
     const Collection *labels = value.collection();
-    if (path.size() < 2 || path.size() > mostParts || !labels || labels->kind != Collection::Kind::RuleLabels)
+    if (path.size() < 2 || path.size() > maxParts || !labels || labels->kind != Collection::Kind::RuleLabels)
         return nullptr;
     std::string name = path.front();
     for (const std::string &part : path.subspan(1))

@@ -6,12 +6,14 @@
 
 #include <utility>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {
 
-constexpr std::size_t longestTemplate = 1u << 20, mostVariables = 1'000;
-constexpr int deepestNesting = 100;
+constexpr std::size_t maxTemplateLength = 1u << 20, maxVariables = 1'000;
+constexpr int maxNestingDepth = 100;
 
 class Parser
 {
@@ -25,10 +27,11 @@ public:
             m_scope.slotCount = m_scope.names.size();
             std::vector<Statement> body = statements();
             if (!m_tokens.empty())
-                throw Failure{std::string(peek().text) + " belongs to no if, with, range or define"};
+                throw Failure{userText("templates.unexpectedKeyword", u"unexpected %1 outside if, with, range or define"_s,
+                                       std::string(peek().text))};
             return Template{{m_options.file, std::move(body), m_scope.slotCount, m_options.isBuiltIn}, std::move(m_definitions)};
         } catch (const Failure &failure) {
-            return tl::unexpected(failure.line > 0 ? failure : here(failure.sentence));
+            return tl::unexpected(failure.line > 0 ? failure : here(failure.message));
         }
     }
 
@@ -40,47 +43,47 @@ private:
         int loops = 0;
     };
 
-    [[nodiscard]] Failure here(std::string sentence) const
+    [[nodiscard]] Failure here(UserText message) const
     {
-        return {std::move(sentence), m_lexer.line(), false, std::string(m_lexer.action()), m_options.file};
+        return {std::move(message), m_lexer.line(), false, std::string(m_lexer.action()), m_options.file};
     }
 
     [[nodiscard]] const Token &peek(std::size_t ahead = 0) const { return m_tokens[std::min(m_at + ahead, m_tokens.size() - 1)]; }
 
     bool take(std::string_view text)
     {
-        const bool isThere = peek().text == text;
-        m_at += isThere ? 1 : 0;
-        return isThere;
+        const bool exists = peek().text == text;
+        m_at += exists ? 1 : 0;
+        return exists;
     }
 
-    [[noreturn]] void refuse(std::string_view expected) const
+    [[noreturn]] void reject(const UserText &expected) const
     {
-        throw Failure{"expected " + std::string(expected) + ", got " + repairedUtf8(peek().text.substr(0, 60))};
+        throw Failure{userText("validation.expectedGot", u"expected %1, got %2"_s, expected, repairedUtf8(peek().text.substr(0, 60)))};
     }
 
     void expect(std::string_view text)
     {
         if (!take(text))
-            refuse(text);
+            reject(fromUtf8(text));
     }
 
     void descend()
     {
-        if (++m_depth > deepestNesting)
-            throw Failure{"it is nested more than " + std::to_string(deepestNesting) + " deep"};
+        if (++m_depth > maxNestingDepth)
+            throw Failure{userText("templates.nestedTooDeeply", u"nested more than %1 levels deep"_s, maxNestingDepth)};
     }
 
-    /// Up to an else or an end, whose tokens are left; none are where the text is over.
+    /// Parses up to an else or end, whose tokens stay unconsumed. No tokens remain at the end of the text.
     std::vector<Statement> statements()
     {
         descend();
         std::vector<Statement> all;
         for (m_tokens.clear(); !m_lexer.isOver(); m_tokens.clear()) {
-            Passage passage = m_lexer.next();
-            if (!passage.text.empty())
-                all.push_back({Statement::Kind::Text, m_lexer.line(), std::string(passage.text)});
-            m_tokens = std::move(passage.tokens);
+            Segment segment = m_lexer.next();
+            if (!segment.text.empty())
+                all.push_back({Statement::Kind::Text, m_lexer.line(), std::string(segment.text)});
+            m_tokens = std::move(segment.tokens);
             m_at = 0;
             if (m_tokens.empty())
                 continue;
@@ -95,11 +98,12 @@ private:
         return all;
     }
 
-    /// What follows the action that is being read.
+    /// Parses the statements after the current action.
     std::vector<Statement> body()
     {
         expect("}}");
-        const Failure unclosed = here(std::string(m_tokens.front().text) + " is not closed: expected {{ end }}");
+        const Failure unclosed =
+            here(userText("templates.unclosedBlock", u"%1 is not closed: expected {{ end }}"_s, std::string(m_tokens.front().text)));
         std::vector<Statement> all = statements();
         if (m_tokens.empty())
             throw Failure(unclosed);
@@ -110,7 +114,7 @@ private:
     {
         const auto *name = peek().constant.as<std::string>();
         if (!name)
-            refuse("the name of a template in quotes");
+            reject(userText("expected.quotedTemplateName", u"a template name in quotes"_s));
         ++m_at;
         return *name;
     }
@@ -132,65 +136,65 @@ private:
         const std::string_view word = peek().text;
         if (word == "if" || word == "with" || word == "range")
             return choice();
-        Statement made{Print, m_lexer.line()};
+        Statement created{Print, m_lexer.line()};
         if (take("break") || take("continue")) {
             if (m_scope.loops == 0)
-                throw Failure{std::string(word) + " stands outside a range"};
-            made.kind = word == "break" ? Break : Continue;
+                throw Failure{userText("templates.outsideRange", u"%1 is outside a range"_s, std::string(word))};
+            created.kind = word == "break" ? Break : Continue;
         } else if (take("template") || take("block")) {
-            made.kind = Template;
-            made.text = templateName();
+            created.kind = Template;
+            created.text = templateName();
             if (peek().kind != Token::Kind::End)
-                made.term = storedPipeline();
+                created.term = storedPipeline();
         } else {
-            made.term = storedPipeline();
+            created.term = storedPipeline();
         }
         if (word == "block")
-            define(made.text);
+            define(created.text);
         else
             expect("}}");
-        return made;
+        return created;
     }
 
-    /// A chain of `else if` is a list, so that its length is no depth.
+    /// An `else if` chain is parsed as a list, so that its length does not count as nesting depth.
     Statement choice()
     {
         const std::size_t outerNames = m_scope.names.size();
-        Statement made{Statement::Kind::Choice, m_lexer.line()};
-        made.body.push_back(branch());
-        while (made.body.back().kind != Statement::Kind::Else && take("else"))
-            made.body.push_back(branch());
+        Statement created{Statement::Kind::Choice, m_lexer.line()};
+        created.body.push_back(branch());
+        while (created.body.back().kind != Statement::Kind::Else && take("else"))
+            created.body.push_back(branch());
         expect("end");
         expect("}}");
         m_scope.names.resize(outerNames);
-        return made;
+        return created;
     }
 
     Statement branch()
     {
         using enum Statement::Kind;
-        Statement made{take("if") ? If : take("with") ? With : take("range") ? Range : Else, m_lexer.line()};
-        if (made.kind == Range)
-            made.term = pipelineInto(made.variables, true);
-        else if (made.kind != Else)
-            made.term = storedPipeline();
-        const int outerLoops = std::exchange(m_scope.loops, m_scope.loops + (made.kind == Range ? 1 : 0));
+        Statement created{take("if") ? If : take("with") ? With : take("range") ? Range : Else, m_lexer.line()};
+        if (created.kind == Range)
+            created.term = pipelineInto(created.variables, true);
+        else if (created.kind != Else)
+            created.term = storedPipeline();
+        const int outerLoops = std::exchange(m_scope.loops, m_scope.loops + (created.kind == Range ? 1 : 0));
         const std::size_t outerNames = m_scope.names.size();
-        made.body = body();
+        created.body = body();
         m_scope.names.resize(outerNames);
         m_scope.loops = outerLoops;
-        return made;
+        return created;
     }
 
     [[nodiscard]] std::size_t slotOf(std::string_view name) const
     {
         const auto found = std::find(m_scope.names.rbegin(), m_scope.names.rend(), name);
         if (found == m_scope.names.rend())
-            throw Failure{"there is no variable " + std::string(name)};
+            throw Failure{userText("templates.undefinedVariable", u"undefined variable %1"_s, std::string(name))};
         return static_cast<std::size_t>(m_scope.names.rend() - found) - 1;
     }
 
-    /// A pipeline that may begin with `$a :=` or `$a =`, whose variables go to @p variables.
+    /// Parses a pipeline that may start with `$a :=` or `$a =`, and adds these variables to @p variables.
     Term pipelineInto(std::vector<std::size_t> &variables, bool mayHaveTwo)
     {
         const bool hasTwo = mayHaveTwo && peek(1).text == "," && peek(2).kind == Token::Kind::Variable;
@@ -208,8 +212,8 @@ private:
             variables.push_back(slotOf(name));
         }
         m_scope.slotCount = std::max(m_scope.slotCount, m_scope.names.size());
-        if (m_scope.slotCount > mostVariables)
-            throw Failure{"there are more than " + std::to_string(mostVariables) + " variables"};
+        if (m_scope.slotCount > maxVariables)
+            throw Failure{userText("templates.tooManyVariables", u"there are more than %1 variables"_s, maxVariables)};
         return term;
     }
 
@@ -233,7 +237,7 @@ private:
         while (take("|")) {
             Term next = command();
             if (!takesArguments(next))
-                throw Failure{"expected a function after |"};
+                throw Failure{userText("templates.functionMissing", u"expected a function after |"_s)};
             next.arguments.push_back(std::move(term));
             term = std::move(next);
         }
@@ -270,7 +274,7 @@ private:
         }
         const Token &token = peek();
         if (token.kind == Token::Kind::End || token.kind == Token::Kind::Sign)
-            refuse("a value");
+            reject(userText("expected.value", u"a value"_s));
         ++m_at;
         switch (token.kind) {
         case Token::Kind::Field: return {.kind = Term::Kind::Dot, .fields = {std::string(token.text.substr(1))}};
@@ -293,13 +297,13 @@ private:
         else
             function = findFunction(name);
         if (!function)
-            throw Failure{"there is no function \"" + name + '"'};
+            throw Failure{userText("templates.undefinedFunction", u"function \"%1\" is not defined"_s, name)};
         return {.kind = Term::Kind::Call, .function = function};
     }
 
     Lexer m_lexer;
     const ParseOptions &m_options;
-    std::vector<Token> m_tokens; // of the action that is being read
+    std::vector<Token> m_tokens; // of the current action
     std::size_t m_at = 0;
     int m_depth = 0;
     Scope m_scope;
@@ -310,8 +314,9 @@ private:
 
 tl::expected<Template, Failure> parse(std::string_view text, const ParseOptions &options)
 {
-    if (text.size() > longestTemplate)
-        return tl::unexpected(Failure{"expected at most 1 MiB, got " + std::to_string(text.size()) + " bytes", 0, true, {}, options.file});
+    if (text.size() > maxTemplateLength)
+        return tl::unexpected(
+            Failure{userText("templates.tooLarge", u"expected at most 1 MiB, got %1 bytes"_s, text.size()), 0, true, {}, options.file});
     return Parser(text, options).read();
 }
 

@@ -8,11 +8,11 @@ namespace mdash::tmpl {
 struct ParseOptions
 {
     std::string file; // for errors
-    std::vector<std::string_view> variables; // that are there from the beginning, such as "$labels"
+    std::vector<std::string_view> variables; // predefined variables, such as "$labels"
     bool isBuiltIn = false;
 };
 
-/// Reads the language of Go's text/template. Unknown functions and variables are errors here, unknown fields and templates when it runs.
+/// Parses Go's text/template language. Unknown functions and variables are parse errors. Unknown fields and templates are run-time errors.
 [[nodiscard]] tl::expected<Template, Failure> parse(std::string_view text, const ParseOptions &options = {});
 
 } // namespace mdash::tmpl

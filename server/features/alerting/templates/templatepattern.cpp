@@ -3,6 +3,8 @@
 #include "base/asciitext.h"
 #include "base/utf8.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {
@@ -11,24 +13,25 @@ GoRegex searchFor(const Call &call, const std::string &pattern)
 {
     auto regex = GoRegex::compile(pattern);
     if (!regex)
-        call.refuse("a regular expression", '"' + pattern + '"');
+        call.reject(userText("expected.regex", u"a regular expression"_s), u'"' + fromUtf8(pattern) + u'"');
     return *std::move(regex);
 }
 
 } // namespace
 
-Pattern::Pattern(const Call &call, std::size_t place) : m_call(call), m_regex(searchFor(call, call.text(place))) {}
+Pattern::Pattern(const Call &call, std::size_t position) : m_call(call), m_regex(searchFor(call, call.text(position))) {}
 
 std::optional<RegexMatch> Pattern::find(std::string_view subject, std::size_t from) const
 {
-    constexpr std::size_t longestSubject = 64u << 10, stepsOfSearch = 10;
-    if (subject.size() > longestSubject)
-        m_call.refuse("a text of at most 64 KiB", std::to_string(subject.size()) + " bytes");
+    constexpr std::size_t maxSubjectLength = 64u << 10, stepsOfSearch = 10;
+    if (subject.size() > maxSubjectLength)
+        m_call.reject(userText("expected.string64KiB", u"a string of at most 64 KiB"_s),
+                      userText("common.bytes", u"%1 bytes"_s, subject.size()));
     m_call.run.spend(stepsOfSearch);
     m_call.run.checkTime();
     auto found = m_regex.match(subject, from);
     if (!found)
-        throw Failure{.sentence = found.error().detail.toStdString(), .isLimit = true};
+        throw Failure{.message = found.error().detail, .isLimit = true};
     return *std::move(found);
 }
 

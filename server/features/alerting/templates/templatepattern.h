@@ -9,11 +9,11 @@ namespace mdash::tmpl {
 class Pattern
 {
 public:
-    /// Of the argument at @p place; @p call outlives it.
-    Pattern(const Call &call, std::size_t place);
+    /// Uses the pattern in the given argument. @p call must outlive this object.
+    Pattern(const Call &call, std::size_t position);
 
     [[nodiscard]] bool matches(std::string_view subject) const { return find(subject, 0).has_value(); }
-    /// Every match replaced; `$1`, `${1}`, `$name` and `$$` as in Go.
+    /// Replaces every match. `$1`, `${1}`, `$name` and `$$` work as in Go.
     [[nodiscard]] std::string replaced(std::string_view subject, std::string_view replacement) const;
 
 private:

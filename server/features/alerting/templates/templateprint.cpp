@@ -8,14 +8,16 @@
 
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {
 
-std::string converted(const Value &value, const Conversion &how, const Printing &printing);
+std::string converted(const Value &value, const Conversion &how, const PrintOptions &printing);
 
 /// `a=b, c=d`
-std::string pairsText(const std::vector<Value> &pairs, const Printing &printing)
+std::string pairsText(const std::vector<Value> &pairs, const PrintOptions &printing)
 {
     std::string text;
     for (const Value &each : pairs) {
@@ -25,7 +27,7 @@ std::string pairsText(const std::vector<Value> &pairs, const Printing &printing)
     return text;
 }
 
-std::string convertedCollection(const Collection &all, const Conversion &how, const Printing &printing)
+std::string convertedCollection(const Collection &all, const Conversion &how, const PrintOptions &printing)
 {
     if (all.kind == Collection::Kind::AlertLabels || all.kind == Collection::Kind::Pairs)
         return formatText(pairsText(all.isList() ? all.items : sortedPairs(all), printing), how);
@@ -46,7 +48,7 @@ std::string convertedCollection(const Collection &all, const Conversion &how, co
     return all.isRecord() ? '{' + text + '}' : (all.isMap() ? "map[" : "[") + text + ']';
 }
 
-std::string converted(const Value &value, const Conversion &how, const Printing &printing)
+std::string converted(const Value &value, const Conversion &how, const PrintOptions &printing)
 {
     constexpr std::array types{"<nil>", "bool", "int", "float64", "string", "time.Time", "time.Duration", "interface {}"};
     if (how.verb == 'T')
@@ -54,9 +56,9 @@ std::string converted(const Value &value, const Conversion &how, const Printing 
     if (const Collection *all = value.collection())
         return convertedCollection(*all, how, printing);
     if (const auto *whole = value.as<qint64>(); whole && !how.isOneOf("eEfFgG"))
-        return !value.name.empty() && how.isOneOf("vsqxX") ? formatText(std::string(value.name), how) : formatWhole(*whole, how);
+        return !value.name.empty() && how.isOneOf("vsqxX") ? formatText(std::string(value.name), how) : formatInteger(*whole, how);
     if (const auto *duration = value.as<Duration>(); duration && how.verb == 'd')
-        return formatWhole(duration->nanos, how);
+        return formatInteger(duration->nanos, how);
     if (const auto number = value.as<double>() || how.isOneOf("deEfFgG") ? value.numberInText() : std::nullopt)
         return formatReal(*number, how, printing.hasPlainNumbers);
     std::string text(printing.missing);
@@ -71,7 +73,7 @@ std::string converted(const Value &value, const Conversion &how, const Printing 
     return formatText(std::move(text), how);
 }
 
-/// Walks through a format and its values.
+/// Iterates over a format string and its values.
 struct FormatCursor
 {
     std::string_view rest;
@@ -80,12 +82,12 @@ struct FormatCursor
 
     bool take(char c)
     {
-        const bool isThere = rest.starts_with(c);
-        rest.remove_prefix(isThere ? 1 : 0);
-        return isThere;
+        const bool exists = rest.starts_with(c);
+        rest.remove_prefix(exists ? 1 : 0);
+        return exists;
     }
 
-    /// `[2]`, which says what value is next.
+    /// Reads `[2]`, which selects the next value.
     void takeIndex()
     {
         if (take('[')) {
@@ -98,20 +100,20 @@ struct FormatCursor
     {
         int number = 0;
         for (; !rest.empty() && rest.front() >= '0' && rest.front() <= '9'; rest.remove_prefix(1))
-            number = std::min(number * 10 + (rest.front() - '0'), widestField);
+            number = std::min(number * 10 + (rest.front() - '0'), maxFieldWidth);
         return number;
     }
 
-    /// A width or precision. One that `*` takes from the values may be negative.
+    /// Reads a width or precision. One that `*` takes from the values may be negative.
     int takeNumber()
     {
         takeIndex();
         if (take('*') && next < values.size())
-            return static_cast<int>(std::clamp<qint64>(wholeOf(values[next++].number().value_or(0)), -widestField, widestField));
+            return static_cast<int>(std::clamp<qint64>(integerOf(values[next++].number().value_or(0)), -maxFieldWidth, maxFieldWidth));
         return takeDigits();
     }
 
-    /// After its %. The verb is 0 if the format ends first.
+    /// Reads a conversion after its %. The verb is 0 if the format ends early.
     Conversion takeConversion()
     {
         Conversion how;
@@ -171,17 +173,17 @@ void appendJson(std::string &out, const Value &value, std::string_view indent, c
 
 void checkLength(const std::string &text)
 {
-    if (text.size() > longestValue)
-        throw Failure{.sentence = "it makes a text of more than 4 MiB", .isLimit = true};
+    if (text.size() > maxValueLength)
+        throw Failure{.message = userText("templates.stringTooLarge", u"the result is larger than 4 MiB"_s), .isLimit = true};
 }
 
-std::string printed(const Value &value, const Printing &printing)
+std::string printed(const Value &value, const PrintOptions &printing)
 {
     const auto *text = value.as<std::string>();
     return text ? *text : converted(value, {}, printing);
 }
 
-std::string formatted(std::string_view format, std::span<const Value> values, const Printing &printing)
+std::string formatted(std::string_view format, std::span<const Value> values, const PrintOptions &printing)
 {
     FormatCursor cursor{format, values};
     std::string text;

@@ -6,22 +6,23 @@
 
 namespace mdash::tmpl {
 
-/// Where the dialects of the field print differently.
-struct Printing
+/// Options for the cases in which template dialects print differently.
+struct PrintOptions
 {
     std::string_view missing = "<no value>";
     bool hasPlainNumbers = false; // 1234567 instead of 1.234567e+06
 };
 
-constexpr std::size_t longestValue = 4u << 20; // by Value::weight(), of what a template makes
+constexpr std::size_t maxValueLength = 4u << 20; // limit on Value::weight() of a value that a template creates
 
 /// As Go's %v.
-[[nodiscard]] std::string printed(const Value &value, const Printing &printing);
-/// As Go's Sprintf, but a value of another type than the verb wants is converted, or printed as it is. Throws Failure if it gets too long.
-[[nodiscard]] std::string formatted(std::string_view format, std::span<const Value> values, const Printing &printing);
-/// As JSON, on several lines if there is an @p indent. Fields of records begin with a small letter.
+[[nodiscard]] std::string printed(const Value &value, const PrintOptions &printing);
+/// Like Go's Sprintf, but a value whose type does not fit the verb is converted or printed as it is. Throws Failure if the result is too
+/// long.
+[[nodiscard]] std::string formatted(std::string_view format, std::span<const Value> values, const PrintOptions &printing);
+/// Formats as JSON, on several lines if @p indent is given. Record fields start with a lower-case letter.
 [[nodiscard]] std::string jsonOf(const Value &value, std::string_view indent = {});
-/// Throws Failure if @p text is longer than a value may be.
+/// Throws Failure if @p text exceeds the maximum length of a value.
 void checkLength(const std::string &text);
 
 } // namespace mdash::tmpl

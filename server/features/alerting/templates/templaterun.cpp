@@ -1,5 +1,6 @@
 #include "features/alerting/templates/templaterun.h"
 
+#include "base/commontexts.h"
 #include "base/utf8.h"
 #include "features/alerting/templates/templatefunctions.h"
 #include "features/alerting/templates/templatemembers.h"
@@ -7,23 +8,27 @@
 #include <ctime>
 #include <utility>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {
 
-constexpr int deepestRun = 200, deepestValue = 32;
-constexpr qint64 stepsBetweenLooks = 2'000, microsOfStep = 5, mostMicros = 1'000'000;
+constexpr int maxCallDepth = 200, maxValueDepth = 32;
+constexpr qint64 stepsBetweenTimeChecks = 2'000, microsOfStep = 5, maxMicros = 1'000'000;
 
-[[noreturn]] void exceed(std::string sentence)
+[[noreturn]] void exceed(UserText message)
 {
-    throw Failure{.sentence = std::move(sentence), .isLimit = true};
+    throw Failure{.message = std::move(message), .isLimit = true};
 }
 
 void checkArgumentCount(const Function &function, std::size_t count)
 {
-    if (count < function.least || count > function.most)
-        throw Failure{std::string(function.name) + ": expected " + (function.least < function.most ? "at least " : "") +
-                      std::to_string(function.least) + " arguments, got " + std::to_string(count)};
+    if (count < function.minimum || count > function.limit)
+        throw Failure{withLabel(
+            function.name, function.minimum < function.limit
+                               ? userText("templates.tooFewArguments", u"expected at least %1 arguments, got %2"_s, function.minimum, count)
+                               : userText("templates.wrongArgumentCount", u"expected %1 arguments, got %2"_s, function.minimum, count))};
 }
 
 } // namespace
@@ -37,10 +42,11 @@ tl::expected<std::string, Failure> Run::expand(const Template &source, const Val
     try {
         enter(source.main, dot, variables);
     } catch (const Failure &failure) {
-        constexpr std::size_t longestSentence = 300;
-        return tl::unexpected(Failure{repairedUtf8(failure.sentence.substr(0, longestSentence)), m_line, failure.isLimit, {}, m_file});
+        constexpr std::size_t maxMessageLength = 300;
+        const QString shortened = fromUtf8(repairedUtf8(failure.message.toStdString().substr(0, maxMessageLength)));
+        return tl::unexpected(Failure{keepIdIfUnchanged(failure.message, shortened), m_line, failure.isLimit, {}, m_file});
     }
-    std::erase(m_out, '\0'); // no database stores it in a text
+    std::erase(m_out, '\0'); // databases reject NUL in text
     return repairedUtf8(m_out);
 }
 
@@ -48,8 +54,8 @@ void Run::spend(std::size_t steps)
 {
     m_steps += static_cast<qint64>(steps);
     if (m_steps > m_options.steps)
-        exceed("it takes more than " + std::to_string(m_options.steps) + " steps");
-    if (m_steps - m_timeCheckedAt > stepsBetweenLooks)
+        exceed(userText("templates.tooManySteps", u"execution takes more than %1 steps"_s, m_options.steps));
+    if (m_steps - m_timeCheckedAt > stepsBetweenTimeChecks)
         checkTime();
 }
 
@@ -60,17 +66,17 @@ void Run::checkTime()
     const qint64 now = used.tv_sec * qint64{1'000'000} + used.tv_nsec / 1'000;
     m_timeCheckedAt = m_steps;
     if (!m_deadline)
-        m_deadline = now + std::min(m_options.steps * microsOfStep, mostMicros);
+        m_deadline = now + std::min(m_options.steps * microsOfStep, maxMicros);
     if (now > *m_deadline) {
         m_steps = m_options.steps;
-        exceed("it takes too long");
+        exceed(userText("templates.timeout", u"execution takes too long"_s));
     }
 }
 
 void Run::descend()
 {
-    if (++m_depth > deepestRun)
-        exceed("templates call each other more than " + std::to_string(deepestRun) + " deep");
+    if (++m_depth > maxCallDepth)
+        exceed(userText("templates.callsTooDeep", u"template calls are nested more than %1 levels deep"_s, maxCallDepth));
 }
 
 const Definition &Run::definition(std::string_view name) const
@@ -81,12 +87,12 @@ const Definition &Run::definition(std::string_view name) const
         if (const auto found = all->find(name); found != all->end())
             return *found->second;
     }
-    throw Failure{"there is no template \"" + std::string(name) + '"'};
+    throw Failure{userText("templates.undefinedTemplate", u"template \"%1\" is not defined"_s, std::string(name))};
 }
 
 std::string Run::textOf(const Definition &definition, const Value &dot)
 {
-    HtmlPlace outerPlace = m_options.isHtmlDocument ? std::exchange(m_html, m_html.after(m_out)) : HtmlPlace();
+    HtmlContext outerPlace = m_options.isHtmlDocument ? std::exchange(m_html, m_html.after(m_out)) : HtmlContext();
     std::string outer = std::exchange(m_out, {});
     enter(definition, dot);
     m_html = std::move(outerPlace);
@@ -145,21 +151,22 @@ Run::Flow Run::choose(const Statement &choice, const Value &dot, Frame &frame)
     return Flow::Next;
 }
 
-/// False if there was nothing to go through.
+/// Returns false if there was nothing to iterate over.
 bool Run::loop(const Statement &range, const Value &over, Frame &frame)
 {
     const Collection *all = over.collection();
     const auto *times = over.as<qint64>();
     if (all ? all->isRecord() : !times && !over.isMissing())
-        throw Failure{"range: expected a list, a map or a whole number, got " + over.kindName()};
+        throw Failure{withLabel(u"range"_s,
+                                userText("templates.notIterable", u"expected a list, a map or a whole number, got %1"_s, over.kindName()))};
     const qint64 count = all ? std::ssize(all->items) : times ? *times : 0;
-    // People's loops go on beyond the cut, so that an endless one is found out.
+    // Loops in user templates continue after the output is truncated, so that an endless loop is detected.
     for (qint64 i = 0; i < count && !(m_isCut && frame.definition.isBuiltIn); ++i) {
-        const auto place = static_cast<std::size_t>(i);
-        const Value item = all ? all->items[place] : Value{i};
+        const auto position = static_cast<std::size_t>(i);
+        const Value item = all ? all->items[position] : Value{i};
         spendBytes(item.collection() ? 0 : item.weight());
         if (range.variables.size() == 2)
-            frame.variables[range.variables.front()] = all && all->isMap() ? Value{all->keys[place]} : Value{i};
+            frame.variables[range.variables.front()] = all && all->isMap() ? Value{all->keys[position]} : Value{i};
         if (!range.variables.empty())
             frame.variables[range.variables.back()] = item;
         if (walk(range.body, item, frame) == Flow::Break)
@@ -175,9 +182,9 @@ void Run::write(std::string_view text, bool isEscaped)
     if (isEscaped && m_options.escape)
         return write(m_options.escape(text), false);
     spendBytes(text.size());
-    const std::size_t room = m_options.longestOutput - m_out.size();
-    m_isCut = m_isCut || text.size() > room;
-    m_out += text.substr(0, room);
+    const std::size_t remaining = m_options.maxOutputLength - m_out.size();
+    m_isCut = m_isCut || text.size() > remaining;
+    m_out += text.substr(0, remaining);
 }
 
 Value Run::evaluate(const Term &term, const Value &dot, Frame &frame)
@@ -216,7 +223,7 @@ std::vector<Value> Run::evaluateAll(std::span<const Term> terms, const Value &do
 Value Run::call(const Function &function, std::span<const Term> arguments, const Value &dot, Frame &frame)
 {
     checkArgumentCount(function, arguments.size());
-    if (!function.apply) { // `and` and `or` stop at the argument that decides
+    if (!function.apply) { // `and` and `or` short-circuit
         for (const Term &term : arguments.first(arguments.size() - 1)) {
             if (Value value = evaluate(term, dot, frame); value.isTrue() == (function.name == "or"))
                 return value;
@@ -225,9 +232,10 @@ Value Run::call(const Function &function, std::span<const Term> arguments, const
     }
     const std::vector<Value> values = evaluateAll(arguments, dot, frame);
     Value result = function.apply({*this, function.name, values});
-    const Collection *made = result.collection();
-    if (result.weight() > longestValue || (made && made->depth > deepestValue))
-        exceed(std::string(function.name) + " makes a value of more than 4 MiB or 32 levels");
+    const Collection *created = result.collection();
+    if (result.weight() > maxValueLength || (created && created->depth > maxValueDepth))
+        exceed(userText("templates.valueTooLarge", u"%1 produces a value larger than 4 MiB or deeper than 32 levels"_s,
+                        std::string(function.name)));
     return result;
 }
 

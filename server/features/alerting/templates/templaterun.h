@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/error.h"
-#include "features/alerting/templates/htmlplace.h"
+#include "features/alerting/templates/htmlcontext.h"
 #include "features/alerting/templates/templateprint.h"
 #include "features/alerting/templates/templatetree.h"
 
@@ -11,35 +11,35 @@ using Escape = std::string (*)(std::string_view);
 
 struct RunOptions
 {
-    qint64 steps = 0; // each statement, call and round of a loop is one, and so are 64 bytes that are handled
-    std::size_t longestOutput = 0; // what is longer is cut
-    Printing printing;
-    const Definitions *definitions = nullptr; // besides the template's own
-    Escape escape = nullptr; // for all that built-in templates write, which is plain text
-    bool escapesValues = false; // also for what other templates insert
+    qint64 steps = 0; // one step per statement, call, loop iteration and 64 bytes processed
+    std::size_t maxOutputLength = 0; // longer output is truncated
+    PrintOptions printing;
+    const Definitions *definitions = nullptr; // in addition to the template's own
+    Escape escape = nullptr; // for all output of built-in templates, which is plain text
+    bool escapesValues = false; // also escape values that other templates insert
     std::string_view rootUrl;
-    bool isOfRule = false; // where `now` is a number, and `title` keeps capitals
+    bool isOfRule = false; // in rule templates, `now` is a number and `title` keeps capitals
     qint64 orgId = 0;
-    bool isHtmlDocument = false; // instead of `escape`, what is escaped is so for its place in the HTML
+    bool isHtmlDocument = false; // escape by HTML context instead of with `escape`
 };
 
-/// Carries out templates within one budget of steps, depth, processor time and output.
+/// Executes templates within one budget of steps, depth, CPU time and output.
 class Run
 {
 public:
     explicit Run(const RunOptions &options) : m_options(options) {}
 
-    /// Valid UTF-8. @p variables are the values of ParseOptions::variables.
+    /// The result is valid UTF-8. @p variables are the values of ParseOptions::variables.
     [[nodiscard]] tl::expected<std::string, Failure> expand(const Template &source, const Value &dot,
                                                             std::span<const Value> variables = {});
     [[nodiscard]] bool isCut() const { return m_isCut; }
     [[nodiscard]] qint64 steps() const { return m_steps; }
 
-    // For functions; these throw Failure.
+    // For use by template functions. These throw Failure.
     [[nodiscard]] const RunOptions &options() const { return m_options; }
     void spend(std::size_t steps);
     void spendBytes(std::size_t bytes) { spend(1 + bytes / 64); }
-    /// For work whose cost steps do not tell.
+    /// For work whose cost is not reflected in steps.
     void checkTime();
     [[nodiscard]] const Definition &definition(std::string_view name) const;
     [[nodiscard]] std::string textOf(const Definition &definition, const Value &dot);
@@ -67,10 +67,10 @@ private:
     const RunOptions m_options;
     const Definitions *m_own = nullptr;
     std::string m_out;
-    HtmlPlace m_html; // follows m_out
+    HtmlContext m_html; // tracks m_out
     bool m_isCut = false;
     qint64 m_steps = 0, m_timeCheckedAt = 0;
-    std::optional<qint64> m_deadline; // µs of this thread's processor time; short runs never ask for it
+    std::optional<qint64> m_deadline; // µs of this thread's CPU time; short runs never read the clock
     int m_depth = 0, m_line = 0;
     std::string m_file;
 };

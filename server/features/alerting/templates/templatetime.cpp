@@ -20,7 +20,7 @@ Time Time::plusDate(qint64 years, qint64 months, qint64 days) const
     const auto allMonths = static_cast<int>(12 * bounded(years, 10'000) + bounded(months, 120'000));
     wall.setDate(first.addMonths(allMonths).addDays(wall.date().day() - 1 + bounded(days, 4'000'000)));
     const qint64 shown = wall.toMSecsSinceEpoch();
-    // Where clocks change, Go takes the offset that holds at the first estimate.
+    // At a clock change, Go uses the offset that applies at the first estimate.
     const Time estimate = at(shown - qint64{at(shown).offset} * 1'000);
     return at(shown - qint64{estimate.offset} * 1'000);
 }

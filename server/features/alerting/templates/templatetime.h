@@ -8,7 +8,7 @@
 
 namespace mdash::tmpl {
 
-/// An instant, and the zone in which it is shown.
+/// A point in time and the zone in which it is displayed.
 struct Time
 {
     static constexpr qint64 unset = -62'135'596'800'000; // the year 1
@@ -18,11 +18,11 @@ struct Time
     std::string zone = "UTC"; // the abbreviation, such as CEST; may be empty
     std::string location = "UTC"; // such as Europe/Berlin; empty for a fixed offset
 
-    /// What clocks show in its zone, as if that were UTC.
+    /// The local time in its zone, represented as UTC.
     [[nodiscard]] QDateTime wallClock() const { return QDateTime::fromMSecsSinceEpoch(millis + qint64{offset} * 1'000, Qt::UTC); }
-    /// Another instant in the same location, kept within some thousand years.
+    /// Another point in time in the same location, clamped to a range of some thousand years.
     [[nodiscard]] Time at(qint64 instant) const;
-    /// As Go's AddDate: October 31 and one month is December 1.
+    /// Like Go's AddDate: October 31 plus one month is December 1.
     [[nodiscard]] Time plusDate(qint64 years, qint64 months, qint64 days) const;
 };
 
@@ -33,7 +33,7 @@ struct Duration
 
 /// `1h2m3.5s`, `250ms`.
 [[nodiscard]] std::string durationText(Duration duration);
-/// Nullopt if parseTimeZone() does not know @p zone.
+/// Nullopt if parseTimeZone() does not recognise @p zone.
 [[nodiscard]] std::optional<Time> inZone(const Time &time, const std::string &zone);
 
 } // namespace mdash::tmpl

@@ -6,16 +6,16 @@ namespace mdash::tmpl {
 
 struct Function;
 
-/// What gives a value. `a | f b` is read as `f b (a)`.
+/// An expression that yields a value. `a | f b` is parsed as `f b (a)`.
 struct Term
 {
     enum class Kind { Constant, Dot, Variable, Call, Group, Store };
 
     Kind kind = Kind::Constant;
     Value constant;
-    std::size_t slot = 0; // of Variable and Store
+    std::size_t slot = 0; // for Variable and Store
     const Function *function = nullptr;
-    std::vector<Term> inner; // the one in parentheses, or the one that is stored
+    std::vector<Term> inner; // the term in parentheses, or the stored term
     std::vector<std::string> fields; // .A.B after it
     std::vector<Term> arguments; // of the last field if there is one, else of the function
 };
@@ -29,20 +29,20 @@ struct Statement
     std::string text; // or the name of the template
     Term term;
     std::vector<std::size_t> variables; // slots that Range sets
-    std::vector<Statement> body; // of Choice: If, With, Range and Else, of which the first that applies is done
+    std::vector<Statement> body; // for Choice: If, With, Range and Else; the first that applies is executed
 };
 
 struct Definition
 {
     std::string file;
     std::vector<Statement> body;
-    std::size_t slotCount = 1; // variables; the first is $
+    std::size_t slotCount = 1; // number of variables; the first is $
     bool isBuiltIn = false;
 };
 
 using Definitions = std::map<std::string, std::shared_ptr<const Definition>, std::less<>>;
 
-/// A text that was read. Immutable, so any thread may run it.
+/// A parsed template. Immutable, so any thread may run it.
 struct Template
 {
     Definition main;

@@ -1,14 +1,21 @@
 #include "features/alerting/templates/templatevalue.h"
 
+#include "base/usertext.h"
+
 #include <algorithm>
 #include <charconv>
 #include <cmath>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
-std::string Failure::text() const
+UserText Failure::text() const
 {
-    return (file.empty() ? file : file + ", ") + (line > 0 ? "line " + std::to_string(line) + ": " : std::string()) + sentence;
+    if (line <= 0)
+        return file.empty() ? message : fromUtf8(file + ", ") + message;
+    return file.empty() ? userText("templates.errorAtLine", u"%1line %2: %3"_s, file, line, message)
+                        : userText("templates.errorInTemplate", u"%1, line %2: %3"_s, file, line, message);
 }
 
 const Collection *Value::collection() const
@@ -59,11 +66,16 @@ std::size_t Value::weight() const
     return ofAnything + (text ? text->size() : 0) + (all ? all->weight : 0);
 }
 
-std::string Value::kindName() const
+UserText Value::kindName() const
 {
     if (const Collection *all = collection())
-        return all->isList() ? "a list" : all->isMap() ? "a map" : "a record";
-    constexpr std::array names{"no value", "a truth value", "a whole number", "a number", "a text", "a time", "a duration"};
+        return all->isList()  ? userText("expected.list", u"a list"_s)
+               : all->isMap() ? userText("expected.map", u"a map"_s)
+                              : userText("expected.record", u"a struct"_s);
+    const std::array names{userText("expected.noValue", u"no value"_s),       userText("expected.booleanValue", u"a boolean"_s),
+                           userText("expected.integer", u"a whole number"_s), userText("expected.number", u"a number"_s),
+                           userText("expected.string", u"a string"_s),        userText("expected.time", u"a time"_s),
+                           userText("expected.duration", u"a duration"_s)};
     return names.at(content.index());
 }
 
@@ -102,14 +114,14 @@ namespace {
 template<class Entries>
 Value keyedValue(const Entries &entries, Collection::Kind kind)
 {
-    Collection made{kind};
-    made.keys.reserve(entries.size());
-    made.items.reserve(entries.size());
+    Collection created{kind};
+    created.keys.reserve(entries.size());
+    created.items.reserve(entries.size());
     for (const auto &[key, item] : entries) {
-        made.keys.emplace_back(key);
-        made.items.push_back(Value{item});
+        created.keys.emplace_back(key);
+        created.items.push_back(Value{item});
     }
-    return valueOf(std::move(made));
+    return valueOf(std::move(created));
 }
 
 } // namespace
@@ -141,11 +153,11 @@ std::vector<Value> sortedPairs(const Collection &labels)
 
 Duration durationOfMillis(qint64 millis)
 {
-    constexpr qint64 longest = 4'600'000'000'000;
-    return {std::clamp(millis, -longest, longest) * 1'000'000};
+    constexpr qint64 maxLength = 4'600'000'000'000;
+    return {std::clamp(millis, -maxLength, maxLength) * 1'000'000};
 }
 
-qint64 wholeOf(double number)
+qint64 integerOf(double number)
 {
     constexpr double largest = 4.6e18;
     return std::isnan(number) ? 0 : static_cast<qint64>(std::clamp(number, -largest, largest));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/usertext.h"
 #include "features/alerting/templates/templatetime.h"
 #include "frames/frame.h"
 
@@ -9,28 +10,28 @@
 
 namespace mdash::tmpl {
 
-/// Ends reading or running a template. It is thrown within the engine only: callers get it as a result.
+/// Aborts parsing or running a template. Thrown only within the engine; callers receive it as a result.
 struct Failure
 {
-    std::string sentence;
+    UserText message;
     int line = 0;
-    bool isLimit = false; // the template takes too much
-    std::string action; // `{{ … }}` that cannot be read
+    bool isLimit = false; // the template exceeded a limit
+    std::string action; // the `{{ … }}` that cannot be parsed
     std::string file;
 
-    /// With file and line.
-    [[nodiscard]] std::string text() const;
+    /// Includes the file and line.
+    [[nodiscard]] UserText text() const;
 };
 
 struct Collection;
 using CollectionPtr = std::shared_ptr<const Collection>;
 
-/// What templates compute with. Without content it is missing, as an absent member of a map is.
+/// A template value. A value without content is "missing", like an absent map entry.
 struct Value
 {
     std::variant<std::monostate, bool, qint64, double, std::string, Time, Duration, CollectionPtr> content;
-    bool isMarkup = false; // is inserted without escaping
-    std::string_view name{}; // of a month or weekday: a whole number that prints as this
+    bool isMarkup = false; // inserted without escaping
+    std::string_view name{}; // for a month or weekday: the name that the integer prints as
 
     template<class T>
     [[nodiscard]] const T *as() const
@@ -38,21 +39,21 @@ struct Value
         return std::get_if<T>(&content);
     }
     [[nodiscard]] bool isMissing() const { return content.index() == 0; }
-    /// Null if it is none.
+    /// Null if the value is not a collection.
     [[nodiscard]] const Collection *collection() const;
-    /// Not false, 0, empty or missing.
+    /// False for false, 0, empty and missing values.
     [[nodiscard]] bool isTrue() const;
-    /// Of a number, a duration or a sample.
+    /// The value of a number, a duration or a sample.
     [[nodiscard]] std::optional<double> number() const;
-    /// Also of a text that holds one.
+    /// Also parses a string that contains a number.
     [[nodiscard]] std::optional<double> numberInText() const;
-    /// About the bytes that it has when it is printed.
+    /// The approximate printed size in bytes.
     [[nodiscard]] std::size_t weight() const;
-    /// For errors: "a text", "a list", …
-    [[nodiscard]] std::string kindName() const;
+    /// The name of the type, for error messages.
+    [[nodiscard]] UserText kindName() const;
 };
 
-/// Immutable, so there are no circles.
+/// Immutable, so there are no cycles.
 struct Collection
 {
     enum class Kind {
@@ -61,27 +62,27 @@ struct Collection
         Alerts,
         // with keys, sorted:
         Map,
-        Numbers, // what is absent is 0
-        Texts, // what is absent is empty
-        AlertLabels, // likewise, and is printed as alertname=a, b=c
-        RuleLabels, // is printed as a=b, c=d
-        // with keys, of which an absent one is an error:
+        Numbers, // an absent key gives 0
+        Texts, // an absent key gives an empty string
+        AlertLabels, // likewise, and printed as alertname=a, b=c
+        RuleLabels, // printed as a=b, c=d
+        // with keys; an absent key is an error:
         Record,
         Pair, // Name and Value
-        Sample, // Labels and Value, for which it stands
+        Sample, // Labels and Value; acts as its Value
     };
 
     Kind kind = Kind::List;
     std::vector<std::string> keys;
     std::vector<Value> items;
-    Value firing, resolved; // of Alerts, if they are sorted out already
+    Value firing, resolved; // for Alerts, if they are already partitioned
     std::size_t weight = 0;
     int depth = 0;
 
     [[nodiscard]] bool isList() const { return kind < Kind::Map; }
     [[nodiscard]] bool isRecord() const { return kind >= Kind::Record; }
     [[nodiscard]] bool isMap() const { return !isList() && !isRecord(); }
-    /// What a map gives for a key that is absent.
+    /// The value that a map returns for an absent key.
     [[nodiscard]] Value zero() const;
     /// Null if it is absent.
     [[nodiscard]] const Value *find(std::string_view key) const;
@@ -96,9 +97,9 @@ struct Collection
                              Collection::Kind kind = Collection::Kind::Record);
 /// The entries of @p labels as Pair records, alertname first.
 [[nodiscard]] std::vector<Value> sortedPairs(const Collection &labels);
-/// Or the nearest that can be negated and added to its like.
+/// Clamps the duration so that it can be negated or added to another without overflow.
 [[nodiscard]] Duration durationOfMillis(qint64 millis);
-/// @p number without its fraction, or the nearest that can be negated and added to its like.
-[[nodiscard]] qint64 wholeOf(double number);
+/// Truncates @p number, and clamps it so that it can be negated or added to another without overflow.
+[[nodiscard]] qint64 integerOf(double number);
 
 } // namespace mdash::tmpl

@@ -4,6 +4,8 @@
 #include "features/alerting/templates/scalarformat.h"
 #include "features/alerting/templates/templatepattern.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {
@@ -11,13 +13,13 @@ namespace {
 Value printedByFormat(const Call &call)
 {
     const std::string format = call.text(0);
-    const auto uses = 1 + static_cast<std::size_t>(std::ranges::count(format, '[')); // %[1]s takes a value again
+    const auto uses = 1 + static_cast<std::size_t>(std::ranges::count(format, '[')); // %[1]s reuses a value
     for (const Value &value : call.values.subspan(1))
         call.run.spendBytes(uses * value.weight());
     return {formatted(format, call.values.subspan(1), call.run.options().printing)};
 }
 
-/// @p text with what @p change makes of each character.
+/// Applies @p change to each character of @p text.
 template<class Change>
 Value withEachCharacter(const std::string &text, Change change)
 {
@@ -27,7 +29,7 @@ Value withEachCharacter(const std::string &text, Change change)
     return {QString::fromStdU32String(characters).toStdString()};
 }
 
-/// One character for another, as in Go. QString would make SS of ß.
+/// Maps characters one to one, as Go does. QString would turn ß into SS.
 Value inOtherCase(const Call &call)
 {
     const bool isUpper = call.name == "toUpper";
@@ -48,7 +50,7 @@ Value escapedScript(const Call &call)
     return {out.toStdString()};
 }
 
-/// As Go's strings.Title. It stays so in rules, where another result would change the labels of alerts that are firing.
+/// Like Go's strings.Title. Rules keep this behaviour, because a different result would change the labels of firing alerts.
 Value withCapitalInitials(const std::string &text)
 {
     bool isInWord = false;
@@ -56,7 +58,7 @@ Value withCapitalInitials(const std::string &text)
         text, [&](char32_t c) { return std::exchange(isInWord, QChar::isLetterOrNumber(c) || c == '_') ? c : QChar::toTitleCase(c); });
 }
 
-/// As Alertmanager: the rest of each word becomes lower case, and a single apostrophe, dot or colon does not end a word.
+/// As in Alertmanager: the rest of each word becomes lower case, and a single apostrophe, dot or colon does not end a word.
 Value inTitleCase(const std::string &text)
 {
     bool isInWord = false, followsJoint = false;
@@ -76,7 +78,7 @@ Value fromBase64(const Call &call)
     const auto bytes = QByteArray::fromBase64Encoding(QByteArray::fromStdString(call.text(0)).replace('\n', "").replace('\r', ""),
                                                       QByteArray::Base64UrlEncoding | QByteArray::AbortOnBase64DecodingErrors);
     if (!bytes)
-        call.refuse("Base64 with the alphabet for URLs", '"' + call.text(0) + '"');
+        call.reject(userText("expected.base64Url", u"URL-safe Base64"_s), u'"' + fromUtf8(call.text(0)) + u'"');
     return {bytes.decoded.toStdString()};
 }
 

@@ -10,7 +10,7 @@ namespace mdash::tmpl {
 
 namespace {
 
-/// Each stands before those that are its beginning.
+/// Each word comes before the words that are its prefixes.
 constexpr std::string_view layoutWords[] = {"January", "Jan",     "Monday",    "Mon",    "MST",   "2006",    "__2",       "002",    "01",
                                             "02",      "03",      "04",        "05",     "06",    "15",      "_2",        "1",      "2",
                                             "3",       "4",       "5",         "PM",     "pm",    "-070000", "-07:00:00", "-07:00", "-0700",
@@ -29,7 +29,7 @@ bool isFractionWord(std::string_view word)
     return word.starts_with('.') || word.starts_with(',');
 }
 
-/// The word with a meaning that @p layout begins with, such as `Jan` or `.000`; empty if its first character is literal.
+/// The layout element at the start of @p layout, such as `Jan` or `.000`. Empty if the first character is literal.
 std::string_view layoutWordAt(std::string_view layout)
 {
     if (isFractionWord(layout) && layout.size() > 1 && (layout[1] == '0' || layout[1] == '9')) {
@@ -50,9 +50,9 @@ std::string withDigits(int number, std::size_t digits, char filler = '0')
 
 std::string fractionText(int millis, std::string_view word)
 {
-    constexpr std::size_t longest = 10;
+    constexpr std::size_t maxLength = 10;
     std::string fraction = word[0] + withDigits(millis, 3);
-    fraction.resize(std::min(word.size(), longest), '0');
+    fraction.resize(std::min(word.size(), maxLength), '0');
     if (word[1] == '9')
         fraction.erase(fraction.find_last_not_of('0') + 1);
     return fraction.size() > 1 ? fraction : std::string();
@@ -92,7 +92,7 @@ std::string layoutWordText(std::string_view word, const Time &time, QDate date, 
     return withDigits(byLastDigit[word.back() - '1'], word.size(), filler);
 }
 
-/// Reads a text word by word. After the first thing that does not fit, the result is nothing.
+/// Parses a text element by element. After the first mismatch, there is no result.
 class TimeReader
 {
 public:
@@ -102,7 +102,7 @@ public:
     {
         while (!layout.empty() && m_fits) {
             const std::string_view word = layoutWordAt(layout);
-            if (word.empty() && layout.front() == ' ') { // any number of spaces fit any other
+            if (word.empty() && layout.front() == ' ') { // any run of spaces matches any other
                 m_fits = m_rest.empty() || m_rest.front() == ' ';
                 layout.remove_prefix(std::min(layout.find_first_not_of(' '), layout.size()));
                 while (take(" ")) {
@@ -121,23 +121,23 @@ public:
 private:
     bool take(std::string_view text)
     {
-        const bool isThere = m_rest.starts_with(text);
-        m_rest.remove_prefix(isThere ? text.size() : 0);
-        return isThere;
+        const bool exists = m_rest.starts_with(text);
+        m_rest.remove_prefix(exists ? text.size() : 0);
+        return exists;
     }
 
-    int takeNumber(std::size_t leastDigits, std::size_t maxDigits)
+    int takeNumber(std::size_t minDigits, std::size_t maxDigits)
     {
         int number = 0;
         std::size_t count = 0;
         for (; count < maxDigits && isBetweenAt(m_rest, count, '0', '9'); ++count)
             number = number * 10 + (m_rest[count] - '0');
-        m_fits = m_fits && count >= leastDigits;
+        m_fits = m_fits && count >= minDigits;
         m_rest.remove_prefix(count);
         return number;
     }
 
-    /// Its place among @p names.
+    /// Returns the index in @p names.
     int takeName(std::span<const std::string_view> names, bool isShort)
     {
         for (std::size_t i = 0; i < names.size(); ++i) {
@@ -151,13 +151,13 @@ private:
         return 0;
     }
 
-    /// @p digits is 0 where the fraction is optional and of any length.
+    /// @p digits is 0 if the fraction is optional and of any length.
     void readFraction(std::size_t digits)
     {
-        const bool isThere = isFractionWord(m_rest) && isBetweenAt(m_rest, 1, '0', '9');
-        const std::size_t found = isThere ? std::min(m_rest.find_first_not_of("0123456789", 1), m_rest.size()) - 1 : 0;
+        const bool exists = isFractionWord(m_rest) && isBetweenAt(m_rest, 1, '0', '9');
+        const std::size_t found = exists ? std::min(m_rest.find_first_not_of("0123456789", 1), m_rest.size()) - 1 : 0;
         m_fits = m_fits && found >= digits;
-        if (!isThere || !m_fits)
+        if (!exists || !m_fits)
             return;
         const std::size_t taken = digits > 0 ? digits : found;
         m_milli = std::stoi((std::string(m_rest.substr(1, taken)) + "00").substr(0, 3));

@@ -6,6 +6,8 @@
 
 #include <QUrl>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash::tmpl {
 
 namespace {
@@ -22,7 +24,7 @@ std::string unescapedQuery(const std::string &text)
     return QByteArray::fromPercentEncoding(QByteArray::fromStdString(text).replace('+', ' ')).toStdString();
 }
 
-/// Where the colon before the port is; the size of @p address if it has none.
+/// The position of the colon before the port, or the length of the string if there is no port.
 std::size_t portPlace(std::string_view address)
 {
     const std::size_t colon = address.rfind(':');
@@ -46,7 +48,7 @@ Value withoutDomain(const Call &call)
     return {isNumeric ? address : host.substr(0, host.find('.')) + address.substr(host.size())};
 }
 
-/// Of an expression as Prometheus links it, or of `{"expr": …, "datasource": …}` as Grafana does.
+/// Accepts an expression, as in Prometheus, or `{"expr": …, "datasource": …}`, as in Grafana.
 Value queryLink(const Call &call)
 {
     const bool isTable = call.name == "tableLink";
@@ -63,12 +65,12 @@ Value queryLink(const Call &call)
     return {"/explore?left=" + escapedQuery(state)};
 }
 
-/// Of the root URL, the uid of a Prometheus data source, from, to and an expression.
+/// The arguments are the root URL, the UID of a Prometheus data source, from, to and an expression.
 Value exploreUrl(const Call &call)
 {
     std::string state;
     JsonWriter json(state);
-    const auto argument = [&](std::size_t place) { return repairedUtf8(call.text(place)); };
+    const auto argument = [&](std::size_t position) { return repairedUtf8(call.text(position)); };
     json.beginObject().key("range").beginObject().member("from", argument(2)).member("to", argument(3)).endObject();
     json.key("queries").beginArray().beginObject().key("datasource").beginObject().member("type", "prometheus");
     if (!argument(1).empty())
@@ -85,7 +87,7 @@ Value queryOfGeneratorUrl(const Call &call)
     const std::size_t mark = url.find('?');
     const std::size_t found = mark == std::string::npos ? mark : url.replace(mark, 1, "&").find(parameter, mark);
     if (found == std::string::npos)
-        call.refuse("a URL with the parameter g0.expr", '"' + call.text(0) + '"');
+        call.reject(userText("expected.graphUrl", u"a URL with the parameter g0.expr"_s), u'"' + fromUtf8(call.text(0)) + u'"');
     const std::size_t begin = found + parameter.size();
     return {unescapedQuery(url.substr(begin, url.find_first_of("&#", begin) - begin))};
 }

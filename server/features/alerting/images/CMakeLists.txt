@@ -1,0 +1,1 @@
+mdash_add_feature(ROUTES alertimagesfeature.cpp imageaccess.cpp imagelinks.cpp)

@@ -1,1 +1,0 @@
-mdash_add_feature(ROUTES alertpicturesfeature.cpp pictureaccess.cpp picturelinks.cpp)
