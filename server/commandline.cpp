@@ -18,23 +18,23 @@ const std::vector<Verb> &verbs()
 {
     using Kind = Command::Kind;
     static const std::vector<Verb> all{
-        {u"serve"_s, Kind::Serve, u"run the node (what happens without a command)"_s},
-        {u"check-config"_s, Kind::CheckConfig, u"read the settings, say what is wrong, and end"_s},
-        {u"config show"_s, Kind::ConfigShow, u"print every effective setting and where it came from; secrets are masked"_s},
-        {u"config defaults"_s, Kind::ConfigDefaults, u"print defaults.ini, to copy from"_s},
-        {u"config docs"_s, Kind::ConfigDocs, u"print the table of settings as Markdown"_s},
-        {u"migrate"_s, Kind::Migrate, u"bring the database's schema to this release; --dry-run only lists the steps"_s},
-        {u"move"_s, Kind::Move,
-         u"copy everything to an empty PostgreSQL, MySQL or MariaDB while the nodes serve, and make them go on there"_s},
+        {u"serve"_s, Kind::Serve, u"run the node (default)"_s},
+        {u"check-config"_s, Kind::CheckConfig, u"validate the configuration and exit"_s},
+        {u"config show"_s, Kind::ConfigShow, u"print every effective setting and its source; secrets are masked"_s},
+        {u"config defaults"_s, Kind::ConfigDefaults, u"print the default configuration"_s},
+        {u"config docs"_s, Kind::ConfigDocs, u"print the configuration reference as Markdown"_s},
+        {u"migrate"_s, Kind::Migrate, u"upgrade the database schema to this release; --dry-run only lists the steps"_s},
+        {u"migrate-database"_s, Kind::Move,
+         u"copy all data to an empty PostgreSQL, MySQL or MariaDB database while the nodes keep serving, then switch them to it"_s},
         {u"import-alerts"_s, Kind::ImportAlerts,
-         u"take over Prometheus rules, alertmanager.yml, templates and Grafana exports from files, folders or - (standard input)"_s},
+         u"import Prometheus rules, alertmanager.yml, templates and Grafana exports from files, directories or - (standard input)"_s},
         {u"import-database"_s, Kind::ImportDatabase,
-         u"take over people, data sources, dashboards and alerting from Grafana's database; without --apply only report"_s},
-        {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and end the user's sessions"_s},
+         u"import users, data sources, dashboards and alerting from a Grafana database; a dry run unless --apply is given"_s},
+        {u"admin reset-password"_s, Kind::ResetPassword, u"read a new password from standard input and revoke the user's sessions"_s},
         {u"admin sign-in-code"_s, Kind::SignInCode,
-         u"print a code that signs a user in once, at any node, within 90 seconds: for the console, or a browser at /login?code=CODE"_s},
+         u"print a one-time sign-in code, valid on any node for 90 seconds, for the console or a browser at /login?code=CODE"_s},
         {u"admin change-secret-key"_s, Kind::ChangeSecretKey,
-         u"make the configured secret_key the cluster's; reads the former one, or the word lost, from standard input"_s},
+         u"switch the cluster to the configured secret_key; reads the previous key, or the word \"lost\", from standard input"_s},
         {u"version"_s, Kind::Version, u"print the version"_s},
     };
     return all;
@@ -65,32 +65,36 @@ QString helpText(const QString &words)
         for (const Verb &verb : verbs())
             text += u"  %1 %2\n"_s.arg(verb.words, -23).arg(verb.sentence);
     }
-    text += u"\nOptions:\n"
-            "  --config FILE          settings; default: conf/metrics-dashboard.ini or metrics-dashboard.ini under the home\n"
-            "                         folder, else etc/metrics-dashboard/metrics-dashboard.ini under the program's prefix or /\n"
-            "  --homepath FOLDER      what relative paths count from; default: the working folder\n"_s;
-    if (!isOne || takesDryRun(asked->kind))
-        text += u"  --dry-run              migrate, move, import-alerts: say what would be done, change nothing\n"_s;
     if (!isOne || asked->kind == Command::Kind::Move)
-        text += u"  --to URL               move: postgres://user:password@host/name or mysql://…; - reads it from standard input\n"_s;
+        text += u"\nOlder alias: move for migrate-database.\n"_s;
+    text += u"\n"
+            "Options:\n"
+            "  --config FILE          configuration file; default: conf/metrics-dashboard.ini or metrics-dashboard.ini in the home\n"
+            "                         path, otherwise etc/metrics-dashboard/metrics-dashboard.ini under the installation prefix or /\n"
+            "  --homepath DIR         base directory for relative paths; default: the working directory\n"_s;
+    if (!isOne || takesDryRun(asked->kind))
+        text += u"  --dry-run              migrate, migrate-database, import-alerts: show what would be done without changing anything\n"_s;
+    if (!isOne || asked->kind == Command::Kind::Move)
+        text +=
+            u"  --to URL               migrate-database: postgres://user:password@host/name or mysql://…; - reads it from standard input\n"_s;
     if (!isOne || isImport)
-        text += u"  --datasource UID       import-alerts: what the rules ask, also by name; default: the only or the default Prometheus\n"
-                "  --folder UID           import-alerts: where they go, also by title; default: the one they name, else Imported\n"
-                "  --routes HOW           import-alerts: separate, merge or replace: how routes join the policy tree; default: separate\n"
-                "  --org ID               import-alerts: the organisation; default: 1\n"_s;
+        text += u"  --datasource UID       import-alerts: uid or name of the rules' data source; default: the only or default Prometheus\n"
+                "  --folder UID           import-alerts: uid or title of the target folder; default: the rules' own folder, or Imported\n"
+                "  --routes MODE          import-alerts: how routes are added to the policy tree: separate (default), merge or replace\n"
+                "  --org ID               import-alerts: target organisation; default: 1\n"_s;
     if (!isOne || asked->kind == Command::Kind::ImportDatabase)
-        text += u"  --from PATH|URL|-      import-database: grafana.db, postgres://… or mysql://…; - reads that from standard input\n"
-                "  --secret-key-file FILE import-database: holds Grafana's [security] secret_key; default: its default\n"
-                "  --without-secrets      import-database: leave out the secrets of data sources and contact points\n"
-                "  --activate-rules       import-database: alert rules run and tell at once; default: paused\n"
-                "  --apply                import-database: write; default: only report\n"
-                "  --json                 import-database: the report as JSON\n"_s;
+        text += u"  --from PATH|URL|-      import-database: grafana.db, postgres://… or mysql://…; - reads it from standard input\n"
+                "  --secret-key-file FILE import-database: file with Grafana's [security] secret_key; default: Grafana's default key\n"
+                "  --without-secrets      import-database: skip the secrets of data sources and contact points\n"
+                "  --activate-rules       import-database: evaluate alert rules and send notifications immediately; default: paused\n"
+                "  --apply                import-database: write the changes; default: dry run\n"
+                "  --json                 import-database: print the report as JSON\n"_s;
     if (!isOne || takesUser(asked->kind))
         text += u"  --user NAME, --login NAME\n"
-                "                         admin reset-password, sign-in-code: whose; default: the first server administrator\n"_s;
-    return text + u"  --help                 this text; after a command, its own\n"
-                  "  --version              the version, as the command\n\n"
-                  "Settings also come from the environment: MD_SERVER_HTTP_PORT=3001 or GF_SERVER_HTTP_PORT=3001.\n"_s;
+                "                         admin reset-password, sign-in-code: the user; default: the first server administrator\n"_s;
+    return text + u"  --help                 show this help, or the help of a command\n"
+                  "  --version              print the version\n\n"
+                  "Environment variables override settings: MD_SERVER_HTTP_PORT=3001 or GF_SERVER_HTTP_PORT=3001.\n"_s;
 }
 
 Result<Command::Kind> kindOf(const QStringList &words)
@@ -111,12 +115,12 @@ Result<Command::Kind> kindOf(const QStringList &words)
 Result<void> optionsFit(Command::Kind kind, bool isDryRun, bool hasLogin, bool hasTarget)
 {
     if (isDryRun && !takesDryRun(kind))
-        return fail(ErrorCode::InvalidInput, u"--dry-run belongs to migrate, move and import-alerts"_s);
+        return fail(ErrorCode::InvalidInput, u"--dry-run is valid only with migrate, migrate-database and import-alerts"_s);
     if (hasTarget != (kind == Command::Kind::Move))
-        return fail(ErrorCode::InvalidInput,
-                    hasTarget ? u"--to belongs to move"_s : u"move: expected --to and the URL of the new database"_s);
+        return fail(ErrorCode::InvalidInput, hasTarget ? u"--to is valid only with migrate-database"_s
+                                                       : u"migrate-database: expected --to with the URL of the new database"_s);
     if (hasLogin && !takesUser(kind))
-        return fail(ErrorCode::InvalidInput, u"--login belongs to admin reset-password and admin sign-in-code"_s);
+        return fail(ErrorCode::InvalidInput, u"--login is valid only with admin reset-password and admin sign-in-code"_s);
     return {};
 }
 
@@ -127,10 +131,10 @@ Result<Command> withImportOptions(Command command, const QCommandLineParser &par
     const bool isImport = command.kind == Command::Kind::ImportAlerts;
     for (const QString &option : importOptions) {
         if (!isImport && parser.isSet(option))
-            return fail(ErrorCode::InvalidInput, u"--%1 belongs to import-alerts"_s.arg(option));
+            return fail(ErrorCode::InvalidInput, u"--%1 is valid only with import-alerts"_s.arg(option));
     }
     if (isImport && command.files.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"import-alerts: expected files or folders, got none. See --help."_s);
+        return fail(ErrorCode::InvalidInput, u"import-alerts: expected files or directories, got none. See --help."_s);
     command.dataSource = parser.value(u"datasource"_s);
     command.routes = parser.value(u"routes"_s);
     command.folder = parser.value(u"folder"_s);
@@ -152,7 +156,7 @@ Result<void> readTakeoverOptions(Command &command, const QCommandLineParser &par
     const bool isTakeover = command.kind == Command::Kind::ImportDatabase;
     for (const QCommandLineOption &option : takeoverOptions) {
         if (!isTakeover && parser.isSet(option))
-            return fail(ErrorCode::InvalidInput, u"--%1 belongs to import-database"_s.arg(option.names().value(0)));
+            return fail(ErrorCode::InvalidInput, u"--%1 is valid only with import-database"_s.arg(option.names().value(0)));
     }
     command.takeover = {parser.value(u"from"_s),           parser.value(u"secret-key-file"_s), parser.isSet(u"apply"_s),
                         parser.isSet(u"activate-rules"_s), parser.isSet(u"without-secrets"_s), parser.isSet(u"json"_s)};
@@ -186,6 +190,8 @@ Result<Command> parseCommandLine(const QStringList &arguments, const QMap<QStrin
         words.append(u"version"_s);
     for (const QString &argument : parser.positionalArguments())
         (argument.startsWith("cfg:"_L1) ? command.sources.overrides : words).append(argument);
+    if (words.value(0) == "move"_L1) // older alias
+        words.first() = u"migrate-database"_s;
     if (words.value(0) == "import-alerts"_L1)
         command.files = std::exchange(words, words.first(1)).mid(1);
     if (parser.isSet(help)) {

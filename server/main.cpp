@@ -2,17 +2,17 @@
 #include "base/failpoint.h"
 #include "commandline.h"
 #include "features/alerting/import/alertimportservice.h"
-#include "features/audit/auditstore.h"
-#include "features/secrets/changesecretkey.h"
-#include "features/sessions/makesignincode.h"
-#include "features/users/resetpassword.h"
+#include "features/identity/sessions/createsignincode.h"
+#include "features/identity/users/resetpassword.h"
+#include "features/operations/audit/auditstore.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/net/outboundproxy.h"
+#include "platform/secrets/changesecretkey.h"
 #include "runtime/administration.h"
 #include "runtime/importalerts.h"
 #include "runtime/importdatabase.h"
 #include "runtime/log.h"
-#include "runtime/moveddatabase.h"
+#include "runtime/migrateddatabase.h"
 #include "runtime/secretkey.h"
 #include "runtime/serverruntime.h"
 #include "runtime/stopsignals.h"
@@ -74,7 +74,7 @@ int serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOptions &options, 
 {
     runtime.onMessage([](const QString &text) { print(text); });
     if (const auto started = runtime.start(sockets); !started)
-        return started.error().messageId == mdash::databaseLeft ? startsAgain : reportFatal(started.error());
+        return started.error().messageId == mdash::databaseMigratedAway ? startsAgain : reportFatal(started.error());
     QObject::connect(&signals, &mdash::StopSignals::stopRequested, &runtime, &mdash::ServerRuntime::drain);
     QObject::connect(&runtime, &mdash::ServerRuntime::drained, &runtime, [] { QCoreApplication::quit(); });
     constexpr int identityIsTaken = 5;
@@ -85,7 +85,7 @@ int serveOnce(mdash::ServerRuntime &runtime, const mdash::NodeOptions &options, 
     });
     signals.watch();
     if (const QString reason = runtime.waitsFor(); !reason.isEmpty())
-        QTextStream(stderr) << "metrics-dashboard-server: the node stays unready: " << reason << '\n';
+        QTextStream(stderr) << "metrics-dashboard-server: the node cannot become ready: " << reason << '\n';
     else
         print(u"node is ready: %1"_s.arg(addressOf(options.server, runtime.port())));
     return QCoreApplication::exec();
@@ -97,7 +97,7 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
         QTextStream(stderr) << "metrics-dashboard-server: MD_FAILPOINT is set, so this node will fail on purpose\n";
     mdash::setUpLog(options.log);
     if (options.log.file.isOn)
-        qInfo("Metrics Dashboard %s starts", qPrintable(QString::fromUtf8(mdash::productVersion)));
+        qInfo("starting Metrics Dashboard %s", qPrintable(QString::fromUtf8(mdash::productVersion)));
     if (const std::string proxy = mdash::OutboundProxy::ofEnvironment().description(); !proxy.empty())
         qInfo("outbound HTTP requests use a proxy: %s", proxy.c_str());
     raiseDescriptorLimit();
@@ -109,11 +109,11 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
                 return status;
             sockets = runtime.releaseSockets();
         }
-        auto next = mdash::followMoves(present);
+        auto next = mdash::followDbMigrations(present);
         if (!next)
             return reportFatal(next.error());
-        qWarning(next->followedMoves == present.followedMoves ? "the database was made anew, so the node starts again on it"
-                                                              : "the database was moved, so the node starts on the new one");
+        qWarning(next->followedMoves == present.followedMoves ? "the database was recreated; restarting the node"
+                                                              : "the database was migrated; restarting the node on the new database");
         present = *std::move(next);
     }
 }
@@ -121,7 +121,7 @@ int serve(const mdash::NodeOptions &options, mdash::StopSignals &signals)
 int checkConfig(const mdash::NodeOptions &options)
 {
     const auto good = mdash::checkConfiguration(options);
-    return good ? print(u"the settings are fine"_s) : reportFatal(good.error());
+    return good ? print(u"the configuration is valid"_s) : reportFatal(good.error());
 }
 
 int migrate(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -135,7 +135,7 @@ int migrate(const mdash::Command &command, const mdash::NodeOptions &options)
         return reportFatal(steps.error());
     if (steps->isEmpty())
         return print(u"the schema is up to date"_s);
-    return print((command.isDryRun ? QString() : u"nodes of this release can start; what remains:\n"_s) + steps->join(u'\n'));
+    return print((command.isDryRun ? QString() : u"nodes of this release can start; remaining steps:\n"_s) + steps->join(u'\n'));
 }
 
 /// A line of the standard input. A person is asked for it, and does not see it.
@@ -171,7 +171,7 @@ void audit(const mdash::NodeOptions &options, const QString &command, const QStr
     const auto written =
         mdash::openServedDatabase(options).and_then([&](const auto &database) { return mdash::AuditStore(*database).insert(event); });
     if (!written)
-        QTextStream(stderr) << "metrics-dashboard-server: this is not in the audit log: " << written.error().detail << '\n';
+        QTextStream(stderr) << "metrics-dashboard-server: failed to write to the audit log: " << written.error().detail << '\n';
 }
 
 int resetPassword(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -182,7 +182,7 @@ int resetPassword(const mdash::Command &command, const mdash::NodeOptions &optio
     const auto login = mdash::resetPassword(**database, command.login, readSecret(u"New password"_s));
     if (login)
         audit(options, u"admin reset-password"_s, u"user"_s, *login);
-    return login ? print(u"the password of %1 is changed, and the sessions of that user have ended"_s.arg(*login)) : reportFatal(login.error());
+    return login ? print(u"changed the password of %1 and revoked that user's sessions"_s.arg(*login)) : reportFatal(login.error());
 }
 
 int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -190,7 +190,7 @@ int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &opt
     const auto database = mdash::openServedDatabase(options);
     if (!database)
         return reportFatal(database.error());
-    const auto code = mdash::makeSignInCode(**database, command.login);
+    const auto code = mdash::createSignInCode(**database, command.login);
     if (code)
         audit(options, u"admin sign-in-code"_s, u"session"_s, command.login);
     return code ? print(QString::fromLatin1(code->reveal())) : reportFatal(code.error());
@@ -198,7 +198,7 @@ int printSignInCode(const mdash::Command &command, const mdash::NodeOptions &opt
 
 int changeSecretKey(const mdash::NodeOptions &options)
 {
-    const auto former = readSecret(u"Former secret key, or the word lost"_s);
+    const auto former = readSecret(u"Previous secret key, or the word \"lost\""_s);
     const bool isLost = former.reveal() == "lost";
     const auto database = mdash::openServedDatabase(options);
     if (!database)
@@ -209,8 +209,8 @@ int changeSecretKey(const mdash::NodeOptions &options)
     if (!changed)
         return reportFatal(changed.error());
     audit(options, u"admin change-secret-key"_s, u"secret-key"_s);
-    return print(isLost ? u"the configured secret key is the cluster's now; passwords of data sources are lost and have to be entered again"_s
-                        : u"the configured secret key is the cluster's now; everybody signs in again"_s);
+    return print(isLost ? u"the cluster now uses the configured secret key; data source passwords are lost and must be entered again"_s
+                        : u"the cluster now uses the configured secret key; all users must sign in again"_s);
 }
 
 int importAlerts(const mdash::Command &command, const mdash::NodeOptions &options)
@@ -228,9 +228,9 @@ int importAlerts(const mdash::Command &command, const mdash::NodeOptions &option
 int move(const mdash::Command &command, const mdash::NodeOptions &options)
 {
     const auto url = command.moveTo.reveal() == "-" ? readSecret(u"URL of the new database"_s) : command.moveTo;
-    if (const auto done = mdash::moveDatabase(options, url, operatorName(), command.isDryRun); !done)
+    if (const auto done = mdash::migrateDatabase(options, url, operatorName(), command.isDryRun); !done)
         return reportFatal(done.error());
-    if (const auto moved = mdash::followMoves(options); moved && !command.isDryRun)
+    if (const auto moved = mdash::followDbMigrations(options); moved && !command.isDryRun)
         audit(*moved, u"move"_s, u"database"_s);
     return 0;
 }
@@ -239,13 +239,13 @@ int importDatabase(const mdash::Command &command, const mdash::NodeOptions &opti
 {
     const auto &wanted = command.takeover;
     const auto from = wanted.from == "-"_L1 ? readSecret(u"URL of Grafana's database"_s) : mdash::Secret(wanted.from.toUtf8());
-    mdash::TakeoverReport report;
+    mdash::GrafanaImportReport report;
     const auto done =
         mdash::importDatabase(options, from, wanted.keyFile, {wanted.applies, wanted.activatesRules, wanted.leavesSecrets}, report);
     if (report.applied)
         audit(options, u"import-database"_s, u"other"_s);
     if (done || report.applied)
-        print(wanted.printsJson ? mdash::takeoverReportJson(report) : mdash::takeoverReportText(report));
+        print(wanted.printsJson ? mdash::grafanaImportReportJson(report) : mdash::grafanaImportReportText(report));
     return done ? 0 : reportFatal(done.error());
 }
 
@@ -274,7 +274,7 @@ int run(const mdash::Command &command, mdash::StopSignals &signals)
         return print(settings->listing());
     auto options = mdash::readNodeOptions(*settings);
     if (command.kind != Kind::Serve && command.kind != Kind::CheckConfig) // a node listens first, and then asks
-        options = options.and_then(mdash::followMoves);
+        options = options.and_then(mdash::followDbMigrations);
     if (!options)
         return reportFatal(options.error());
     switch (command.kind) {

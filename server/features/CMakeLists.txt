@@ -1,6 +1,10 @@
-# Each folder with a CMakeLists.txt is a feature and names its rooms; the rooms compile into one library per layer.
-file(GLOB features RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS */CMakeLists.txt)
-foreach(feature IN LISTS features)
-    cmake_path(GET feature PARENT_PATH folder)
-    add_subdirectory(${folder})
+# Each directory of a domain that has a CMakeLists.txt is a feature. Its files compile into one library per layer.
+foreach(domain IN ITEMS identity dashboards datasources views operations api)
+    file(GLOB features RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${domain}/*/CMakeLists.txt)
+    foreach(feature IN LISTS features)
+        cmake_path(GET feature PARENT_PATH directory)
+        add_subdirectory(${directory})
+    endforeach()
 endforeach()
+add_subdirectory(alerting)
+add_subdirectory(reports)

@@ -6,8 +6,8 @@
 
 namespace mdash {
 
-/// Does what the arguments of `metrics-dashboard-licence` ask for, without the program's name. Answers what to print. Fails with a sentence
-/// that names the argument or the file.
+/// Runs `metrics-dashboard-licence` with @p arguments, excluding the program name. Returns the text to print. Fails with a message that
+/// names the argument or file.
 [[nodiscard]] Result<QString> runIssuer(const QStringList &arguments);
 
 } // namespace mdash

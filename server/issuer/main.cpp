@@ -1,4 +1,4 @@
-// metrics-dashboard-licence: the vendor makes keys with it, and issues, shows and checks licences.
+// metrics-dashboard-licence: the vendor's tool to generate keys and to issue, show and verify licences.
 #include "issuer/issuercommands.h"
 
 #include <QCoreApplication>
@@ -9,7 +9,7 @@
 int main(int argc, char *argv[])
 {
     const QCoreApplication application(argc, argv);
-    umask(S_IRWXG | S_IRWXO); // what it writes are private keys
+    umask(S_IRWXG | S_IRWXO); // the files written are private keys
     const auto text = mdash::runIssuer(QCoreApplication::arguments().mid(1));
     if (!text) {
         QTextStream(stderr) << "metrics-dashboard-licence: " << text.error().detail << '\n';

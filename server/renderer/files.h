@@ -1,11 +1,12 @@
 #pragma once
 
 #include "base/error.h"
-#include "features/rendering/renderorder.h"
+#include "features/views/rendering/renderrequest.h"
 
 namespace mdash::drawing {
 
-/// The PNG or PDF of the @p lines of a view. Fails with NotFound without the ordered panel, with InvalidInput if it would be too large.
-[[nodiscard]] Result<QByteArray> renderFile(const RenderOrder &order, const QByteArray &lines);
+/// Renders the @p lines of a view as PNG or PDF. Fails with NotFound if the requested panel is missing, and with InvalidInput if the output
+/// would be too large.
+[[nodiscard]] Result<QByteArray> renderFile(const RenderRequest &request, const QByteArray &lines);
 
 } // namespace mdash::drawing

@@ -1,5 +1,5 @@
 #include "api/describedjson.h"
-#include "features/rendering/framedsocket.h"
+#include "features/views/rendering/framedsocket.h"
 #include "renderer/files.h"
 
 #include <QGuiApplication>
@@ -13,11 +13,11 @@ using namespace mdash;
 int main(int argc, char *argv[])
 {
     if (argc > 1 || isatty(STDIN_FILENO)) {
-        std::puts("Draws pictures for metrics-dashboard-server, which starts it. It has no options; see rendering.md.");
+        std::puts("Renders images and PDFs. It is started by metrics-dashboard-server and has no options.");
         return 0;
     }
     constexpr rlimit memory{2UL << 30, 2UL << 30};
-    constexpr unsigned longestDrawing = 300; // s; for one whose node was killed meanwhile
+    constexpr unsigned maxRenderTime = 300; // s; in case the node is killed meanwhile
     setrlimit(RLIMIT_AS, &memory);
     setpriority(PRIO_PROCESS, 0, 5);
     qputenv("QT_QPA_PLATFORM", "offscreen");
@@ -28,9 +28,9 @@ int main(int argc, char *argv[])
         const auto order = node.receive(), lines = node.receive();
         if (!order || !lines)
             return 0;
-        alarm(longestDrawing);
-        const auto file = readAnswer<RenderOrder>(*order).and_then(
-            [&](const RenderOrder &read) { return drawing::renderFile(read, QByteArray::fromStdString(*lines)); });
+        alarm(maxRenderTime);
+        const auto file = readResponse<RenderRequest>(*order).and_then(
+            [&](const RenderRequest &read) { return drawing::renderFile(read, QByteArray::fromStdString(*lines)); });
         alarm(0);
         if (!node.send(file ? std::string() : std::to_string(static_cast<int>(file.error().code))) ||
             !node.send(file ? file->toStdString() : file.error().detail.toStdString()))

@@ -8,18 +8,18 @@
 namespace mdash::drawing {
 namespace {
 
-constexpr double gap = 8, gridRow = 30 + gap, gridColumns = 24, headHeight = 52;
+constexpr double gap = 8, gridRow = 30 + gap, gridColumns = 24, headerHeight = 52;
 
 } // namespace
 
-Sheet::Sheet(const RenderOrder &order, const DashboardContent &content) : m_order(order), m_content(content)
+Sheet::Sheet(const RenderRequest &request, const DashboardContent &content) : m_request(request), m_content(content)
 {
-    const double column = (order.width - gap) / gridColumns, top = order.hasHead ? headHeight : gap;
-    m_height = order.panelId ? order.height : top;
+    const double column = (request.width - gap) / gridColumns, top = request.hasHeader ? headerHeight : gap;
+    m_height = request.panelId ? request.height : top;
     for (const view::Placed &place : content.dashboard.layout) {
-        if (order.panelId) {
-            if (place.id == order.panelId && content.viewOf(place) && m_boxes.empty())
-                m_boxes.emplace_back(QRectF(0, 0, order.width, order.height), &place);
+        if (request.panelId) {
+            if (place.id == request.panelId && content.viewOf(place) && m_boxes.empty())
+                m_boxes.emplace_back(QRectF(0, 0, request.width, request.height), &place);
         } else if (place.h > 0) {
             const QRectF box(QPointF(std::round(place.x * column) + gap, top + place.y * gridRow),
                              QPointF(std::round((place.x + place.w) * column), top + (place.y + place.h) * gridRow - gap));
@@ -44,12 +44,12 @@ double Sheet::pageEnd(double top, double pageHeight) const
 Canvas Sheet::canvasOn(QPainter &painter) const
 {
     const std::string &own = m_content.dashboard.timezone;
-    const auto zone = parseDashboardZone(own.empty() || own == "browser" ? m_order.zone : own);
+    const auto zone = parseDashboardZone(own.empty() || own == "browser" ? m_request.zone : own);
     painter.setRenderHint(QPainter::Antialiasing);
-    return {painter, Theme(m_order.theme), zone.value_or(QTimeZone::utc())};
+    return {painter, Theme(m_request.theme), zone.value_or(QTimeZone::utc())};
 }
 
-void Sheet::drawHead(const Canvas &canvas) const
+void Sheet::drawHeader(const Canvas &canvas) const
 {
     const view::DashboardLine &dashboard = m_content.dashboard;
     const auto time = [&](qint64 at) { return QDateTime::fromMSecsSinceEpoch(at, canvas.zone).toString(u"yyyy-MM-dd HH:mm"); };
@@ -63,19 +63,19 @@ void Sheet::drawHead(const Canvas &canvas) const
         for (const std::string &text : variable.current.text)
             facts += std::exchange(lead, ", ") + text;
     }
-    QRectF box(gap, 4, m_order.width - 2 * gap, headHeight - gap);
+    QRectF box(gap, 4, m_request.width - 2 * gap, headerHeight - gap);
     canvas.text(cut(box, Qt::TopEdge, 26), dashboard.title, {.size = 18, .isBold = true});
     canvas.text(box, facts, {12, canvas.theme.token("text2")});
 }
 
 void Sheet::draw(Canvas canvas, double top, double bottom) const
 {
-    const QRectF page(0, 0, m_order.width, bottom - top);
+    const QRectF page(0, 0, m_request.width, bottom - top);
     const Clip clip(canvas, page);
     canvas.painter.fillRect(page, canvas.theme.token("canvas"));
     canvas.painter.translate(0, -top);
-    if (m_order.hasHead && !m_order.panelId && top < headHeight)
-        drawHead(canvas);
+    if (m_request.hasHeader && !m_request.panelId && top < headerHeight)
+        drawHeader(canvas);
     for (const auto &[box, place] : m_boxes) {
         if (box.bottom() <= top || box.top() >= bottom)
             continue;
@@ -85,7 +85,7 @@ void Sheet::draw(Canvas canvas, double top, double bottom) const
         if (const PanelView *view = m_content.viewOf(*place))
             drawPanel(canvas, box, *view, !place->transparent);
         else if (place->type != "row")
-            canvas.sentence(box, Canvas::tr("Left out: the dashboard has too many panels for one picture."), canvas.theme.token("text3"));
+            canvas.message(box, Canvas::tr("Not rendered: the dashboard has too many panels for one image."), canvas.theme.token("text3"));
         else if (!place->tab || place->collapsed != true)
             canvas.text(box, (place->collapsed == true ? "▸ " : "") + place->title, {.size = 14, .isBold = true});
     }

@@ -56,8 +56,8 @@ Result<QStringList> pendingSteps(const NodeOptions &options)
         for (const MigrationStep &step : pending.now)
             lines += step.fileName();
         for (const MigrationStep &step : pending.later)
-            lines += step.fileName() + (step.phase == MigrationPhase::Backfill ? " (by the nodes, while they serve)"_L1
-                                                                               : " (by the nodes, a day after the upgrade)"_L1);
+            lines += step.fileName() + (step.phase == MigrationPhase::Backfill ? " (run by the nodes while they serve requests)"_L1
+                                                                               : " (run by the nodes a day after the upgrade)"_L1);
         return lines;
     });
 }
@@ -67,7 +67,7 @@ Result<std::unique_ptr<Database>> openServedDatabase(const NodeOptions &options)
     const bool isFile = options.database.kind == DatabaseKind::Sqlite;
     const auto unused =
         fail(ErrorCode::NotFound,
-             u"no node has worked with the database %1 yet: expected the settings of the node, by --config or its environment"_s.arg(
+             u"no node has used the database %1 yet: pass the node's configuration with --config or environment variables"_s.arg(
                  isFile ? options.database.path : options.database.name));
     if (isFile && !QFile::exists(options.database.path))
         return unused;

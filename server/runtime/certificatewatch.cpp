@@ -35,9 +35,10 @@ void CertificateWatch::look()
         return;
     m_seen = now;
     if (const auto done = m_reload(); done)
-        qCInfo(lcCertificate) << "certificate read again" << "file" << m_certFile;
+        qCInfo(lcCertificate) << "TLS certificate reloaded"
+                              << "file" << m_certFile;
     else
-        qCWarning(lcCertificate).noquote() << "certificate not exchanged, the old one stays in use:" << done.error().detail;
+        qCWarning(lcCertificate).noquote() << "failed to reload the TLS certificate; the old one stays in use:" << done.error().detail;
 }
 
 } // namespace mdash

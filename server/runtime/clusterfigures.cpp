@@ -25,10 +25,10 @@ constexpr const char *memberCount = "cluster_members", *failedPeers = "cluster_f
                      *position = "peer_position";
 
 constexpr std::array gossipNames{
-    GossipName{memberCount, "Nodes that live."},
-    GossipName{failedPeers, "Nodes that ended without a word."},
-    GossipName{healthScore, "0 while the cluster is well; grows with what is wrong."},
-    GossipName{position, "Place of this node among those that live, by name."},
+    GossipName{memberCount, "Nodes that are running."},
+    GossipName{failedPeers, "Nodes that stopped unexpectedly."},
+    GossipName{healthScore, "0 if the cluster is healthy; higher values mean more severe problems."},
+    GossipName{position, "Position of this node among the running nodes, sorted by name."},
 };
 
 double seconds(std::chrono::milliseconds time)
@@ -59,16 +59,19 @@ void setByLabel(Family<Gauge> &family, std::map<QString, Gauge *> &known, const 
 } // namespace
 
 ClusterFigures::ClusterFigures(prometheus::Registry &registry)
-    : m_nodes(gauges(registry, "md_cluster_nodes", "Nodes of the cluster by state, as their rows say.")),
-      m_findings(gauges(registry, "md_cluster_findings", "Things that an administrator should look at.")),
+    : m_nodes(gauges(registry, "md_cluster_nodes", "Nodes in the cluster by state, as recorded in the database.")),
+      m_findings(gauges(registry, "md_cluster_findings", "Active cluster warnings.")),
       m_epochs(gauges(registry, "md_lease_epoch", "Epochs of the leases that this node holds.")),
-      m_heartbeatAge(gauges(registry, "md_cluster_heartbeat_age_seconds", "Since this node's last heartbeat reached the database.").Add({})),
-      m_clockOffset(gauges(registry, "md_cluster_clock_offset_seconds", "By how much the database's clock is ahead of this node's.").Add({})),
-      m_drain(gauges(registry, "md_drain_seconds", "How long this node has been draining.").Add({})),
-      m_migrations(gauges(registry, "md_migration_step", "Migrations of the schema that are done.").Add({})),
-      m_lost(registeredCounter(registry, "md_lease_lost_total", "Leases that ended before this node gave them back.")),
-      m_fenced(registeredCounter(registry, "md_lease_fenced_total", "Writes that were stopped because another node had taken the lease.")),
-      m_jobs(prometheus::BuildCounter().Name("md_jobs_run_total").Help("Periodic jobs that this node ran.").Register(registry))
+      m_heartbeatAge(
+          gauges(registry, "md_cluster_heartbeat_age_seconds", "Time since this node's last successful heartbeat, in seconds.").Add({})),
+      m_clockOffset(
+          gauges(registry, "md_cluster_clock_offset_seconds", "How far the database clock is ahead of this node's clock, in seconds.")
+              .Add({})),
+      m_drain(gauges(registry, "md_drain_seconds", "How long this node has been draining, in seconds.").Add({})),
+      m_migrations(gauges(registry, "md_migration_step", "Completed schema migration steps.").Add({})),
+      m_lost(registeredCounter(registry, "md_lease_lost_total", "Leases that this node lost before releasing them.")),
+      m_fenced(registeredCounter(registry, "md_lease_fenced_total", "Writes rejected because another node took over the lease.")),
+      m_jobs(prometheus::BuildCounter().Name("md_jobs_run_total").Help("Background jobs run by this node.").Register(registry))
 {
     for (const char *prefix : {"alertmanager_", "grafana_alertmanager_"}) {
         for (const GossipName &gossip : gossipNames)

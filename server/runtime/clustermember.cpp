@@ -44,8 +44,9 @@ Finding copiedIdentity()
             FindingLevel::Yellow,
             {},
             {},
-            u"The data directory was copied from a running node, so this node was given a new identity."_s,
-            u"Give each node its own data directory. No other action is needed."_s,
+            userText("cluster.dataDirectoryCopied",
+                     u"The data directory was copied from a running node, so this node was given a new identity."_s),
+            userText("cluster.dataDirectoryCopiedAdvice", u"Give each node its own data directory. No other action is needed."_s),
             0};
 }
 
@@ -55,9 +56,10 @@ Finding outgrown(int neededRelease)
             FindingLevel::Red,
             {},
             {},
-            u"The schema of the database needs release %1 or later, so nodes of release %2 refuse all requests."_s.arg(neededRelease)
-                .arg(schemaRelease),
-            u"Install release %1 or later on it."_s.arg(neededRelease),
+            userText("cluster.schemaTooNew",
+                     u"The database schema requires release %1 or later, so nodes of release %2 refuse all requests."_s, neededRelease,
+                     schemaRelease),
+            userText("cluster.schemaTooNewAdvice", u"Upgrade the node to release %1 or later."_s, neededRelease),
             0};
 }
 
@@ -85,14 +87,15 @@ Result<std::unique_ptr<ClusterMember>> ClusterMember::join(const Node &node, con
         database, node.options.dataPath, identity, factsOf(node.options, address, Fingerprints(node.base.secretKey), jobs),
         [&](std::chrono::milliseconds time) {
             node.base.health.onDatabaseAnswered();
-            node.base.health.setProgress(u"a node with the same identity is running elsewhere"_s, {});
+            node.base.health.setProgress(userText("cluster.duplicateIdentity", u"a node with the same identity is running elsewhere"_s),
+                                         {});
             return waitFor(time);
         },
         [&] { isCopied = true; });
     if (!membership)
         return tl::unexpected(membership.error());
     if (isCopied) {
-        node.base.findings.raise(copiedIdentity());
+        node.base.warnings.raise(copiedIdentity());
         static_cast<void>(recordHistory(database, u"node-id-copied"_s, membership->name()));
     }
     return std::unique_ptr<ClusterMember>(
@@ -147,7 +150,7 @@ ClusterHooks ClusterMember::hooks()
     };
     hooks.afterBeat = [this](Database &database) { watch(database); };
     hooks.onIdentityTaken = [this] { m_callbacks.onIdentityTaken(); };
-    hooks.onStored = [this] { m_options.gate->writes.noteStored(); };
+    hooks.onStored = [this] { m_options.gate->writes.recordStored(); };
     hooks.onEmptied = [this] { m_isEmptied = true; };
     hooks.onReplaced = [this] {
         m_isEmptied = true;
@@ -164,7 +167,7 @@ NodeReport ClusterMember::report() const
     m_node.features.report(json);
     if (const QString waitsFor = m_node.base.health.waitingFor(); !waitsFor.isEmpty())
         json.member("waitsFor", waitsFor);
-    json.rawMember("findings", writeOwnFindings(m_node.base.findings.all())).endObject();
+    json.rawMember("findings", writeOwnFindings(m_node.base.warnings.all())).endObject();
     auto mustMatch = m_mustMatch;
     for (MustMatch &value : m_node.features.mustMatch())
         mustMatch.push_back(std::move(value));
@@ -177,12 +180,12 @@ void ClusterMember::followSchema(int neededRelease)
     if (m_isOutdated.exchange(isOutdated) == isOutdated)
         return;
     const Finding finding = outgrown(neededRelease);
-    m_node.base.health.setProgress(isOutdated ? finding.text : QString(), QString::number(schemaRelease));
+    m_node.base.health.setProgress(isOutdated ? finding.text : UserText(), QString::number(schemaRelease));
     if (isOutdated)
-        m_node.base.findings.raise(finding);
+        m_node.base.warnings.raise(finding);
     else
-        m_node.base.findings.clear(finding.id());
-    qCWarning(lcMember).noquote() << (isOutdated ? finding.text + u' ' + finding.advice : u"the schema can be used again"_s);
+        m_node.base.warnings.clear(finding.id());
+    qCWarning(lcMember).noquote() << (isOutdated ? finding.text + u' ' + finding.advice : u"the schema is compatible again"_s);
 }
 
 void ClusterMember::watch(Database &database)

@@ -1,5 +1,6 @@
 #include "runtime/commandnode.h"
 
+#include "base/try.h"
 #include "platform/storage/migrator.h"
 #include "platform/storage/schemastore.h"
 #include "runtime/administration.h"
@@ -17,27 +18,28 @@ namespace {
 Result<void> requireCommandOrganisation(Database &database, OrgId orgId)
 {
     OrganisationsStore store(database);
-    const auto isThere = orgId.isSet() ? store.find(orgId).map([](const auto &found) { return found.has_value(); }) : store.hasAny();
-    if (!isThere || *isThere)
-        return isThere.map([](bool) {});
+    const auto exists = orgId.isSet() ? store.find(orgId).map([](const auto &found) { return found.has_value(); }) : store.hasAny();
+    if (!exists || *exists)
+        return exists.map([](bool) {});
     return fail(ErrorCode::NotFound,
-                orgId.isSet() ? u"--org: expected the id of an organisation, got %1; the first node makes the first"_s.arg(orgId.value)
-                              : u"the database has no organisation yet: expected one on which a node has started"_s);
+                orgId.isSet() ? u"--org: expected the id of an organisation, got %1; the first organisation is created when a node "
+                                "first starts"_s.arg(orgId.value)
+                              : u"the database has no organisation yet: start a node on it first"_s);
 }
 
-/// Gives @p node the secret key, if it may write to @p database: the nodes could not open what another key has sealed.
+/// Checks that @p node may write to @p database and sets its secret key. The nodes could not decrypt data that was encrypted with another
+/// key.
 Result<void> prepareCommandNode(NodeBase &node, const NodeOptions &options, Database &database, OrgId orgId)
 {
-    const auto pending = pendingMigrations(database, {});
-    if (pending && !pending->now.empty())
-        return fail(ErrorCode::InvalidInput, u"the schema is that of an older release: expected migrate first"_s);
-    const auto state = pending ? SchemaStore(database).state() : tl::unexpected(pending.error());
-    const auto key = state ? secretKeyOf(options.security.secretKey, options.dataPath) : tl::unexpected(state.error());
-    if (auto there = key ? requireCommandOrganisation(database, orgId) : tl::unexpected(key.error()); !there)
-        return there;
-    if (Fingerprints(*key).keyCheck(state->clusterId) != SchemaStore(database).keyCheck().value_or(QString()))
-        return fail(ErrorCode::InvalidInput, u"[security] secret_key is not the cluster's: expected the settings of a node"_s);
-    node.secretKey = *key;
+    const auto pending = TRY(pendingMigrations(database, {}));
+    if (!pending.now.empty())
+        return fail(ErrorCode::InvalidInput, u"the database schema is from an older release: run migrate first"_s);
+    const auto state = TRY(SchemaStore(database).state());
+    const auto key = TRY(secretKeyOf(options.security.secretKey, options.dataPath));
+    TRY(requireCommandOrganisation(database, orgId));
+    if (Fingerprints(key).keyCheck(state.clusterId) != SchemaStore(database).keyCheck().value_or(QString()))
+        return fail(ErrorCode::InvalidInput, u"[security] secret_key does not match the cluster's key: use the configuration of a node"_s);
+    node.secretKey = key;
     return {};
 }
 
@@ -46,14 +48,11 @@ Result<void> runCommandOnWorker(Worker &worker, const NodeOptions &options, OrgI
     NodeBase node(options.settings, options.server.rootUrl, options.smtp);
     Leases leases({}, {}, node.boot);
     node.leases = &leases;
-    auto database = openServedDatabase(options);
-    if (!database)
-        return tl::unexpected(database.error());
-    Database &opened = **database;
-    if (auto prepared = prepareCommandNode(node, options, opened, orgId); !prepared)
-        return prepared;
+    auto database = TRY(openServedDatabase(options));
+    Database &opened = *database;
+    TRY(prepareCommandNode(node, options, opened, orgId));
     NodeFeatures features(node);
-    WorkerGraph graph(node, features.parts(), *std::move(database), nullptr, worker);
+    WorkerGraph graph(node, features.parts(), std::move(database), nullptr, worker);
     return work(graph.parts(), opened);
 }
 

@@ -9,14 +9,15 @@ namespace mdash {
 DatabaseMetrics::DatabaseMetrics(prometheus::Registry &registry, DatabaseGate &gate, EventBus &bus)
     : m_gate(gate), m_bus(bus),
       m_lag(registeredGauge(registry, "md_events_lag_seconds",
-                            "How long this node has been without the events of the cluster; 0 while it has them.")),
-      m_reconnects(registeredCounter(registry, "md_db_reconnects_total", "Database connections that were lost and opened again.")),
-      m_resyncs(registeredCounter(registry, "md_events_resync_total", "How often events were lost, so that everything was read anew."))
+                            "How long this node has been unable to read cluster events, in seconds; 0 if it is up to date.")),
+      m_reconnects(registeredCounter(registry, "md_db_reconnects_total", "Database connections that were lost and reopened.")),
+      m_resyncs(registeredCounter(registry, "md_events_resync_total", "Full reloads of state after cluster events were lost."))
 {
-    auto &up = registeredGauge(registry, "md_db_up", "1 while the database answers.");
+    auto &up = registeredGauge(registry, "md_db_up", "1 if the database is responding, otherwise 0.");
     up.Set(1);
     gate.onChange([&up](bool isOpen) { up.Set(isOpen ? 1 : 0); });
-    auto &applied = prometheus::BuildCounter().Name("md_events_applied_total").Help("Events of the cluster that this node took note of.").Register(registry);
+    auto &applied =
+        prometheus::BuildCounter().Name("md_events_applied_total").Help("Cluster events applied by this node.").Register(registry);
     bus.subscribe({}, [&applied](const ReceivedEvent &event) { applied.Add({{"topic", event.topic.toStdString()}}).Increment(); });
 }
 

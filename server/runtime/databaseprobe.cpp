@@ -65,7 +65,7 @@ void DatabaseProbe::run()
         doubts = m_gate.doubts();
         const bool before = std::exchange(answers, ask(doubts));
         if (answers != before)
-            qCWarning(lcProbe) << (answers ? "the database answers again" : "the database does not answer");
+            qCWarning(lcProbe) << (answers ? "the database is responding again" : "the database is not responding");
         if (answers) {
             m_gate.answered(doubts);
             m_onAnswered();
@@ -105,7 +105,7 @@ void DatabaseProbe::watchWrites()
 {
     m_gate.writes.tick();
     if (m_options.kind == DatabaseKind::Sqlite && isDiskFull(m_options.path))
-        m_gate.writes.noteFull();
+        m_gate.writes.recordFull();
 }
 
 void DatabaseProbe::watch()

@@ -15,7 +15,7 @@ namespace mdash {
 /// Asks the database on a connection of its own when nobody has heard it for a second, and at once when a connection was lost, and
 /// opens and closes the gate by the answer. While the database is away it is the only one of its node who tries. A second thread watches
 /// how long the answer takes: a server that accepts connections and says nothing would hold the first one, and every worker, for half a
-/// minute. A third one keeps the time of the gate's WriteWatch.
+/// minute. A third one keeps the time of the gate's WriteMonitor.
 class DatabaseProbe
 {
 public:

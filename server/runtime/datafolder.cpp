@@ -20,13 +20,14 @@ Result<void> makeDataFolder(const QString &folder)
     if (!error && access(path.c_str(), W_OK | X_OK) != 0)
         error = std::error_code(errno, std::generic_category());
     if (error)
-        return fail(ErrorCode::InvalidInput, u"[paths] data = %1: cannot write there: %2"_s.arg(folder, QString::fromStdString(error.message())));
+        return fail(ErrorCode::InvalidInput,
+                    u"[paths] data = %1: cannot write to the directory: %2"_s.arg(folder, QString::fromStdString(error.message())));
     return {};
 }
 
 Result<std::vector<ProcessLock>> claimDataFiles(const QString &folder, const DatabaseOptions &database)
 {
-    std::vector<std::pair<QString, QString>> claims = {{QDir(folder).filePath(u"node.lock"_s), u"data folder %1"_s.arg(folder)}};
+    std::vector<std::pair<QString, QString>> claims = {{QDir(folder).filePath(u"node.lock"_s), u"data directory %1"_s.arg(folder)}};
     if (database.kind == DatabaseKind::Sqlite && database.path != ":memory:"_L1) {
         const QString file = QFileInfo(database.path).canonicalFilePath(); // whatever links lead there; empty if it is new
         claims.emplace_back((file.isEmpty() ? database.path : file) + ".lock"_L1, u"database %1"_s.arg(database.path));

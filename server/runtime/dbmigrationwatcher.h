@@ -7,16 +7,17 @@
 
 namespace mdash {
 
-/// While the database is being moved, looks each 50 ms whether it was left, and ends a move whose program has died. Else it holds no
-/// connection.
-class MoveWatch
+/// During a database migration, polls every 50 ms for the switch-over, and aborts a migration whose process has died. Holds no connection
+/// at other times.
+class DbMigrationWatcher
 {
 public:
-    /// Both are called on the watch's thread; @p onPause when the pause before the last round begins, and if it ends without one.
-    MoveWatch(DatabaseOptions database, std::function<void(bool isPausing)> onPause, std::function<void()> onLeft);
-    ~MoveWatch() { m_isOver = true; }
+    /// Both callbacks run on this object's thread. @p onPause is called when the pause before the last round begins, and again if the pause
+    /// ends without a switch-over.
+    DbMigrationWatcher(DatabaseOptions database, std::function<void(bool isPausing)> onPause, std::function<void()> onMigratedAway);
+    ~DbMigrationWatcher() { m_isOver = true; }
 
-    /// A move may have begun. Any thread.
+    /// Call when a migration may have started. Any thread.
     void wake() { m_thread.wake(); }
 
 private:
@@ -24,7 +25,7 @@ private:
 
     const DatabaseOptions m_database;
     const std::function<void(bool)> m_onPause;
-    const std::function<void()> m_onLeft;
+    const std::function<void()> m_onMigratedAway;
     bool m_isPausing = false;
     std::atomic<bool> m_isOver{false};
     RepeatingThread m_thread;

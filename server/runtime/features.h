@@ -1,59 +1,60 @@
 #pragma once
 
-#include "features/accesscontrol/accesscontrolfeature.h"
-#include "features/administration/administrationfeature.h"
 #include "features/alerting/alertingfeature.h"
+#include "features/alerting/backtest/backtestfeature.h"
 #include "features/alerting/delivery/alertdeliveryfeature.h"
 #include "features/alerting/editing/ruleeditorfeature.h"
 #include "features/alerting/evaluation/evaluationfeature.h"
+#include "features/alerting/events/alerteventsfeature.h"
 #include "features/alerting/history/alerthistoryfeature.h"
+#include "features/alerting/integrations/clusterreceivertests.h"
 #include "features/alerting/integrations/integrationsfeature.h"
 #include "features/alerting/legacy/legacyalertingfeature.h"
-#include "features/alerting/news/alertnewsfeature.h"
-#include "features/alerting/rehearsal/rehearsalfeature.h"
 #include "features/alerting/routing/routingfeature.h"
-#include "features/alerting/trial/alerttrialfeature.h"
-#include "features/audit/auditfeature.h"
-#include "features/correlations/correlationsfeature.h"
-#include "features/frontend/frontendfeature.h"
-#include "features/grafanacom/grafanacomfeature.h"
-#include "features/health/healthfeature.h"
-#include "features/invitations/invitationsfeature.h"
-#include "features/licence/licencefeature.h"
-#include "features/live/livefeature.h"
-#include "features/move/movefeature.h"
-#include "features/nodes/nodereportsfeature.h"
-#include "features/nodes/nodesfeature.h"
-#include "features/openapi/openapifeature.h"
-#include "features/panels/panelsfeature.h"
-#include "features/passwordresets/passwordresetsfeature.h"
-#include "features/playlists/playlistsfeature.h"
-#include "features/provisioning/provisioningfeature.h"
-#include "features/publicdashboards/publicdashboardsfeature.h"
-#include "features/queryhistory/queryhistoryfeature.h"
+#include "features/alerting/shadow/alertshadowfeature.h"
+#include "features/alerting/simulation/simulationfeature.h"
+#include "features/api/accesscontrol/accesscontrolfeature.h"
+#include "features/api/frontend/frontendfeature.h"
+#include "features/api/openapi/openapifeature.h"
+#include "features/api/resources/resourcesfeature.h"
+#include "features/dashboards/playlists/playlistsfeature.h"
+#include "features/dashboards/shorturls/shorturlsfeature.h"
+#include "features/dashboards/stars/starsfeature.h"
+#include "features/dashboards/trash/trashfeature.h"
+#include "features/datasources/correlations/correlationsfeature.h"
+#include "features/datasources/grafanacom/grafanacomfeature.h"
+#include "features/datasources/queryhistory/queryhistoryfeature.h"
+#include "features/identity/invitations/invitationsfeature.h"
+#include "features/identity/passwordresets/passwordresetsfeature.h"
+#include "features/operations/administration/administrationfeature.h"
+#include "features/operations/audit/auditfeature.h"
+#include "features/operations/dbmigration/dbmigrationfeature.h"
+#include "features/operations/health/healthfeature.h"
+#include "features/operations/licence/licencefeature.h"
+#include "features/operations/live/livefeature.h"
+#include "features/operations/nodes/nodereportsfeature.h"
+#include "features/operations/nodes/nodesfeature.h"
+#include "features/operations/provisioning/provisioningfeature.h"
+#include "features/operations/sourcereports/sourcereportsfeature.h"
 #include "features/reports/reportsfeature.h"
-#include "features/resources/resourcesfeature.h"
-#include "features/shorturls/shorturlsfeature.h"
-#include "features/snapshots/snapshotsfeature.h"
-#include "features/sourcereports/sourcereportsfeature.h"
-#include "features/stars/starsfeature.h"
-#include "features/trash/trashfeature.h"
-#include "features/whatif/whatiffeature.h"
+#include "features/views/panels/panelsfeature.h"
+#include "features/views/publicdashboards/publicdashboardsfeature.h"
+#include "features/views/snapshots/snapshotsfeature.h"
 
 namespace mdash {
 
-/// What the features have once a node: thread-safe, outlives the workers. Each stands after those that it needs.
+/// The node parts of all features. They are thread-safe and outlive the workers. Each is listed after its dependencies.
 struct NodeFeatureParts final
     : PartList<NodeBase, const NoParts, SecretsNode, QuotasNode, PeopleNode, UsersNode, SessionsNode, ContentNode, DashboardsNode,
-               DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertPicturesNode, AlertRoutingNode,
-               AlertDeliveryNode, IntegrationsNode, RehearsalNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
-               ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode, NodeRounds, SourceReportsNode, ResourcesNode,
-               NodeReportsNode, AlertNewsNode, WhatIfNode, MoveNode>
+               DataSourcesNode, QueriesNode, SelfMetricsNode, NodesNode, EvaluationNode, RenderingNode, AlertImagesNode, AlertRoutingNode,
+               AlertDeliveryNode, IntegrationsNode, BacktestNode, AdministrationNode, HealthNode, ProvisioningNode, PanelsNode, LiveNode,
+               ReceivedAlertsNode, RuleEditorNode, LicenceNode, ReportsNode, FrontendNode, ClusterRpc, SourceReportsNode, ResourcesNode,
+               NodeReportsNode, AlertEventsNode, ClusterReceiverTestsNode, DbMigrationNode>
 {
     using PartList::PartList;
 };
 
-/// What the features have once a worker, on its thread. Each stands after those that it needs.
+/// The worker parts of all features. They live on their worker's thread. Each is listed after its dependencies.
 struct WorkerFeatureParts final
     : PartList<WorkerBase, NodeFeatureParts, SecretsWorker, QuotasWorker, PeopleWorker, OrganisationsWorker, UsersWorker, TeamsWorker,
                SessionsWorker, InvitationsWorker, PasswordResetsWorker, PreferencesWorker, PermissionsWorker, ServiceAccountsWorker,
@@ -61,10 +62,10 @@ struct WorkerFeatureParts final
                SearchWorker, TrashWorker, AccessControlWorker, StarsWorker, PlaylistsWorker, ShortUrlsWorker, DataSourcesWorker,
                CorrelationsWorker, QueriesWorker, GrafanaComWorker, QueryHistoryWorker, SelfMetricsWorker, NodesWorker, EvaluationWorker,
                AdministrationWorker, HealthWorker, ProvisioningWorker, AlertingWorker, AlertDeliveryWorker, AlertHistoryWorker,
-               RehearsalWorker, PanelsWorker, SnapshotsWorker, PublicDashboardsWorker, RenderingWorker, AlertPicturesWorker, LiveWorker,
-               RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertTrialWorker, IntegrationsWorker, LegacyAlertingWorker,
+               BacktestWorker, PanelsWorker, SnapshotsWorker, PublicDashboardsWorker, RenderingWorker, AlertImagesWorker, LiveWorker,
+               RuleEditorWorker, AlertImportWorker, ReceivedAlertsWorker, AlertShadowWorker, IntegrationsWorker, LegacyAlertingWorker,
                LicenceWorker, ReportsWorker, ResourcesWorker, OpenApiWorker, FrontendWorker, SourceReportsWorker, NodeReportsWorker,
-               AlertNewsWorker, WhatIfWorker, MoveWorker>
+               AlertEventsWorker, ClusterReceiverTestsWorker, SimulationWorker, DbMigrationWorker>
 {
     using PartList::PartList;
 };

@@ -1,5 +1,6 @@
 #include "runtime/importalerts.h"
 
+#include "base/try.h"
 #include "runtime/commandnode.h"
 
 #include <QDirIterator>
@@ -23,13 +24,13 @@ QStringList importedPathsAt(const QString &path)
 
 Result<void> addImportedFiles(AlertImportRequest &request, const QStringList &paths)
 {
-    constexpr qint64 mostRead = (8 << 20) + 1; // enough to be refused
+    constexpr qint64 maxRead = (8 << 20) + 1; // enough to exceed the size limit
     for (const QString &given : paths) {
         for (const QString &path : importedPathsAt(given)) {
             QFile file(path);
             if (!(path == "-"_L1 ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly)))
                 return fail(ErrorCode::InvalidInput, u"%1 cannot be read: %2"_s.arg(path, file.errorString()));
-            request.files.push_back({path, file.read(mostRead).toStdString(), {}});
+            request.files.push_back({path, file.read(maxRead).toStdString(), {}});
         }
     }
     return {};
@@ -43,11 +44,13 @@ Result<AlertImportReport> importAlerts(const NodeOptions &options, qint64 orgId,
     const auto work = [&](WorkerFeatureParts &parts, Database &) {
         Principal caller = provisioner(OrgId{orgId});
         caller.login = u"import-alerts"_s;
-        return parts.get<AlertImportWorker>().service.import(caller, request).map([&](const AlertImportReport &made) { report = made; });
+        return parts.get<AlertImportWorker>().service.import(caller, request).map([&](const AlertImportReport &created) {
+            report = created;
+        });
     };
-    return addImportedFiles(request, paths).and_then([&] { return runOnCommandNode(options, OrgId{orgId}, work); }).map([&] {
-        return report;
-    });
+    TRY(addImportedFiles(request, paths));
+    TRY(runOnCommandNode(options, OrgId{orgId}, work));
+    return report;
 }
 
 } // namespace mdash

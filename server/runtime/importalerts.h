@@ -5,8 +5,8 @@
 
 namespace mdash {
 
-/// `import-alerts`: adds the files at @p paths, or below them, to @p request and imports it as an administrator of the organisation would.
-/// Nodes may run meanwhile.
+/// Implements `import-alerts`. Adds the files at or below @p paths to @p request and imports it as an organisation administrator. Nodes may
+/// be running.
 [[nodiscard]] Result<AlertImportReport> importAlerts(const NodeOptions &options, qint64 orgId, const QStringList &paths,
                                                      AlertImportRequest request);
 

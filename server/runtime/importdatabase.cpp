@@ -1,6 +1,7 @@
 #include "runtime/importdatabase.h"
 
-#include "features/takeover/takeover.h"
+#include "base/try.h"
+#include "features/api/grafanaimport/grafanaimport.h"
 #include "platform/storage/databaseurl.h"
 #include "runtime/commandnode.h"
 
@@ -25,15 +26,15 @@ Result<Secret> importedSecretKeyIn(const QString &path)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorCode::InvalidInput, u"--secret-key-file: %1 cannot be read: %2"_s.arg(path, file.errorString()));
-    constexpr qint64 longest = 4'096;
-    const Secret key(file.read(longest).trimmed());
+    constexpr qint64 maxLength = 4'096;
+    const Secret key(file.read(maxLength).trimmed());
     if (key.isEmpty())
         return fail(ErrorCode::InvalidInput,
                     u"--secret-key-file: expected the value of Grafana's secret_key in %1, got nothing"_s.arg(path));
     return key;
 }
 
-TakeoverMeans takeoverMeansOf(WorkerFeatureParts &parts, Database &database)
+GrafanaImportDependencies importDependenciesOf(WorkerFeatureParts &parts, Database &database)
 {
     return {database,
             parts.get<FoldersWorker>().service,
@@ -45,17 +46,15 @@ TakeoverMeans takeoverMeansOf(WorkerFeatureParts &parts, Database &database)
 
 } // namespace
 
-Result<void> importDatabase(const NodeOptions &options, const Secret &from, const QString &keyFile, const TakeoverOptions &wanted,
-                            TakeoverReport &report)
+Result<void> importDatabase(const NodeOptions &options, const Secret &from, const QString &keyFile, const GrafanaImportOptions &wanted,
+                            GrafanaImportReport &report)
 {
-    const auto key = importedSecretKeyIn(keyFile);
-    if (!key)
-        return tl::unexpected(key.error());
+    const auto key = TRY(importedSecretKeyIn(keyFile));
     return runOnCommandNode(options, {}, [&](WorkerFeatureParts &parts, Database &database) -> Result<void> {
         const auto source = importedDatabaseAt(QString::fromUtf8(from.reveal())).and_then(ForeignDatabase::open);
         if (!source)
             return fail(source.error().code, u"--from: "_s + source.error().detail);
-        return takeOver(**source, *key, takeoverMeansOf(parts, database), wanted, report);
+        return importGrafanaDatabase(**source, key, importDependenciesOf(parts, database), wanted, report);
     });
 }
 

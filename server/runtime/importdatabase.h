@@ -1,13 +1,13 @@
 #pragma once
 
-#include "features/takeover/takeoverreport.h"
+#include "features/api/grafanaimport/grafanaimportreport.h"
 #include "runtime/nodeoptions.h"
 
 namespace mdash {
 
-/// `import-database`: takes over from Grafana's database at @p from, a path or a URL, whose secret_key is in @p keyFile (empty: it has
-/// the default one). Nodes may run meanwhile. After a failure @p report says what was done before it.
+/// Implements `import-database`. Imports the Grafana database at @p from, a path or a URL. @p keyFile contains its secret_key, or is empty
+/// for Grafana's default. Nodes may be running. After a failure, @p report shows what was done until then.
 [[nodiscard]] Result<void> importDatabase(const NodeOptions &options, const Secret &from, const QString &keyFile,
-                                          const TakeoverOptions &wanted, TakeoverReport &report);
+                                          const GrafanaImportOptions &wanted, GrafanaImportReport &report);
 
 } // namespace mdash

@@ -110,9 +110,9 @@ LogFileOptions readLogFile(const Settings &settings)
     return {.path = logs.filePath(settings.text(section, u"file_name"_s)),
             .rotates = settings.boolean(section, u"log_rotate"_s),
             .rotatesDaily = settings.boolean(section, u"daily_rotate"_s),
-            .mostLines = settings.integer(section, u"max_lines"_s),
-            .mostBytes = qint64{1} << settings.integer(section, u"max_size_shift"_s),
-            .keptDays = settings.integer(section, u"max_days"_s)};
+            .maxLines = settings.integer(section, u"max_lines"_s),
+            .maxBytes = qint64{1} << settings.integer(section, u"max_size_shift"_s),
+            .retentionDays = settings.integer(section, u"max_days"_s)};
 }
 
 } // namespace
@@ -136,7 +136,7 @@ Result<LogOptions> readLogOptions(const Settings &settings)
         const auto match = filter.match(each);
         if (!match.hasMatch())
             return fail(ErrorCode::InvalidInput,
-                        u"[log] filters = %1: expected a part and its level such as mdash.access:warn"_s.arg(each));
+                        u"[log] filters = %1: expected a logger name and a level, such as mdash.access:warn"_s.arg(each));
         log.filters.emplace_back(match.captured(1), levelNamed(match.captured(2)));
     }
     return log;

@@ -12,8 +12,7 @@ Result<void> LogFile::write(const QByteArray &line, const QDateTime &now)
 {
     const std::lock_guard lock(m_mutex);
     if ((isOpenAtPath() || open(now.date())) && m_options.rotates && m_lines > 0) {
-        const bool isFull =
-            (m_options.mostLines > 0 && m_lines >= m_options.mostLines) || m_file.size() + line.size() > m_options.mostBytes;
+        const bool isFull = (m_options.maxLines > 0 && m_lines >= m_options.maxLines) || m_file.size() + line.size() > m_options.maxBytes;
         if (isFull || (m_options.rotatesDaily && m_day != now.date()))
             rotate(now.date());
     }
@@ -54,7 +53,7 @@ void LogFile::rotate(QDate today)
         const QDate day = QDate::fromString(name.section(u'.', -2, -2), Qt::ISODate);
         if (day == m_day)
             last = std::max(last, name.section(u'.', -1).toInt());
-        else if (day.isValid() && day.daysTo(today) > m_options.keptDays)
+        else if (day.isValid() && day.daysTo(today) > m_options.retentionDays)
             folder.remove(name);
     }
     const QString number = QString::number(last + 1).rightJustified(3, u'0');

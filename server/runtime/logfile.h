@@ -14,18 +14,18 @@ struct LogFileOptions
 {
     QString path;
     bool rotates = true, rotatesDaily = true;
-    qint64 mostLines = 1'000'000, mostBytes = 1 << 28;
-    qint64 keptDays = 7;
+    qint64 maxLines = 1'000'000, maxBytes = 1 << 28;
+    qint64 retentionDays = 7;
 };
 
-/// A log that becomes `<path>.<date>.<number>` when it is full or its day is over. Follows a file that logrotate has moved away.
-/// Thread-safe.
+/// A log file that is rotated to `<path>.<date>.<number>` when it is full or the day ends. Reopens the path if logrotate has moved the
+/// file. Thread-safe.
 class LogFile
 {
 public:
     explicit LogFile(LogFileOptions options) : m_options(std::move(options)), m_file(m_options.path) {}
 
-    /// Fails with a sentence that names the file; the next call tries again.
+    /// Fails with a message that names the file. The next call retries.
     Result<void> write(const QByteArray &line, const QDateTime &now);
 
 private:
@@ -34,7 +34,7 @@ private:
     void rotate(QDate today);
 
     const LogFileOptions m_options;
-    std::mutex m_mutex; // guards the rest
+    std::mutex m_mutex; // guards the members below
     QFile m_file;
     QDate m_day;
     qint64 m_lines = 0;

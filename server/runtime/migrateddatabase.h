@@ -6,19 +6,20 @@
 
 namespace mdash {
 
-/// Of the failure that a start ends with on a database that was left.
-inline const QString databaseLeft = QStringLiteral("database.left");
+/// The error id of a startup failure on a database that was migrated to another one.
+inline const QString databaseMigratedAway = QStringLiteral("database.left");
 
-/// @p options with the database that theirs was moved to, if it was. One that cannot be reached counts as not moved.
-[[nodiscard]] Result<NodeOptions> followMoves(NodeOptions options);
+/// Returns @p options with the target database if the configured one was migrated. An unreachable database counts as not migrated.
+[[nodiscard]] Result<NodeOptions> followDbMigrations(NodeOptions options);
 
-/// Fails if no node may serve from @p database: it was left, or is not filled yet. Ends the move that @p options have followed.
-[[nodiscard]] Result<void> expectServable(Database &database, const NodeOptions &options);
+/// Fails if no node may use @p database, because it was migrated to another one or is not fully copied yet. Completes the migration that @p
+/// options followed.
+[[nodiscard]] Result<void> requireServable(Database &database, const NodeOptions &options);
 
-/// For a node that has followed a move.
+/// The cluster warning for a node that has followed a migration.
 [[nodiscard]] Finding outdatedDatabaseSetting();
 
-/// The command `move`: prints its progress and what came of it.
-[[nodiscard]] Result<void> moveDatabase(const NodeOptions &options, const Secret &url, const QString &by, bool isDryRun);
+/// Implements the database migration command. Prints its progress and result.
+[[nodiscard]] Result<void> migrateDatabase(const NodeOptions &options, const Secret &url, const QString &by, bool isDryRun);
 
 } // namespace mdash

@@ -12,50 +12,51 @@ class JsonWriter;
 struct NodeLook;
 struct NodeFeatureParts;
 
-/// The features of one node, whichever they are: runtime/features.h lists them. Each part is asked for what it offers; what that may
-/// be says docs/architecture.md. On the main thread, but for what says otherwise.
+/// The features of one node, as listed in runtime/features.h. Calls the hooks of platform/feature/part.h on each of them. Use on the main
+/// thread, unless a comment names another one.
 class NodeFeatures
 {
 public:
-    /// Fails with InvalidInput for settings that a feature cannot work with.
+    /// Fails with InvalidInput for settings that a feature rejects.
     [[nodiscard]] static Result<void> check(const Settings &settings);
-    /// What one node of the cluster does every so often for all of them. @p node outlives the jobs.
+    /// The periodic jobs, each of which runs on one node of the cluster. @p node must outlive the jobs.
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
 
-    /// @p node outlives this object, and knows the secret key.
+    /// @p node must outlive this object and have its secret key set.
     explicit NodeFeatures(NodeBase &node);
     ~NodeFeatures();
 
     void declare(DirectRoutes &routes);
-    /// The database is empty: its schema is about to be made.
+    /// Call before the schema is created in an empty database.
     void onNewDatabase();
-    /// The schema is there.
+    /// Call once the schema exists.
     Result<void> onSchema(Database &database);
-    /// Before @p bus starts.
+    /// Call before @p bus starts.
     void follow(EventBus &bus);
-    /// The workers have their parts.
+    /// Call once the workers have created their parts.
     void attach(WorkerPool &workers);
-    /// After attach(), once the node has joined its cluster.
+    /// Call after attach(), once the node has joined its cluster.
     Result<void> start();
-    /// Before the workers end and the node leaves its cluster; does nothing unless start() was called.
+    /// Call before the workers stop and the node leaves its cluster. Does nothing unless start() was called.
     void stop();
-    /// The database may have lost its newest commits and give their numbers again. Any thread.
+    /// Call when the database may have lost its latest commits and may reuse their numbers. Any thread.
     void forget();
-    /// Each second.
+    /// Call once a second.
     void tick();
-    /// What the node saw when it looked at its row; on the cluster thread.
-    void onLook(const NodeLook &look);
-    /// Adds members to the node's heartbeat; on the cluster thread.
+    /// Passes on the result of polling the node's own row. Cluster thread.
+    void onPoll(const NodeLook &snapshot);
+    /// Adds fields to the node's heartbeat. Cluster thread.
     void report(JsonWriter &heartbeat);
-    /// What must be equal on all nodes, as this one has it; on the cluster thread.
+    /// This node's values that must be equal on all nodes. Cluster thread.
     [[nodiscard]] std::vector<MustMatch> mustMatch();
-    /// Somebody is still served: a node that ends waits for it, for a while.
+    /// True while a client is still being served. A node that shuts down waits for that, for a limited time.
     [[nodiscard]] bool isBusy();
 
     [[nodiscard]] NodeFeatureParts &parts() { return *m_parts; }
 
 private:
     const std::unique_ptr<NodeFeatureParts> m_parts;
+    const std::vector<NodePart *> m_hooks; // the same parts, in list order
     bool m_isStarted = false;
 };
 

@@ -5,10 +5,10 @@
 namespace mdash {
 NodeFigures::NodeFigures(prometheus::Registry &registry)
     : m_tickedAt(std::chrono::steady_clock::now()),
-      m_statements(registeredCounter(registry, "md_db_statements_total", "Statements that the database ran for this node.")),
-      m_statementSeconds(registeredCounter(registry, "md_db_seconds_total", "Time that statements took, summed.")),
-      m_lag(registeredGauge(registry, "md_main_loop_lag_seconds", "How late the main loop's last tick was.")),
-      m_queueLength(registeredGauge(registry, "md_worker_queue_length", "Requests that wait for a worker."))
+      m_statements(registeredCounter(registry, "md_db_statements_total", "Database statements run by this node.")),
+      m_statementSeconds(registeredCounter(registry, "md_db_seconds_total", "Total duration of database statements, in seconds.")),
+      m_lag(registeredGauge(registry, "md_main_loop_lag_seconds", "Delay of the main loop's last tick, in seconds.")),
+      m_queueLength(registeredGauge(registry, "md_worker_queue_length", "Requests waiting for a worker thread."))
 {
 }
 

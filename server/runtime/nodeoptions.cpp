@@ -187,7 +187,8 @@ Result<void> checkDatabaseHosts(const QStringList &hosts)
     for (const QString &each : hosts) {
         const HostAddress address = HostAddress::parse(each, 0);
         if (!address.isSocket() && address.host.contains(u':') && QHostAddress(address.host).isNull())
-            return contradiction(u"[database] host = %1: expected a name or address, or one with a port such as db1:5432"_s.arg(each));
+            return contradiction(
+                u"[database] host = %1: expected a host name or IP address with an optional port, such as db1:5432"_s.arg(each));
     }
     return {};
 }

@@ -16,8 +16,10 @@ QString withoutNodeNames(const MigrationProgress &progress)
 {
     if (progress.waitingFor.isEmpty())
         return {};
-    return progress.waitsForOlderNodes ? u"nodes of an older release are still running; upgrade or stop them (the log names them)"_s
-                                       : u"another node migrates the database"_s;
+    return progress.waitsForOlderNodes
+               ? userText("cluster.olderNodesRunning",
+                          u"nodes of an older release are still running; upgrade or stop them (see the log for their names)"_s)
+               : userText("cluster.schemaMigrating", u"another node is migrating the schema"_s);
 }
 
 } // namespace

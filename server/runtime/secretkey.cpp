@@ -10,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-Result<Secret> makeKey(const QString &path)
+Result<Secret> createKey(const QString &path)
 {
     const Secret key(randomBytes(32).toHex());
     QSaveFile file(path);
@@ -25,19 +25,19 @@ Result<Secret> makeKey(const QString &path)
 
 Result<Secret> secretKeyOf(const Secret &configured, const QString &dataPath)
 {
-    if (configured.reveal() == "SW2YcwTIb9zpOOhoPsMm") // published with the field's default settings
-        return fail(ErrorCode::InvalidInput, u"[security] secret_key: everybody knows this one, expected a key of your own"_s);
+    if (configured.reveal() == "SW2YcwTIb9zpOOhoPsMm") // published in Grafana's default settings
+        return fail(ErrorCode::InvalidInput, u"[security] secret_key is Grafana's public default. Generate one: openssl rand -base64 36"_s);
     if (!configured.isEmpty())
         return configured;
     const QString path = QDir(dataPath).filePath(u"secret_key"_s);
     QFile file(path);
     if (!file.exists())
-        return makeKey(path);
+        return createKey(path);
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorCode::Internal, u"cannot read the secret key in \"%1\": %2"_s.arg(path, file.errorString()));
     const Secret key(file.read(4'096).trimmed());
     if (key.reveal().size() < 32)
-        return fail(ErrorCode::Internal, u"the secret key in \"%1\" is damaged: expected at least 32 characters"_s.arg(path));
+        return fail(ErrorCode::Internal, u"the secret key in \"%1\" is corrupt: expected at least 32 characters"_s.arg(path));
     return key;
 }
 

@@ -5,8 +5,8 @@
 
 namespace mdash {
 
-/// The configured key, or the one of @p dataPath/secret_key, which is made if it is not there: 0600, 256 random bits.
-/// Fails with a sentence that names the file, or if the key is one that everybody knows.
+/// Returns the configured key, or the one in @p dataPath/secret_key. That file is created if missing, with mode 0600 and 256 random bits.
+/// Fails with a message that names the file, or if the key is Grafana's public default.
 [[nodiscard]] Result<Secret> secretKeyOf(const Secret &configured, const QString &dataPath);
 
 } // namespace mdash

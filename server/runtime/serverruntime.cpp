@@ -1,6 +1,6 @@
 #include "runtime/serverruntime.h"
 
-#include "features/move/movestore.h"
+#include "features/operations/dbmigration/dbmigrationstore.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/cluster/nodeidentity.h"
 #include "platform/http/httpmetrics.h"
@@ -14,9 +14,9 @@
 #include "runtime/databaseprobe.h"
 #include "runtime/databaserights.h"
 #include "runtime/datafolder.h"
+#include "runtime/dbmigrationwatcher.h"
 #include "runtime/httpoptionsof.h"
-#include "runtime/moveddatabase.h"
-#include "runtime/movewatch.h"
+#include "runtime/migrateddatabase.h"
 #include "runtime/nodefigures.h"
 #include "runtime/nodeschema.h"
 #include "runtime/secretkey.h"
@@ -93,7 +93,7 @@ struct ServerRuntime::Private
     std::unique_ptr<ClusterMember> cluster;
     std::unique_ptr<DatabaseMetrics> databaseMetrics;
     std::unique_ptr<DatabaseProbe> probe;
-    std::unique_ptr<MoveWatch> moveWatch;
+    std::unique_ptr<DbMigrationWatcher> moveWatch;
     std::atomic<bool> wasAway{false}; // the database, and those who wait have not been told that it is back
     bool isReached = false; // the database, at least once
     bool hasBusLooked = false;
@@ -184,8 +184,8 @@ auto ServerRuntime::Private::patiently(Step step) -> decltype(step())
         if (done || !isAway(done.error(), database) || (!isReached && std::chrono::steady_clock::now() >= givesUpAt))
             return done;
         if (!std::exchange(isTold, true))
-            qWarning().noquote() << "the start waits for the database:" << done.error().detail;
-        node.health.setProgress(u"the database is unreachable"_s, {});
+            qWarning().noquote() << "waiting for the database:" << done.error().detail;
+        node.health.setProgress(userText("cluster.databaseUnreachable", u"the database is unreachable"_s), {});
         std::this_thread::sleep_for(ReopenAfter);
     }
 }
@@ -204,7 +204,7 @@ Result<std::unique_ptr<Database>> ServerRuntime::Private::migrateSchema()
     if (!connection)
         return connection;
     isReached = true;
-    if (const auto isServable = expectServable(**connection, options); !isServable)
+    if (const auto isServable = requireServable(**connection, options); !isServable)
         return tl::unexpected(isServable.error());
     return prepareSchema(node, *features, identity.nodeId, options.migrationPatience, **connection).map([&] {
         return std::move(*connection);
@@ -240,7 +240,7 @@ QUrl ServerRuntime::Private::url() const
 Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Database &connection)
 {
     cluster.reset(); // of a try that the database cut short
-    if (const auto isServable = expectServable(connection, options); !isServable)
+    if (const auto isServable = requireServable(connection, options); !isServable)
         return isServable;
     node.url = url().toString(QUrl::FullyEncoded);
     const auto onMainThread = [&runtime](auto job) { QMetaObject::invokeMethod(&runtime, job, Qt::QueuedConnection); };
@@ -251,7 +251,7 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
                                  node.health.onDatabaseAnswered();
                                  gate->heard();
                                  bus->tell(look.newestEvent);
-                                 features->onLook(look);
+                                 features->onPoll(look);
                              },
                              [this, onMainThread](bool isWanted) { onMainThread([this, isWanted] { followDrainOrder(isWanted); }); },
                              [&runtime, onMainThread] { onMainThread([&runtime] { Q_EMIT runtime.identityTaken(); }); },
@@ -264,9 +264,11 @@ Result<void> ServerRuntime::Private::joinCluster(ServerRuntime &runtime, Databas
     node.database = database = cluster->databaseOptions();
     node.clockOffset = [this] { return cluster->clockOffset(); };
     return cluster->hasClusterKey(connection).map([this](bool hasKey) {
-        const QString reason = options.security.secretKey.isEmpty()
-                                   ? u"[security] secret_key is not set, and the one that this node has made is not the cluster's"_s
-                                   : u"[security] secret_key differs from the one that the cluster was made with"_s;
+        const QString reason =
+            options.security.secretKey.isEmpty()
+                ? userText("cluster.generatedKeyMismatch",
+                           u"[security] secret_key is not set, and the key that this node generated does not match the cluster's key"_s)
+                : userText("cluster.configuredKeyMismatch", u"[security] secret_key differs from the cluster's key"_s);
         node.health.setProgress(hasKey ? QString() : reason, u"%1"_s.arg(schemaRelease));
     });
 }
@@ -282,7 +284,7 @@ void ServerRuntime::Private::followDrainOrder(bool isWanted)
         http->beginDrain();
     else
         http->endDrain();
-    qInfo() << (isWanted ? "drained, as it was told" : "serving again, as it was told");
+    qInfo() << (isWanted ? "draining on request" : "resumed serving on request");
     cluster->wake();
 }
 
@@ -351,11 +353,11 @@ void ServerRuntime::Private::watchMoves(ServerRuntime &runtime)
         QMetaObject::invokeMethod(
             &runtime, [this, &runtime, isPausing] { isPausing ? pause(runtime) : endPause(); }, Qt::QueuedConnection);
     };
-    moveWatch = std::make_unique<MoveWatch>(database, onPause,
-                                            [leave, &runtime] { QMetaObject::invokeMethod(&runtime, leave, Qt::QueuedConnection); });
-    bus->subscribe(moveTopic, [this](const ReceivedEvent &) { moveWatch->wake(); });
+    moveWatch = std::make_unique<DbMigrationWatcher>(
+        database, onPause, [leave, &runtime] { QMetaObject::invokeMethod(&runtime, leave, Qt::QueuedConnection); });
+    bus->subscribe(dbMigrationTopic, [this](const ReceivedEvent &) { moveWatch->wake(); });
     bus->onResync([this] { moveWatch->wake(); });
-    node.findings.set(outdatedDatabaseSetting(), !options.followedMoves.isEmpty());
+    node.warnings.set(outdatedDatabaseSetting(), !options.followedMoves.isEmpty());
 }
 
 void ServerRuntime::Private::startProbe()
@@ -389,42 +391,47 @@ void ServerRuntime::Private::startWorkers()
 /// What this node sees wrong with its own surroundings.
 void ServerRuntime::Private::tellOwnFindings()
 {
-    node.findings.set(
+    node.warnings.set(
         {u"listen-unavailable"_s,
          FindingLevel::Yellow,
          {},
          {},
-         u"This node receives no LISTEN/NOTIFY messages from PostgreSQL, so it sees changes from other nodes up to a second later."_s,
-         u"Let the nodes reach PostgreSQL without a pooler in transaction mode, or use one in session mode."_s,
+         userText(
+             "cluster.listenNotifyUnavailable",
+             u"This node receives no LISTEN/NOTIFY messages from PostgreSQL, so it sees changes from other nodes up to a second later."_s),
+         userText("cluster.listenNotifyAdvice",
+                  u"Connect the nodes to PostgreSQL directly, or through a pooler in session mode instead of transaction mode."_s),
          0},
         bus->isListenSwallowed());
-    node.findings.set({u"redis-unavailable"_s,
-                       FindingLevel::Yellow,
-                       u"ha_engine_address"_s,
-                       {},
-                       u"Redis is unreachable from this node, so it sees changes from other nodes up to a second later."_s,
-                       u"Start Redis, or correct [live] ha_engine_address; nothing is lost meanwhile."_s,
-                       0},
-                      bus->isRedisAway());
+    node.warnings.set(
+        {u"redis-unavailable"_s,
+         FindingLevel::Yellow,
+         u"ha_engine_address"_s,
+         {},
+         userText("cluster.redisUnreachable",
+                  u"Redis is unreachable from this node, so it sees changes from other nodes up to a second later."_s),
+         userText("cluster.redisAdvice", u"Start Redis, or correct [live] ha_engine_address. No data is lost in the meantime."_s),
+         0},
+        bus->isRedisAway());
 }
 
 /// No finding, since findings travel by the database.
 void ServerRuntime::Private::tellDatabaseProblem()
 {
-    using Fault = std::pair<std::string_view, QString>;
-    const WriteWatch::State writes = gate->writes.state();
-    const auto [reason, problem] = cluster->isEmptied()                   ? Fault("database-emptied", toError(SqlFailure::Emptied).detail)
-                                   : writes == WriteWatch::State::Full    ? Fault("database-full", toError(SqlFailure::Full).detail)
-                                   : writes == WriteWatch::State::Stalled ? Fault("database-stalled", toError(SqlFailure::Stalled).detail)
-                                                                          : Fault();
+    using Fault = std::pair<std::string_view, UserText>;
+    const WriteMonitor::State writes = gate->writes.state();
+    const auto [reason, problem] = cluster->isEmptied()                     ? Fault("database-emptied", toError(SqlFailure::Emptied).detail)
+                                   : writes == WriteMonitor::State::Full    ? Fault("database-full", toError(SqlFailure::Full).detail)
+                                   : writes == WriteMonitor::State::Stalled ? Fault("database-stalled", toError(SqlFailure::Stalled).detail)
+                                                                            : Fault();
     node.health.setDatabaseReadOnly(probe->isReadOnly());
     if (node.health.setDatabaseProblem(reason, problem))
-        qWarning().noquote() << (problem.isEmpty() ? u"the database stores again"_s : u"the node is not ready: "_s + problem);
+        qWarning().noquote() << (problem.isEmpty() ? u"the database accepts writes again"_s : u"the node is not ready: "_s + problem);
 }
 
 void ServerRuntime::onMessage(std::function<void(const QString &)> tell)
 {
-    d->node.tellOperator = std::move(tell);
+    d->node.notifyOperator = std::move(tell);
 }
 
 Result<void> ServerRuntime::start(const std::vector<int> &sockets)

@@ -25,7 +25,7 @@ public:
 
     /// Listens, migrates the schema, joins the cluster, starts the workers; blocks until the node is ready, or stays starting
     /// for the reason of waitsFor(). Meanwhile health paths answer. Fails with a sentence for the operator, and
-    /// with the id `databaseLeft` where followMoves() knows the way on.
+    /// with the id `databaseMigratedAway` where followDbMigrations() knows the way on.
     /// With @p sockets of the runtime before, connections wait until then, at most 3 s.
     [[nodiscard]] Result<void> start(const std::vector<int> &sockets = {});
     /// Stops the network and gives its sockets away, which go on listening: for the next runtime of this process.

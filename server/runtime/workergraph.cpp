@@ -3,12 +3,19 @@
 namespace mdash {
 namespace {
 
-template<class Part>
-concept DeclaresRoutes = requires(Part &part, Router &router) { part.declare(router); };
-template<class Part>
-concept KnowsCallers = requires(Part &part) { part.authenticator(); };
-template<class Part>
-concept KnowsRights = requires(Part &part) { part.authorizer(); };
+/// Released paths and their standard names. The browser UI and the console call the older paths, which all releases serve.
+/// A longer path comes before its prefix.
+constexpr std::pair<std::string_view, std::string_view> routeAliases[] = {
+    {"/api/admin/database/move", "/api/admin/database/migration"},
+    {"/api/alerting/bin", "/api/alerting/trash"},
+    {"/api/alerting/integrations/:uid/reach", "/api/alerting/integrations/:uid/connectivity"},
+    {"/api/alerting/notifications/:nkey/settle", "/api/alerting/notifications/:nkey/resolve"},
+    {"/api/alerting/rehearse", "/api/alerting/backtest"},
+    {"/api/alerting/trial/:code/told", "/api/alerting/shadow/:code/notifications"},
+    {"/api/alerting/trial", "/api/alerting/shadow"},
+    {"/api/cluster/reach", "/api/cluster/connectivity"},
+    {"/api/login/console/end", "/api/login/console/logout"},
+};
 
 } // namespace
 
@@ -16,9 +23,10 @@ WorkerGraph::WorkerGraph(NodeBase &node, NodeFeatureParts &nodeParts, std::uniqu
                          Worker &worker)
     : m_database(std::move(database)), m_isWatched(std::move(isWatched)), m_base{node, *m_database, worker}, m_parts(m_base, nodeParts)
 {
-    m_parts.each([this](DeclaresRoutes auto &part) { part.declare(m_router); });
-    m_parts.each([this](KnowsCallers auto &part) { m_authenticator = &part.authenticator(); });
-    m_parts.each([this](KnowsRights auto &part) { m_authorizer = &part.authorizer(); });
+    for (WorkerPart *part : m_parts.all<WorkerPart>())
+        part->declare(m_router);
+    for (const auto &[older, standard] : routeAliases)
+        m_router.addAlias(older, standard);
 }
 
 } // namespace mdash

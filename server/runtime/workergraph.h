@@ -14,8 +14,8 @@ public:
                 Worker &worker);
 
     [[nodiscard]] const Router &router() const override { return m_router; }
-    [[nodiscard]] Authenticator &authenticator() override { return *m_authenticator; }
-    [[nodiscard]] Authorizer &authorizer() override { return *m_authorizer; }
+    [[nodiscard]] Authenticator &authenticator() override { return m_parts.get<SessionsWorker>().authenticator(); }
+    [[nodiscard]] Authorizer &authorizer() override { return m_parts.get<PermissionsWorker>().authorizer(); }
     void readAhead(const std::function<void()> &reads) override { m_database->readAhead(reads); }
     void shareReadsSince(std::optional<SharedReads::Instant> arrival) override { m_database->shareReadsSince(arrival); }
     [[nodiscard]] Auditor *auditor() override { return &m_parts.get<AuditWorker>().auditor; }
@@ -26,8 +26,6 @@ private:
     const std::shared_ptr<void> m_isWatched;
     WorkerBase m_base;
     WorkerFeatureParts m_parts;
-    Authenticator *m_authenticator = nullptr;
-    Authorizer *m_authorizer = nullptr;
     Router m_router;
 };
 

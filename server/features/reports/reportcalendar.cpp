@@ -1,6 +1,7 @@
 #include "features/reports/reportcalendar.h"
 
 #include "base/timezone.h"
+#include "base/try.h"
 #include "features/reports/reportdefinition.h"
 
 #include <QRegularExpression>
@@ -28,11 +29,13 @@ Result<QDateTime> readScheduleDate(const QString &field, const QString &text, co
     const bool isLocal = parts.captured(1).isEmpty();
     const QDateTime given = QDateTime::fromString(isLocal ? text + u'Z' : text, Qt::ISODateWithMs);
     if (!parts.hasMatch() || !given.isValid())
-        return wrongReportField(field, text, u"a date and time such as 2027-01-31T08:00 or 2027-01-31T08:00:00+01:00"_s);
+        return invalidReportField(
+            field, text, userText("expected.dateTime", u"a date and time such as 2027-01-31T08:00 or 2027-01-31T08:00:00+01:00"_s));
     const qint64 instant = isLocal ? instantOfLocalTime(given.date(), given.time(), zone) : given.toMSecsSinceEpoch();
     const QDateTime local = QDateTime::fromMSecsSinceEpoch(instant, zone);
     if (isLocal && local.time() != given.time())
-        return wrongReportField(field, text, u"a time that daylight saving does not skip on that day"_s);
+        return invalidReportField(
+            field, text, userText("expected.existingLocalTime", u"a time that is not skipped by daylight saving time on that day"_s));
     return QDateTime::fromSecsSinceEpoch(instant / 1'000, zone);
 }
 
@@ -47,7 +50,8 @@ Result<ReportCalendar> ReportCalendar::of(const ReportSchedule &schedule)
 {
     ReportCalendar calendar;
     calendar.m_schedule = schedule;
-    return calendar.readDates().and_then([&] { return calendar.readFrequency(); }).map([&] { return calendar; });
+    TRY(calendar.readDates());
+    return calendar.readFrequency().map([&] { return calendar; });
 }
 
 Result<void> ReportCalendar::readDates()
@@ -56,22 +60,20 @@ Result<void> ReportCalendar::readDates()
         m_schedule.timeZone = u"UTC"_s;
     const auto zone = parseDashboardZone(m_schedule.timeZone.toStdString());
     if (!zone || QStringList{u"browser"_s, u"default"_s}.contains(m_schedule.timeZone, Qt::CaseInsensitive))
-        return wrongReportField(u"schedule.timeZone"_s, m_schedule.timeZone, u"a time zone such as Europe/Berlin"_s);
+        return invalidReportField(u"schedule.timeZone"_s, m_schedule.timeZone,
+                                  userText("expected.timeZone", u"a time zone such as Europe/Berlin"_s));
     m_zone = *zone;
-    const auto start = readScheduleDate(u"schedule.startDate"_s, m_schedule.startDate, m_zone);
-    if (!start)
-        return tl::unexpected(start.error());
-    m_start = *start;
+    m_start = TRY(readScheduleDate(u"schedule.startDate"_s, m_schedule.startDate, m_zone));
     m_schedule.startDate = scheduleDateText(m_start);
     if (m_schedule.endDate.isEmpty())
         return {};
-    return readScheduleDate(u"schedule.endDate"_s, m_schedule.endDate, m_zone).and_then([this](const QDateTime &end) -> Result<void> {
-        if (end < m_start)
-            return wrongReportField(u"schedule.endDate"_s, m_schedule.endDate, u"a time after the start"_s);
-        m_end = end.toMSecsSinceEpoch();
-        m_schedule.endDate = scheduleDateText(end);
-        return {};
-    });
+    const QDateTime end = TRY(readScheduleDate(u"schedule.endDate"_s, m_schedule.endDate, m_zone));
+    if (end < m_start)
+        return invalidReportField(u"schedule.endDate"_s, m_schedule.endDate,
+                                  userText("expected.timeAfterStart", u"a time after the start"_s));
+    m_end = end.toMSecsSinceEpoch();
+    m_schedule.endDate = scheduleDateText(end);
+    return {};
 }
 
 Result<void> ReportCalendar::readFrequency()
@@ -82,17 +84,19 @@ Result<void> ReportCalendar::readFrequency()
                                    {u"last"_s, {Unit::MonthEnds, 1}}};
     static const Steps intervals{
         {u"hours"_s, {Unit::Hours, 1}}, {u"days"_s, {Unit::Days, 1}}, {u"weeks"_s, {Unit::Days, 7}}, {u"months"_s, {Unit::Months, 1}}};
-    constexpr int mostAmount = 1'000;
+    constexpr int maxAmount = 1'000;
     ReportSchedule &given = m_schedule;
     if (const QString day = std::exchange(given.dayOfMonth, {}); given.frequency == "monthly"_L1 && day == "last"_L1)
         given.frequency = day;
     else if (given.frequency == "monthly"_L1 && !day.isEmpty() && day.toInt() != m_start.date().day())
-        return wrongReportField(u"schedule.dayOfMonth"_s, day, u"last, or the day of startDate"_s);
+        return invalidReportField(u"schedule.dayOfMonth"_s, day, userText("expected.dayOfMonth", u"last, or the day of startDate"_s));
     if (given.frequency == "custom"_L1) {
         if (!intervals.contains(given.intervalFrequency))
-            return wrongReportField(u"schedule.intervalFrequency"_s, given.intervalFrequency, u"hours, days, weeks or months"_s);
-        if (given.intervalAmount < 1 || given.intervalAmount > mostAmount)
-            return wrongReportField(u"schedule.intervalAmount"_s, QString::number(given.intervalAmount), u"a number from 1 to 1000"_s);
+            return invalidReportField(u"schedule.intervalFrequency"_s, given.intervalFrequency,
+                                      userText("expected.intervalUnit", u"hours, days, weeks or months"_s));
+        if (given.intervalAmount < 1 || given.intervalAmount > maxAmount)
+            return invalidReportField(u"schedule.intervalAmount"_s, QString::number(given.intervalAmount),
+                                      userText("expected.number1To1000", u"a number from 1 to 1000"_s));
         std::tie(m_unit, m_step) = intervals.at(given.intervalFrequency);
         m_step *= given.intervalAmount;
     } else if (frequencies.contains(given.frequency)) {
@@ -100,10 +104,12 @@ Result<void> ReportCalendar::readFrequency()
         given.intervalFrequency.clear();
         given.intervalAmount = 0;
     } else {
-        return wrongReportField(u"schedule.frequency"_s, given.frequency, u"once, hourly, daily, weekly, monthly, last, custom or never"_s);
+        return invalidReportField(u"schedule.frequency"_s, given.frequency,
+                                  userText("expected.frequency", u"once, hourly, daily, weekly, monthly, last, custom or never"_s));
     }
     if (given.workdaysOnly && m_unit != Unit::Hours && (m_unit != Unit::Days || m_step % 7 == 0))
-        return wrongReportField(u"schedule.workdaysOnly"_s, u"true"_s, u"it only with an hourly or daily schedule"_s);
+        return invalidReportField(u"schedule.workdaysOnly"_s, u"true"_s,
+                                  userText("expected.workdaysOnly", u"false, unless the schedule is hourly or daily"_s));
     return {};
 }
 
@@ -120,13 +126,13 @@ qint64 ReportCalendar::occurrence(qint64 number) const
 
 std::optional<qint64> ReportCalendar::firstAfter(qint64 time) const
 {
-    constexpr qint64 mostTried = 1'000; // every 168 hours from a Saturday never meets a workday
+    constexpr qint64 maxTested = 1'000; // every 168 hours from a Saturday never falls on a workday
     const qint64 start = m_start.toMSecsSinceEpoch();
     if (m_unit == Unit::Never || m_unit == Unit::Once)
         return m_unit == Unit::Once && start > time ? std::optional(start) : std::nullopt;
-    const qint64 longestUnit = m_unit == Unit::Hours ? calendarHour : m_unit == Unit::Days ? calendarDay : 31 * calendarDay;
-    const qint64 first = std::max<qint64>(0, (time - start) / (longestUnit * m_step) - 1);
-    for (qint64 number = first; number < first + mostTried; ++number) {
+    const qint64 maxUnitLength = m_unit == Unit::Hours ? calendarHour : m_unit == Unit::Days ? calendarDay : 31 * calendarDay;
+    const qint64 first = std::max<qint64>(0, (time - start) / (maxUnitLength * m_step) - 1);
+    for (qint64 number = first; number < first + maxTested; ++number) {
         const qint64 due = occurrence(number);
         if (m_end && due > *m_end)
             break;
@@ -138,7 +144,7 @@ std::optional<qint64> ReportCalendar::firstAfter(qint64 time) const
 
 qint64 ReportCalendar::latest(qint64 due, qint64 now) const
 {
-    for (qint64 back = calendarHour; now - back > due; back *= 2) { // not hour by hour through years
+    for (qint64 back = calendarHour; now - back > due; back *= 2) { // avoids stepping through years hour by hour
         if (const auto recent = firstAfter(now - back); recent && *recent <= now)
             due = *recent;
     }

@@ -7,15 +7,15 @@
 namespace mdash {
 
 /// InvalidInput: `field is "value": expected …`.
-[[nodiscard]] tl::unexpected<Error> wrongReportField(const QString &field, const QString &value, const QString &expected);
+[[nodiscard]] tl::unexpected<Error> invalidReportField(const QString &field, const QString &value, const UserText &expected);
 
-/// Fails with InvalidInput for a body of the wrong shape, and for fields of Grafana's API that are not supported.
+/// Fails with InvalidInput for a malformed body, and for unsupported fields of Grafana's API.
 [[nodiscard]] Result<ReportDefinition> readReportDefinition(const JsonDocument &body);
 
-/// @p given with its defaults, as it is stored. Fails with InvalidInput that names the field. The dashboard is not looked up.
+/// Returns @p given with defaults applied, as it is stored. Fails with InvalidInput, naming the field. Does not look up the dashboard.
 [[nodiscard]] Result<ReportDefinition> checkedReport(ReportDefinition given, TimePoint now);
 
-/// The addresses of @p list, separated by commas. Fails with InvalidInput that names @p field unless there is one and all are valid.
+/// The addresses in @p list, comma-separated. Fails with InvalidInput, naming @p field, if there is none or one is invalid.
 [[nodiscard]] Result<QString> checkedRecipients(const QString &field, const QString &list);
 
 } // namespace mdash

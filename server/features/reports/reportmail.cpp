@@ -2,7 +2,7 @@
 
 #include "base/timezone.h"
 #include "base/utf8.h"
-#include "features/mail/letter.h"
+#include "platform/mail/letter.h"
 
 #include <QRegularExpression>
 
@@ -28,10 +28,10 @@ QString reportDashboardUrl(const StoredReport &report, const QUrl &rootUrl)
 
 } // namespace
 
-Mail reportMail(const StoredReport &report, const ClaimedMessage &run, const QUrl &rootUrl, const Language &language)
+Mail reportMail(const StoredReport &report, const ClaimedNotification &run, const QUrl &rootUrl, const Language &language)
 {
     static const QRegularExpression notInFileNames(uR"([^\p{L}\p{N} _.-]+)"_s);
-    constexpr qsizetype longestFileName = 60;
+    constexpr qsizetype maxFileNameLength = 60;
     const ReportDefinition &definition = report.definition;
     const QTimeZone zone = parseDashboardZone(definition.schedule.timeZone.toStdString()).value_or(QTimeZone::utc());
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(run.seq, zone);
@@ -43,39 +43,39 @@ Mail reportMail(const StoredReport &report, const ClaimedMessage &run, const QUr
     if (definition.enableDashboardUrl)
         paragraphs.push_back({language.translate("Mail", "Open the dashboard"), reportDashboardUrl(report, rootUrl)});
     Mail mail = letter({}, definition.subject.isEmpty() ? definition.name : definition.subject, paragraphs, language.tag());
-    mail.id = fromUtf8(run.nkey);
+    mail.id = fromUtf8(run.idempotencyKey);
     mail.replyTo = addressesInList(definition.replyTo);
     const QString fileName =
-        definition.name.left(longestFileName).replace(notInFileNames, u" "_s) + u' ' + time.date().toString(Qt::ISODate);
+        definition.name.left(maxFileNameLength).replace(notInFileNames, u" "_s) + u' ' + time.date().toString(Qt::ISODate);
     mail.document.fileName = fileName.simplified() + u".pdf"_s;
     return mail;
 }
 
 DeliveryReport reportMailOutcome(const QStringList &addresses, const ReceiverResults &results, QStringList &reached)
 {
-    QStringList refused, problems, reasons;
-    bool isUnsure = false, mayWorkLater = false;
+    QStringList rejected, problems, reasons;
+    bool isAmbiguous = false, isRetryable = false;
     for (std::size_t i = 0; const QString &address : addresses) {
         const Result<void> &sent = results.at(i++);
-        (sent ? reached : refused).append(address);
+        (sent ? reached : rejected).append(address);
         if (sent)
             continue;
-        isUnsure = isUnsure || sent.error().code == ErrorCode::Timeout;
-        mayWorkLater = mayWorkLater || sent.error().code == ErrorCode::Unavailable;
+        isAmbiguous = isAmbiguous || sent.error().code == ErrorCode::Timeout;
+        isRetryable = isRetryable || sent.error().code == ErrorCode::Unavailable;
         problems.append(sent.error().detail);
         reasons.append(sent.error().reason);
     }
-    constexpr qsizetype mostReasons = 5;
+    constexpr qsizetype maxReasons = 5;
     problems.removeDuplicates();
     reasons.removeDuplicates();
-    DeliveryReport report{.result = isUnsure            ? DeliveryResult::Unsure
-                                    : mayWorkLater      ? DeliveryResult::NotDelivered
+    DeliveryReport report{.result = isAmbiguous         ? DeliveryResult::Ambiguous
+                                    : isRetryable       ? DeliveryResult::NotDelivered
                                     : reached.isEmpty() ? DeliveryResult::Rejected
                                                         : DeliveryResult::Delivered,
                           .detail = problems.join("; "_L1)};
-    report.reason = reasons.mid(0, mostReasons).join("; "_L1);
-    if (!reached.isEmpty() && !refused.isEmpty())
-        report.detail = u"Not sent to %1: %2"_s.arg(refused.join(u", "_s), report.detail);
+    report.reason = reasons.mid(0, maxReasons).join("; "_L1);
+    if (!reached.isEmpty() && !rejected.isEmpty())
+        report.detail = userText("reports.notSentTo", u"Not sent to %1: %2"_s, rejected.join(u", "_s), report.detail);
     return report;
 }
 

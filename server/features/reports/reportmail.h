@@ -9,11 +9,11 @@
 
 namespace mdash {
 
-/// The mail of @p run without its recipients and the bytes of its PDF.
-[[nodiscard]] Mail reportMail(const StoredReport &report, const ClaimedMessage &run, const QUrl &rootUrl, const Language &language);
+/// The e-mail for @p run, without recipients and PDF content.
+[[nodiscard]] Mail reportMail(const StoredReport &report, const ClaimedNotification &run, const QUrl &rootUrl, const Language &language);
 
-/// What the mail server's @p results for @p addresses mean for a run. Adds the accepted addresses to @p reached. A refused address does
-/// not fail a run that has reached others; the detail names it.
+/// Derives a run's outcome from the mail server's @p results for @p addresses. Adds the accepted addresses to @p reached. A rejected
+/// address does not fail a run that reached other recipients, but the detail names it.
 [[nodiscard]] DeliveryReport reportMailOutcome(const QStringList &addresses, const ReceiverResults &results, QStringList &reached);
 
 } // namespace mdash

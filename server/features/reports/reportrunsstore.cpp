@@ -1,7 +1,9 @@
 #include "features/reports/reportrunsstore.h"
 
+#include "base/try.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -17,21 +19,35 @@ QString reportRunState(const QString &state, bool hasError)
     return state == "claimed"_L1 || state == "sending"_L1 ? u"sending"_s : u"failed"_s;
 }
 
+constexpr Columns
+    reportRunColumns({"o.nkey",
+                      "o.seq",
+                      "o.decided_by",
+                      "o.payload",
+                      "o.state",
+                      "o.last_error",
+                      "o.fence",
+                      "o.amb",
+                      {"node", "(SELECT n.name FROM cluster_node n WHERE n.node_id = SUBSTR(o.owner, 1, %1))"},
+                      "o.finished_at",
+                      "o.available_at",
+                      {"reason", "(SELECT MAX(a.reason) FROM report_attempt a WHERE a.nkey = o.nkey AND a.fence = o.fence)"}});
+
 ReportRun readReportRun(const Row &row)
 {
-    const QString state = reportRunState(row.text(4), !row.text(5).isEmpty());
-    return {.id = row.text(0),
-            .scheduledAt = row.integer(1),
-            .requestedBy = row.text(2),
-            .recipients = row.text(3),
+    const QString state = reportRunState(row.text(reportRunColumns["state"]), !row.text(reportRunColumns["last_error"]).isEmpty());
+    return {.id = row.text(reportRunColumns["nkey"]),
+            .scheduledAt = row.integer(reportRunColumns["seq"]),
+            .requestedBy = row.text(reportRunColumns["decided_by"]),
+            .recipients = row.text(reportRunColumns["payload"]),
             .state = state,
-            .attempts = static_cast<int>(row.integer(6)),
-            .mayBeDuplicate = row.truth(7),
-            .node = row.text(8),
-            .finishedAt = row.optionalInteger(9).value_or(0),
-            .retryAt = state == "retrying"_L1 ? row.integer(10) : 0,
-            .error = row.text(5),
-            .reason = row.text(11)};
+            .attempts = static_cast<int>(row.integer(reportRunColumns["fence"])),
+            .mayBeDuplicate = row.truth(reportRunColumns["amb"]),
+            .node = row.text(reportRunColumns["node"]),
+            .finishedAt = row.optionalInteger(reportRunColumns["finished_at"]).value_or(0),
+            .retryAt = state == "retrying"_L1 ? row.integer(reportRunColumns["available_at"]) : 0,
+            .error = row.text(reportRunColumns["last_error"]),
+            .reason = row.text(reportRunColumns["reason"])};
 }
 
 } // namespace
@@ -41,14 +57,20 @@ Result<QString> ReportRunsStore::queue(const StoredReport &report, const NewRepo
     constexpr qsizetype keyLength = 52;
     const QString origin = u"report/%1/%2/%3/"_s.arg(report.id).arg(report.createdAt).arg(run.scheduledAt);
     const QString id = QString::fromLatin1(sha256Hex((run.requestedBy.isEmpty() ? origin : origin + randomUid()).toUtf8()).left(keyLength));
-    return m_database
-        .insertIfAbsent(u"report_outbox"_s,
-                        {u"nkey"_s, u"org_id"_s, u"integration_uid"_s, u"seq"_s, u"payload"_s, u"state"_s, u"available_at"_s,
-                         u"decided_at"_s, u"decided_by"_s, u"last_error"_s},
-                        {id, report.orgId, QString::number(report.id), run.scheduledAt, run.recipients, u"queued"_s, run.scheduledAt,
-                         run.queuedAt, run.requestedBy, QString()})
-        .and_then([&](bool) { return removeOld(report.id); })
-        .map([&] { return id; });
+    const ColumnValues row{
+        {"nkey", id},
+        {"org_id", report.orgId},
+        {"integration_uid", QString::number(report.id)},
+        {"seq", run.scheduledAt},
+        {"payload", run.recipients},
+        {"state", u"queued"_s},
+        {"available_at", run.scheduledAt},
+        {"decided_at", run.queuedAt},
+        {"decided_by", run.requestedBy},
+        {"last_error", QString()},
+    };
+    TRY(m_database.insertIfAbsent(u"report_outbox"_s, row.names(), row.values()));
+    return removeOld(report.id).map([&] { return id; });
 }
 
 Result<void> ReportRunsStore::removeOld(qint64 reportId)
@@ -60,11 +82,9 @@ Result<void> ReportRunsStore::removeOld(qint64 reportId)
     if (!last || !*last)
         return last.map([](const auto &) {});
     const QString old = u"FROM report_outbox WHERE integration_uid = ? AND decided_at <= ? AND finished_at IS NOT NULL"_s;
-    return m_database.execute(u"DELETE FROM report_attempt WHERE nkey IN (SELECT nkey %1)"_s.arg(old), {report, **last})
-        .and_then([&](qint64) {
-            return m_database.execute(u"DELETE "_s + old, {report, **last});
-        })
-        .map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM report_attempt WHERE nkey IN (SELECT nkey %1)"_s.arg(old), {report, **last}));
+    TRY(m_database.execute(u"DELETE "_s + old, {report, **last}));
+    return {};
 }
 
 Result<qint64> ReportRunsStore::countRequested(qint64 reportId)
@@ -78,11 +98,9 @@ Result<qint64> ReportRunsStore::countRequested(qint64 reportId)
 Result<std::vector<ReportRun>> ReportRunsStore::list(qint64 reportId, int limit)
 {
     constexpr int nodeIdLength = 36; // an owner is "node id/incarnation"
-    return m_database.select(u"SELECT o.nkey, o.seq, o.decided_by, o.payload, o.state, o.last_error, o.fence, o.amb,"
-                             " (SELECT n.name FROM cluster_node n WHERE n.node_id = SUBSTR(o.owner, 1, %1)), o.finished_at, o.available_at,"
-                             " (SELECT MAX(a.reason) FROM report_attempt a WHERE a.nkey = o.nkey AND a.fence = o.fence)"
-                             " FROM report_outbox o WHERE o.integration_uid = ? ORDER BY o.decided_at DESC LIMIT ?"_s.arg(nodeIdLength),
-                             {QString::number(reportId), limit}, readReportRun);
+    return m_database.select(
+        reportRunColumns.select(u"FROM report_outbox o WHERE o.integration_uid = ? ORDER BY o.decided_at DESC LIMIT ?"_s).arg(nodeIdLength),
+        {QString::number(reportId), limit}, readReportRun);
 }
 
 Result<QStringList> ReportRunsStore::reached(const std::string &runId)
@@ -95,8 +113,8 @@ Result<QStringList> ReportRunsStore::reached(const std::string &runId)
 
 Result<void> ReportRunsStore::setReached(const std::string &runId, const QStringList &addresses)
 {
-    return m_database.execute(u"UPDATE report_outbox SET receipt = ? WHERE nkey = ?"_s, {addresses.join(u' '), SqlValue::text(runId)})
-        .map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE report_outbox SET receipt = ? WHERE nkey = ?"_s, {addresses.join(u' '), SqlValue::text(runId)}));
+    return {};
 }
 
 } // namespace mdash

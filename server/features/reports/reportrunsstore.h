@@ -8,25 +8,25 @@ struct NewReportRun
 {
     qint64 scheduledAt = 0, queuedAt = 0; // by the database's clock
     QString recipients;
-    QString requestedBy{}; // a login; empty for the schedule
+    QString requestedBy{}; // a login; empty for a scheduled run
 };
 
-/// The rows of report_outbox, as far as they are not steps of sending: those are OutboxStore's.
+/// Accesses the table report_outbox, except for the delivery steps, which OutboxStore handles.
 class ReportRunsStore
 {
 public:
-    static constexpr int keptRuns = 200; // finished ones, of each report
+    static constexpr int keptRuns = 200; // finished runs per report
 
     explicit ReportRunsStore(Database &database) : m_database(database) {}
 
-    /// Returns the run's id, which is the same on all nodes for one time of a schedule: so that run is queued once. Removes old runs.
+    /// Returns the run's id. All nodes derive the same id for a scheduled time, so the run is queued only once. Deletes old runs.
     Result<QString> queue(const StoredReport &report, const NewReportRun &run);
-    /// Runs that somebody asked for and that are not finished.
+    /// Counts the manually requested runs that have not finished.
     [[nodiscard]] Result<qint64> countRequested(qint64 reportId);
     /// Newest first.
     [[nodiscard]] Result<std::vector<ReportRun>> list(qint64 reportId, int limit);
 
-    /// The addresses that have the mail from an earlier attempt.
+    /// The addresses that received the e-mail in an earlier attempt.
     [[nodiscard]] Result<QStringList> reached(const std::string &runId);
     Result<void> setReached(const std::string &runId, const QStringList &addresses);
 

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/licence/licenceservice.h"
+#include "features/operations/licence/licenceservice.h"
 #include "features/reports/reportrunsstore.h"
 
 namespace mdash {
 
-/// Queues the runs that are due. Any number of nodes may do so at once. One per worker.
+/// Queues the runs that are due. Any number of nodes may do so concurrently. One per worker.
 class ReportSchedulerService
 {
 public:
     explicit ReportSchedulerService(Database &database) : m_database(database), m_reports(database), m_runs(database) {}
 
-    /// Of several times that were missed only the latest is queued, and none from before @p licence, which is valid, was in force.
+    /// If several times were missed, queues only the latest. Skips times before @p licence took effect. The licence must be valid.
     Result<void> queueDue(const LicenceStatus &licence);
 
 private:

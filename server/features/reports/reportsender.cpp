@@ -1,9 +1,10 @@
 #include "features/reports/reportsender.h"
 
 #include "base/failpoint.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/rendering/rendererprogram.h"
 #include "features/reports/reportmail.h"
+#include "features/views/rendering/rendererprogram.h"
 
 #include <QLoggingCategory>
 
@@ -19,35 +20,37 @@ namespace {
 
 constexpr Millis reportPoll = 50ms, reportRenewal = 2s;
 constexpr Millis reportMailLease = 65s; // Mailer takes at most a minute
-constexpr Millis reportExpiry = 24h; // as the outbox has it for failed attempts
+constexpr Millis reportExpiry = 24h; // the same as the outbox uses for failed attempts
 
 /// Longer than for notifications, because each attempt renders again: 5 s, doubling to 21 minutes.
 Millis reportBackoff(int attempts)
 {
-    constexpr int mostDoublings = 8;
-    return 5s * (1 << std::clamp(attempts - 1, 0, mostDoublings));
+    constexpr int maxDoublings = 8;
+    return 5s * (1 << std::clamp(attempts - 1, 0, maxDoublings));
 }
 
 DeliveryReport failedReportAttempt(const Error &error)
 {
     using enum ErrorCode;
-    const bool mayWorkLater = std::ranges::count(std::array{Unavailable, Timeout, TooManyRequests, BadGateway, Internal}, error.code) > 0;
-    return {.result = mayWorkLater ? DeliveryResult::NotDelivered : DeliveryResult::Rejected, .detail = error.detail};
+    const bool isRetryable = std::ranges::count(std::array{Unavailable, Timeout, TooManyRequests, BadGateway, Internal}, error.code) > 0;
+    return {.result = isRetryable ? DeliveryResult::NotDelivered : DeliveryResult::Rejected, .detail = error.detail};
 }
 
 tl::unexpected<Error> reportInterrupted()
 {
-    return fail(ErrorCode::Unavailable, u"The node stopped or lost its database connection while it prepared the report."_s);
+    return fail(ErrorCode::Unavailable,
+                userText("reports.nodeLost", u"The node stopped or lost its database connection while preparing the report."_s));
 }
 
 } // namespace
 
-QString whyNoReports(const NodeBase &node)
+UserText reportingUnavailableReason(const NodeBase &node)
 {
     if (!node.mailer.isOn())
-        return u"No e-mail can be sent. Set up [smtp] in the configuration."_s;
+        return userText("reports.smtpNotConfigured", u"No e-mail can be sent. Set up [smtp] in the configuration."_s);
     if (rendererProgram().isEmpty())
-        return u"No PDF can be rendered. Install metrics-dashboard-renderer beside the server program."_s;
+        return userText("reports.rendererMissing",
+                        u"No PDF can be rendered. Install metrics-dashboard-renderer in the same directory as the server."_s);
     return {};
 }
 
@@ -56,46 +59,44 @@ ReportSender::ReportSender(Database &database, const NodeBase &node, Compose com
       m_isStopping(isStopping)
 {}
 
-qint64 ReportSender::databaseTime() const
+TimePoint ReportSender::databaseTime() const
 {
-    return (m_node.clock.now() + m_node.clockOffset()).time_since_epoch().count();
+    return m_node.clock.now() + m_node.clockOffset();
 }
 
-Result<void> ReportSender::send(const std::vector<WaitingMessage> &runs)
+Result<void> ReportSender::send(const std::vector<PendingNotification> &runs)
 {
-    for (const WaitingMessage &waiting : runs) {
+    for (const PendingNotification &waiting : runs) {
         if (m_isStopping || m_node.health.state() != NodeState::Ready)
             break;
-        const auto claimed = m_outbox.claim(waiting);
-        if (claimed && !*claimed)
+        const auto claimed = TRY(m_outbox.claim(waiting));
+        if (!claimed)
             continue;
-        auto reached = claimed.and_then([&](const auto &) { return m_runs.reached(waiting.nkey); });
-        if (!reached)
-            return tl::unexpected(reached.error());
-        const ClaimedMessage &run = **claimed;
-        DeliveryReport report = attempt(run, *reached);
+        auto reached = TRY(m_runs.reached(waiting.idempotencyKey));
+        const ClaimedNotification &run = *claimed;
+        DeliveryReport report = attempt(run, reached);
         report.endedAt = databaseTime();
         report.retryAfter = reportBackoff(run.fence);
         if (!report.detail.isEmpty())
             qCWarning(lcReports).noquote() << "report not sent"
                                            << "report" << run.integrationUid << "reason" << report.detail;
-        if (auto recorded = record(run, report, *reached); !recorded)
-            return recorded;
+        TRY(record(run, report, reached));
     }
     return {};
 }
 
-DeliveryReport ReportSender::attempt(const ClaimedMessage &run, QStringList &reached)
+DeliveryReport ReportSender::attempt(const ClaimedNotification &run, QStringList &reached)
 {
-    if (run.fence == 1 && Millis(run.claimedAt - run.decidedAt) > reportExpiry)
-        return {.result = DeliveryResult::Rejected, .detail = u"No node could send the report within 24 hours."_s};
-    if (const QString problem = whyNoReports(m_node); !problem.isEmpty())
+    if (run.fence == 1 && run.claimedAt - run.decidedAt > reportExpiry)
+        return {.result = DeliveryResult::Rejected,
+                .detail = userText("reports.expired", u"No node could send the report within 24 hours."_s)};
+    if (const UserText problem = reportingUnavailableReason(m_node); !problem.isEmpty())
         return {.detail = problem};
     auto mail = compose(run);
     return mail ? transmit(run, *std::move(mail), reached) : failedReportAttempt(mail.error());
 }
 
-Result<Mail> ReportSender::compose(const ClaimedMessage &run)
+Result<Mail> ReportSender::compose(const ClaimedNotification &run)
 {
     const auto isUnwanted = std::make_shared<std::atomic<bool>>(false);
     const QFuture<Result<Mail>> mail = m_compose(run, isUnwanted);
@@ -103,7 +104,7 @@ Result<Mail> ReportSender::compose(const ClaimedMessage &run)
         *isUnwanted = m_isStopping.load();
         if (m_node.boot.now() - renewedAt >= reportRenewal) {
             renewedAt = m_node.boot.now();
-            *isUnwanted = !m_outbox.renew(run, OutboxStore::claimTime).value_or(true); // the database may come back in time
+            *isUnwanted = !m_outbox.renew(run, OutboxStore::claimDuration).value_or(true); // the database may recover in time
         }
     }
     if (*isUnwanted || mail.resultCount() == 0)
@@ -111,7 +112,7 @@ Result<Mail> ReportSender::compose(const ClaimedMessage &run)
     return mail.result();
 }
 
-DeliveryReport ReportSender::transmit(const ClaimedMessage &run, Mail mail, QStringList &reached)
+DeliveryReport ReportSender::transmit(const ClaimedNotification &run, Mail mail, QStringList &reached)
 {
     QStringList addresses = addressesInList(fromUtf8(run.payload));
     addresses.removeIf([&](const QString &address) { return reached.contains(address); });
@@ -122,10 +123,10 @@ DeliveryReport ReportSender::transmit(const ClaimedMessage &run, Mail mail, QStr
         mail.others.push_back({address, {}});
     if (!m_outbox.renew(run, reportMailLease).value_or(false))
         return failedReportAttempt(reportInterrupted().value());
-    qint64 armedAt = 0;
+    std::optional<TimePoint> armedAt;
     const auto mayBegin = [&] {
-        armedAt = m_outbox.arm(run, reportMailLease).value_or(false) ? databaseTime() : 0;
-        return armedAt > 0;
+        armedAt = m_outbox.arm(run, reportMailLease).value_or(false) ? std::optional(databaseTime()) : std::nullopt;
+        return armedAt.has_value();
     };
     const auto results = m_node.mailer.transmit(mail, mayBegin, m_isStopping);
     DeliveryReport report = results ? reportMailOutcome(addresses, *results, reached) : failedReportAttempt(results.error());
@@ -135,10 +136,10 @@ DeliveryReport ReportSender::transmit(const ClaimedMessage &run, Mail mail, QStr
     return report;
 }
 
-Result<void> ReportSender::record(const ClaimedMessage &run, const DeliveryReport &report, const QStringList &reached)
+Result<void> ReportSender::record(const ClaimedNotification &run, const DeliveryReport &report, const QStringList &reached)
 {
     for (;; std::this_thread::sleep_for(500ms)) {
-        const auto noted = reached.isEmpty() ? Result<void>() : m_runs.setReached(run.nkey, reached);
+        const auto noted = reached.isEmpty() ? Result<void>() : m_runs.setReached(run.idempotencyKey, reached);
         const auto recorded = noted.and_then([&] { return m_outbox.finish(run, report); });
         if (recorded || recorded.error().code != ErrorCode::Unavailable || m_isStopping)
             return recorded.map([](bool) {});

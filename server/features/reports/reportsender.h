@@ -8,33 +8,32 @@
 
 namespace mdash {
 
-inline const QString reportQueue = QStringLiteral("report"); // of OutboxStore
+inline const QString reportQueue = QStringLiteral("report"); // queue name in OutboxStore
 
-/// Why this node can send no report, whatever its licence; empty if it can.
-[[nodiscard]] QString whyNoReports(const NodeBase &node);
+/// Why this node cannot send reports, regardless of its licence. Empty if it can.
+[[nodiscard]] UserText reportingUnavailableReason(const NodeBase &node);
 
-/// Claims runs one after the other, has each rendered, and sends it. It blocks its thread, which is the one of its connection, and uses
-/// none of the threads that send notifications.
+/// Claims, renders and sends runs one at a time. Blocks the thread that owns its connection, and does not use the notification threads.
 class ReportSender
 {
 public:
-    /// Makes the mail of a run, with its PDF and without recipients. Gives up once the flag is set.
-    using Compose = std::function<QFuture<Result<Mail>>(const ClaimedMessage &, std::shared_ptr<const std::atomic<bool>> isUnwanted)>;
+    /// Builds the e-mail for a run, with its PDF and without recipients. Aborts once the flag is set.
+    using Compose = std::function<QFuture<Result<Mail>>(const ClaimedNotification &, std::shared_ptr<const std::atomic<bool>> isUnwanted)>;
 
-    /// All outlive this object.
+    /// All references must outlive this object.
     ReportSender(Database &database, const NodeBase &node, Compose compose, const std::atomic<bool> &isStopping);
 
-    /// Skips the runs that another node has taken meanwhile. Fails if the database is unavailable.
-    Result<void> send(const std::vector<WaitingMessage> &runs);
+    /// Skips runs that another node has claimed in the meantime. Fails if the database is unavailable.
+    Result<void> send(const std::vector<PendingNotification> &runs);
 
 private:
-    [[nodiscard]] DeliveryReport attempt(const ClaimedMessage &run, QStringList &reached);
-    /// Renews the claim while it waits.
-    [[nodiscard]] Result<Mail> compose(const ClaimedMessage &run);
-    [[nodiscard]] DeliveryReport transmit(const ClaimedMessage &run, Mail mail, QStringList &reached);
-    /// Tries again while the database is unavailable: a delivery that is not recorded is repeated.
-    Result<void> record(const ClaimedMessage &run, const DeliveryReport &report, const QStringList &reached);
-    [[nodiscard]] qint64 databaseTime() const;
+    [[nodiscard]] DeliveryReport attempt(const ClaimedNotification &run, QStringList &reached);
+    /// Renews the claim while waiting.
+    [[nodiscard]] Result<Mail> compose(const ClaimedNotification &run);
+    [[nodiscard]] DeliveryReport transmit(const ClaimedNotification &run, Mail mail, QStringList &reached);
+    /// Retries while the database is unavailable, because an unrecorded delivery would be repeated.
+    Result<void> record(const ClaimedNotification &run, const DeliveryReport &report, const QStringList &reached);
+    [[nodiscard]] TimePoint databaseTime() const;
 
     const NodeBase &m_node;
     OutboxStore m_outbox;

@@ -16,9 +16,9 @@ namespace mdash {
 namespace {
 
 constexpr int ticksBetweenReportPolls = 2;
-constexpr int pollsBeforeTakeOver = 5; // after a database outage, the other nodes first record what they have sent
+constexpr int pollsBeforeTakeOver = 5; // after a database outage, lets the other nodes record their deliveries first
 
-ViewRequest reportView(const StoredReport &report, const ClaimedMessage &run)
+ViewRequest reportView(const StoredReport &report, const ClaimedNotification &run)
 {
     const ReportDashboard &shown = report.shown();
     ViewRequest view{.from = shown.timeRange.from.toStdString(), .to = shown.timeRange.to.toStdString()};
@@ -28,12 +28,12 @@ ViewRequest reportView(const StoredReport &report, const ClaimedMessage &run)
     return view;
 }
 
-RenderOrder reportOrder(const ReportDefinition &definition, const Language &language)
+RenderRequest reportRenderRequest(const ReportDefinition &definition, const Language &language)
 {
     return {.isPdf = true,
             .isPortrait = definition.options.orientation == "portrait"_L1,
-            .width = RenderOrder::dashboardWidth,
-            .height = RenderOrder::wholeHeight,
+            .width = RenderRequest::dashboardWidth,
+            .height = RenderRequest::fullHeight,
             .theme = "light",
             .zone = definition.schedule.timeZone.toStdString(),
             .language = language.tag().toStdString()};
@@ -63,17 +63,17 @@ void ReportsNode::poll(Worker &worker)
         m_sending = std::async(std::launch::async, [this, found = *std::move(runs)] { send(found); });
 }
 
-void ReportsNode::send(const std::vector<WaitingMessage> &runs)
+void ReportsNode::send(const std::vector<PendingNotification> &runs)
 {
     pthread_setname_np(pthread_self(), "report-sending");
     const auto sent = Database::open(m_node.database).and_then([&](const std::unique_ptr<Database> &database) {
         return ReportSender(*database, m_node, std::bind_front(&ReportsNode::compose, this), m_isStopping).send(runs);
     });
     if (!sent)
-        qCWarning(lcReports).noquote() << "reports are sent later:" << sent.error().detail;
+        qCWarning(lcReports).noquote() << "sending reports is postponed:" << sent.error().detail;
 }
 
-QFuture<Result<Mail>> ReportsNode::compose(const ClaimedMessage &run, std::shared_ptr<const std::atomic<bool>> isUnwanted)
+QFuture<Result<Mail>> ReportsNode::compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted)
 {
     const auto promise = std::make_shared<QPromise<Result<Mail>>>();
     promise->start();
@@ -82,38 +82,38 @@ QFuture<Result<Mail>> ReportsNode::compose(const ClaimedMessage &run, std::share
         promise->finish();
     };
     if (!m_post([run, isUnwanted, finish](Worker &worker) { worker.compose(run, isUnwanted, finish); }))
-        finish(fail(ErrorCode::Unavailable, u"The node was too busy to render the report."_s));
+        finish(fail(ErrorCode::Unavailable, userText("reports.nodeBusy", u"The node was too busy to render the report."_s)));
     return promise->future();
 }
 
 void ReportsNode::stop()
 {
-    std::future<void> ending; // waited for once the lock is free
+    std::future<void> ending; // waited for after the lock is released
     const std::lock_guard lock(m_mutex);
     m_isStopping = true;
     ending = std::move(m_sending);
 }
 
-ReportsWorker::ReportsWorker(WorkerBase &worker, Needs needs)
-    : m_node(worker.node), m_database(worker.database), m_licences(needs.get<LicenceWorker>().service),
-      m_rendering(needs.get<RenderingWorker>()),
-      m_service(m_database, m_licences, needs.get<ContentRightsWorker>().service, needs.get<PanelsWorker>().service),
-      m_scheduler(m_database), m_routes(m_service, m_licences, m_node)
+ReportsWorker::ReportsWorker(WorkerBase &worker, Dependencies deps)
+    : m_node(worker.node), m_database(worker.database), m_licences(deps.get<LicenceWorker>().service),
+      m_rendering(deps.get<RenderingWorker>()),
+      m_service(m_database, m_licences, deps.get<ContentRightsWorker>().service, deps.get<PanelsWorker>().service), m_scheduler(m_database),
+      m_routes(m_service, m_licences, m_node)
 {}
 
-Result<std::vector<WaitingMessage>> ReportsWorker::findRuns(bool takesOver)
+Result<std::vector<PendingNotification>> ReportsWorker::findRuns(bool mayTakeOver)
 {
     const auto licence = m_licences.current();
     if (!licence || !licence->isValid())
-        return licence.map([](const LicenceStatus &) { return std::vector<WaitingMessage>(); });
+        return licence.map([](const LicenceStatus &) { return std::vector<PendingNotification>(); });
     if (const auto queued = m_scheduler.queueDue(*licence); !queued && queued.error().code != ErrorCode::Unavailable)
-        qCCritical(lcReports).noquote() << "a report cannot be queued:" << queued.error().detail;
+        qCCritical(lcReports).noquote() << "failed to queue a report:" << queued.error().detail;
     OutboxStore outbox(m_database, m_node.leases->owner(), reportQueue);
-    auto own = takesOver ? std::vector<WaitingMessage>() : outbox.findOfFormerLives();
-    return own && own->empty() ? outbox.findDue({}, takesOver) : own;
+    auto own = mayTakeOver ? std::vector<PendingNotification>() : outbox.findOfPreviousIncarnations();
+    return own && own->empty() ? outbox.findDue({}, mayTakeOver) : own;
 }
 
-void ReportsWorker::compose(const ClaimedMessage &run, std::shared_ptr<const std::atomic<bool>> isUnwanted,
+void ReportsWorker::compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted,
                             const std::function<void(Result<Mail>)> &done)
 {
     const auto report = ReportsStore(m_database).get(run.orgId, run.integrationUid.toLongLong());
@@ -121,7 +121,7 @@ void ReportsWorker::compose(const ClaimedMessage &run, std::shared_ptr<const std
     if (!viewer)
         return done(tl::unexpected(viewer.error()));
     const Language language = m_rendering.languages.of(viewer->orgId, viewer->userId);
-    const RenderJob job{reportOrder(report->definition, language), std::chrono::minutes(5), std::move(isUnwanted)};
+    const RenderJob job{reportRenderRequest(report->definition, language), std::chrono::minutes(5), std::move(isUnwanted)};
     whenFinished(m_rendering.routes.draw(*viewer, report->shown().dashboard.uid, job, reportView(*report, run)),
                  [done, letter = reportMail(*report, run, m_node.rootUrl, language)](const Result<std::string> &pdf) {
                      done(pdf.map([&](const std::string &bytes) {

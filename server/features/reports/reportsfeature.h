@@ -1,11 +1,11 @@
 #pragma once
 
-#include "features/contentrights/contentrightsfeature.h"
-#include "features/licence/licencefeature.h"
-#include "features/rendering/renderingfeature.h"
+#include "features/dashboards/contentrights/contentrightsfeature.h"
+#include "features/operations/licence/licencefeature.h"
 #include "features/reports/reportschedulerservice.h"
 #include "features/reports/reportsender.h"
 #include "features/reports/reportsroutes.h"
+#include "features/views/rendering/renderingfeature.h"
 
 #include <future>
 
@@ -13,46 +13,45 @@ namespace mdash {
 
 class ReportsWorker;
 
-/// Has a worker check every few seconds what is due, and sends it on a thread that exists only meanwhile. A node without a valid licence
-/// does neither and changes nothing, so it cannot make nodes that trust the licence miss a run.
-class ReportsNode
+/// Polls for due reports on a worker every few seconds, and sends them on a temporary thread. A node without a valid licence does neither
+/// and changes nothing, so it cannot make licensed nodes miss a run.
+class ReportsNode final : public NodePartWithWorker<ReportsWorker>
 {
 public:
-    using Needs = Uses<LicenceNode>;
-    using Worker = ReportsWorker;
+    using Dependencies = Uses<LicenceNode>;
 
-    ReportsNode(NodeBase &node, Needs needs) : m_node(node), m_licence(needs.get<LicenceNode>().memory()) {}
-    ~ReportsNode() { stop(); }
-    void attach(PostTo<Worker> post) { m_post = std::move(post); }
-    void tick();
-    void stop();
+    ReportsNode(NodeBase &node, Dependencies deps) : m_node(node), m_licence(deps.get<LicenceNode>().cache()) {}
+    ~ReportsNode() override { stop(); }
+    void attach(PostTo<Worker> post) override { m_post = std::move(post); }
+    void tick() override;
+    void stop() override;
 
 private:
-    void poll(Worker &worker); // on its thread
-    void send(const std::vector<WaitingMessage> &runs); // on the sending thread
-    [[nodiscard]] QFuture<Result<Mail>> compose(const ClaimedMessage &run, std::shared_ptr<const std::atomic<bool>> isUnwanted);
+    void poll(Worker &worker); // on the worker's thread
+    void send(const std::vector<PendingNotification> &runs); // on the sending thread
+    [[nodiscard]] QFuture<Result<Mail>> compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted);
 
     NodeBase &m_node;
-    const LicenceMemory &m_licence;
+    const LicenceCache &m_licence;
     PostTo<Worker> m_post;
-    int m_ticks = 0; // of the main thread
-    std::atomic<int> m_goodPolls{0}; // in a row
+    int m_ticks = 0; // main thread only
+    std::atomic<int> m_goodPolls{0}; // consecutive
     std::atomic<bool> m_isPolling{false}, m_isStopping{false};
     std::mutex m_mutex; // guards m_sending
     std::future<void> m_sending;
 };
 
-class ReportsWorker
+class ReportsWorker final : public WorkerPart
 {
 public:
-    using Needs = Uses<LicenceWorker, ContentRightsWorker, PanelsWorker, RenderingWorker>;
-    ReportsWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router) { m_routes.declare(router); }
+    using Dependencies = Uses<LicenceWorker, ContentRightsWorker, PanelsWorker, RenderingWorker>;
+    ReportsWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override { m_routes.declare(router); }
 
-    /// Queues what is due, and returns the runs that this node may claim; with @p takesOver also those of nodes that are late.
-    [[nodiscard]] Result<std::vector<WaitingMessage>> findRuns(bool takesOver);
-    /// Calls @p done once, on any thread, with the mail of @p run as its owner sees the dashboard now.
-    void compose(const ClaimedMessage &run, std::shared_ptr<const std::atomic<bool>> isUnwanted,
+    /// Queues due runs and returns those that this node may claim. With @p mayTakeOver, includes the overdue runs of other nodes.
+    [[nodiscard]] Result<std::vector<PendingNotification>> findRuns(bool mayTakeOver);
+    /// Calls @p done once, on any thread, with the e-mail for @p run. The dashboard is rendered with its owner's current permissions.
+    void compose(const ClaimedNotification &run, std::shared_ptr<const std::atomic<bool>> isUnwanted,
                  const std::function<void(Result<Mail>)> &done);
 
 private:

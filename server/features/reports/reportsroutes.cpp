@@ -1,6 +1,7 @@
 #include "features/reports/reportsroutes.h"
 
 #include "api/describedjson.h"
+#include "base/try.h"
 #include "features/reports/reportdefinition.h"
 #include "features/reports/reportsender.h"
 
@@ -15,9 +16,9 @@ void ReportsRoutes::declare(Router &router)
     router.add({Method::Post, "/api/reports", Access::to("reports:create"), 256_KiB, handler(this, &ReportsRoutes::create)});
     router.add({Method::Get, "/api/reports/status", reads, 0, handler(this, &ReportsRoutes::status)});
     router.add({Method::Post, "/api/reports/email", sends, 256_KiB, handler(this, &ReportsRoutes::send)});
-    router.add({Method::Post, "/api/reports/test-email", sends, 256_KiB, handler(this, &ReportsRoutes::refuseTestMail)});
-    router.add({Method::Get, "/api/reports/settings", reads, 0, handler(this, &ReportsRoutes::refuseBranding)});
-    router.add({Method::Post, "/api/reports/settings", writes, 16_KiB, handler(this, &ReportsRoutes::refuseBranding)});
+    router.add({Method::Post, "/api/reports/test-email", sends, 256_KiB, handler(this, &ReportsRoutes::rejectTestMail)});
+    router.add({Method::Get, "/api/reports/settings", reads, 0, handler(this, &ReportsRoutes::rejectBranding)});
+    router.add({Method::Post, "/api/reports/settings", writes, 16_KiB, handler(this, &ReportsRoutes::rejectBranding)});
     router.add({Method::Get, "/api/reports/:id", reads, 0, handler(this, &ReportsRoutes::read)});
     router.add({Method::Put, "/api/reports/:id", writes, 256_KiB, handler(this, &ReportsRoutes::update)});
     router.add({Method::Patch, "/api/reports/:id", writes, 1_KiB, handler(this, &ReportsRoutes::setState)});
@@ -32,92 +33,85 @@ Result<Response> ReportsRoutes::list(const Request &, const Principal &caller)
 
 Result<Response> ReportsRoutes::read(const Request &request, const Principal &caller)
 {
-    return request.idParam("id").and_then([&](qint64 id) { return m_reports.get(caller, id); }).map([](const Report &report) {
-        return Response::json(jsonOf(report));
-    });
+    const qint64 id = TRY(request.idParam("id"));
+    return m_reports.get(caller, id).map([](const Report &report) { return Response::json(jsonOf(report)); });
 }
 
 Result<Response> ReportsRoutes::history(const Request &request, const Principal &caller)
 {
-    return request.idParam("id").and_then([&](qint64 id) { return m_reports.history(caller, id); }).map([](const ReportRunList &runs) {
-        return Response::json(jsonOf(runs));
-    });
+    const qint64 id = TRY(request.idParam("id"));
+    return m_reports.history(caller, id).map([](const ReportRunList &runs) { return Response::json(jsonOf(runs)); });
 }
 
 Result<Response> ReportsRoutes::status(const Request &, const Principal &)
 {
     return m_licences.current().map([this](const LicenceStatus &licence) {
-        return Response::json(jsonOf(ReportingStatus{licence.isValid(), licence.sentence, whyNoReports(m_node)}));
+        return Response::json(jsonOf(ReportingStatus{licence.isValid(), licence.message, reportingUnavailableReason(m_node)}));
     });
 }
 
 Result<Response> ReportsRoutes::create(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then(readReportDefinition)
-        .and_then([&](ReportDefinition given) { return m_reports.create(caller, std::move(given)); })
-        .map([](qint64 id) {
-            return Response::json(
-                jsonBody([id](JsonWriter &json) { json.beginObject().member("id", id).member("message", "Report created").endObject(); }));
-        });
+    ReportDefinition given = TRY(request.json().and_then(readReportDefinition));
+    return m_reports.create(caller, std::move(given)).map([](qint64 id) {
+        return Response::json(
+            jsonBody([id](JsonWriter &json) { json.beginObject().member("id", id).member("message", "Report created").endObject(); }));
+    });
 }
 
 Result<Response> ReportsRoutes::update(const Request &request, const Principal &caller)
 {
-    return request.idParam("id")
-        .and_then([&](qint64 id) {
-            return request.json().and_then(readReportDefinition).and_then([&](ReportDefinition given) {
-                return m_reports.update(caller, id, std::move(given));
-            });
-        })
-        .map([] { return Response::message("Report updated"); });
+    const qint64 id = TRY(request.idParam("id"));
+    ReportDefinition given = TRY(request.json().and_then(readReportDefinition));
+    return m_reports.update(caller, id, std::move(given)).map([] { return Response::message("Report updated"); });
 }
 
 Result<Response> ReportsRoutes::setState(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then([](const JsonDocument &body) { return readBody<ReportStateChange>(body.root()); })
-        .and_then([&](const ReportStateChange &change) {
-            return request.idParam("id").and_then([&](qint64 id) { return m_reports.setState(caller, id, change.state); });
-        })
-        .map([] { return Response::message("Report updated"); });
+    const JsonDocument body = TRY(request.json());
+    const ReportStateChange change = TRY(readBody<ReportStateChange>(body.root()));
+    return request.idParam("id").and_then([&](qint64 id) { return m_reports.setState(caller, id, change.state); }).map([] {
+        return Response::message("Report updated");
+    });
 }
 
 Result<Response> ReportsRoutes::remove(const Request &request, const Principal &caller)
 {
-    return request.idParam("id").and_then([&](qint64 id) { return m_reports.remove(caller, id); }).map([] {
-        return Response::message("Report config was removed");
-    });
+    const qint64 id = TRY(request.idParam("id"));
+    TRY(m_reports.remove(caller, id));
+    return Response::message("Report config was removed");
 }
 
 Result<Response> ReportsRoutes::send(const Request &request, const Principal &caller)
 {
-    const auto wanted = m_reports.requireLicence().and_then([&] { return request.json(); }).and_then([](const JsonDocument &body) {
-        return readBody<ReportSending>(body.root());
-    });
-    if (!wanted)
-        return tl::unexpected(wanted.error());
-    if (wanted->emails.isEmpty() && !wanted->useEmailsFromReport)
-        return fail(ErrorCode::InvalidInput, u"expected emails, or useEmailsFromReport set to true"_s);
-    if (const QString problem = whyNoReports(m_node); !problem.isEmpty())
+    TRY(m_reports.requireLicence());
+    const JsonDocument body = TRY(request.json());
+    const auto wanted = TRY(readBody<ReportSending>(body.root()));
+    if (wanted.emails.isEmpty() && !wanted.useEmailsFromReport)
+        return fail(ErrorCode::InvalidInput,
+                    userText("reports.recipientsMissing", u"expected emails, or useEmailsFromReport set to true"_s));
+    if (const UserText problem = reportingUnavailableReason(m_node); !problem.isEmpty())
         return fail(ErrorCode::PreconditionFailed, problem, u"report.cannotRun"_s);
-    const auto *text = std::get_if<QString>(&wanted->id);
-    const qint64 id = text ? text->toLongLong() : std::get<qint64>(wanted->id);
-    return m_reports.sendNow(caller, id, wanted->emails).map([id](const QString &run) {
+    const auto *text = std::get_if<QString>(&wanted.id);
+    const qint64 id = text ? text->toLongLong() : std::get<qint64>(wanted.id);
+    return m_reports.sendNow(caller, id, wanted.emails).map([id](const QString &run) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().member("id", id).member("runId", run).member("message", "Report was queued").endObject();
         }));
     });
 }
 
-Result<Response> ReportsRoutes::refuseBranding(const Request &, const Principal &)
+Result<Response> ReportsRoutes::rejectBranding(const Request &, const Principal &)
 {
-    return fail(ErrorCode::NotImplemented, u"Branding of reports (/api/reports/settings) is not supported."_s);
+    return fail(ErrorCode::NotImplemented,
+                userText("reports.brandingUnsupported", u"Branding of reports (/api/reports/settings) is not supported."_s));
 }
 
-Result<Response> ReportsRoutes::refuseTestMail(const Request &, const Principal &)
+Result<Response> ReportsRoutes::rejectTestMail(const Request &, const Principal &)
 {
-    return fail(ErrorCode::NotImplemented, u"/api/reports/test-email is not supported. Save the report, then use /api/reports/email."_s);
+    return fail(ErrorCode::NotImplemented,
+                userText("reports.testEmailUnsupported",
+                         u"/api/reports/test-email is not supported. Save the report, then use /api/reports/email."_s));
 }
 
 } // namespace mdash

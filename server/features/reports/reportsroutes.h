@@ -24,8 +24,8 @@ private:
     Result<Response> setState(const Request &request, const Principal &caller);
     Result<Response> remove(const Request &request, const Principal &caller);
     Result<Response> send(const Request &request, const Principal &caller);
-    Result<Response> refuseBranding(const Request &request, const Principal &caller);
-    Result<Response> refuseTestMail(const Request &request, const Principal &caller);
+    Result<Response> rejectBranding(const Request &request, const Principal &caller);
+    Result<Response> rejectTestMail(const Request &request, const Principal &caller);
 
     ReportsService &m_reports;
     LicenceService &m_licences;

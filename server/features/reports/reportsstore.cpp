@@ -1,21 +1,30 @@
 #include "features/reports/reportsstore.h"
 
 #include "api/describedjson.h"
+#include "base/try.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
+constexpr Columns reportColumns({"id", "org_id", "user_id", "definition", "state", "version", "next_run_at", "created_at", "updated_at"});
+
 Result<StoredReport> readStoredReport(const Row &row)
 {
-    auto definition = readAnswer<ReportDefinition>(row.utf8(3));
+    auto definition = readResponse<ReportDefinition>(row.utf8(reportColumns["definition"]));
     if (!definition || definition->dashboards.empty())
-        return fail(ErrorCode::Internal, u"report %1 cannot be read"_s.arg(row.integer(0)));
-    definition->state = row.text(4);
-    definition->version = row.integer(5);
-    return StoredReport{row.integer(0),         row.id<OrgId>(1), row.id<UserId>(2), *std::move(definition),
-                        row.optionalInteger(6), row.integer(7),   row.integer(8)};
+        return fail(ErrorCode::Internal, u"report %1 cannot be read"_s.arg(row.integer(reportColumns["id"])));
+    definition->state = row.text(reportColumns["state"]);
+    definition->version = row.integer(reportColumns["version"]);
+    return StoredReport{.id = row.integer(reportColumns["id"]),
+                        .orgId = row.id<OrgId>(reportColumns["org_id"]),
+                        .ownerId = row.id<UserId>(reportColumns["user_id"]),
+                        .definition = *std::move(definition),
+                        .nextRunAt = row.optionalInteger(reportColumns["next_run_at"]),
+                        .createdAt = row.integer(reportColumns["created_at"]),
+                        .updatedAt = row.integer(reportColumns["updated_at"])};
 }
 
 SqlValue definitionColumn(ReportDefinition definition)
@@ -44,12 +53,10 @@ Result<qint64> ReportsStore::now()
 
 Result<std::vector<StoredReport>> ReportsStore::find(const QString &where, const SqlValues &values)
 {
-    const QString columns = u"SELECT id, org_id, user_id, definition, state, version, next_run_at, created_at, updated_at FROM report"_s;
-    auto rows = m_database.select(columns + u" WHERE "_s + where, values, readStoredReport);
-    if (!rows)
-        return tl::unexpected(rows.error());
+    const QString columns = reportColumns.select(u"FROM report"_s);
+    auto rows = TRY(m_database.select(columns + u" WHERE "_s + where, values, readStoredReport));
     std::vector<StoredReport> reports;
-    for (Result<StoredReport> &row : *rows) {
+    for (Result<StoredReport> &row : rows) {
         if (!row)
             return tl::unexpected(row.error());
         reports.push_back(*std::move(row));
@@ -69,34 +76,34 @@ Result<qint64> ReportsStore::count(OrgId orgId)
 
 Result<StoredReport> ReportsStore::get(OrgId orgId, qint64 id)
 {
-    return find(u"org_id = ? AND id = ?"_s, {orgId, id}).and_then([](const std::vector<StoredReport> &found) -> Result<StoredReport> {
-        if (found.empty())
-            return fail(ErrorCode::NotFound, u"Report not found"_s, u"report.notFound"_s);
-        return found.front();
-    });
+    const auto found = TRY(find(u"org_id = ? AND id = ?"_s, {orgId, id}));
+    if (found.empty())
+        return fail(ErrorCode::NotFound, userText("reports.notFound", u"Report not found"_s), u"report.notFound"_s);
+    return found.front();
 }
 
 Result<std::vector<StoredReport>> ReportsStore::findDue()
 {
-    return find(u"next_run_at <= SCANNOW ORDER BY next_run_at LIMIT %1"_s.arg(mostDue), {});
+    return find(u"next_run_at <= SCANNOW ORDER BY next_run_at LIMIT %1"_s.arg(maxDue), {});
 }
 
 Result<std::optional<ReportOwner>> ReportsStore::ownerOf(const StoredReport &report)
 {
-    return m_database.selectOne(u"SELECT u.login, u.name, u.email, u.is_admin, u.is_disabled, u.is_service_account, m.role"
-                                " FROM user_account u LEFT JOIN org_user m ON m.user_id = u.id AND m.org_id = ? WHERE u.id = ?"_s,
-                                {report.orgId, report.ownerId}, [&](const Row &row) {
-                                    return ReportOwner{{.kind = row.truth(5) ? Principal::Kind::ServiceAccount : Principal::Kind::User,
-                                                        .userId = report.ownerId,
-                                                        .orgId = report.orgId,
-                                                        .role = parseRole(row.text(6)).value_or(OrgRole::None),
-                                                        .isServerAdmin = row.truth(3),
-                                                        .login = row.text(0),
-                                                        .name = row.text(1),
-                                                        .email = row.text(2)},
-                                                       row.truth(4),
-                                                       !row.isNull(6)};
-                                });
+    static constexpr Columns columns({"u.login", "u.name", "u.email", "u.is_admin", "u.is_disabled", "u.is_service_account", "m.role"});
+    return m_database.selectOne(
+        columns.select(u"FROM user_account u LEFT JOIN org_user m ON m.user_id = u.id AND m.org_id = ? WHERE u.id = ?"_s),
+        {report.orgId, report.ownerId}, [&](const Row &row) {
+            return ReportOwner{{.kind = row.truth(columns["is_service_account"]) ? Principal::Kind::ServiceAccount : Principal::Kind::User,
+                                .userId = report.ownerId,
+                                .orgId = report.orgId,
+                                .role = parseRole(row.text(columns["role"])).value_or(OrgRole::None),
+                                .isServerAdmin = row.truth(columns["is_admin"]),
+                                .login = row.text(columns["login"]),
+                                .name = row.text(columns["name"]),
+                                .email = row.text(columns["email"])},
+                               row.truth(columns["is_disabled"]),
+                               !row.isNull(columns["role"])};
+        });
 }
 
 Result<bool> ReportsStore::hasOrganisation(OrgId orgId)
@@ -106,10 +113,17 @@ Result<bool> ReportsStore::hasOrganisation(OrgId orgId)
 
 Result<qint64> ReportsStore::insert(const StoredReport &report)
 {
-    return m_database.insert(
-        u"INSERT INTO report (org_id, user_id, definition, state, next_run_at, version, created_at, updated_at)"
-        " VALUES (?, ?, ?, ?, ?, 1, DBNOW, DBNOW)"_s,
-        {report.orgId, report.ownerId, definitionColumn(report.definition), report.definition.state, report.nextRunAt});
+    const ColumnValues row{
+        {"org_id", report.orgId},
+        {"user_id", report.ownerId},
+        {"definition", definitionColumn(report.definition)},
+        {"state", report.definition.state},
+        {"next_run_at", report.nextRunAt},
+        {"version", 1},
+        {"created_at", SqlExpression("DBNOW")},
+        {"updated_at", SqlExpression("DBNOW")},
+    };
+    return m_database.insert(row.insertInto(u"report"_s), row.values());
 }
 
 Result<bool> ReportsStore::update(const StoredReport &report)
@@ -133,14 +147,12 @@ Result<bool> ReportsStore::advance(const StoredReport &report, std::optional<qin
 Result<void> ReportsStore::remove(qint64 id)
 {
     const SqlValues runs{QString::number(id)};
-    return m_database.transact([&](Transaction &) {
-        return m_database.execute(u"DELETE FROM report WHERE id = ?"_s, {id})
-            .and_then([&](qint64) {
-                return m_database.execute(
-                    u"DELETE FROM report_attempt WHERE nkey IN (SELECT nkey FROM report_outbox WHERE integration_uid = ?)"_s, runs);
-            })
-            .and_then([&](qint64) { return m_database.execute(u"DELETE FROM report_outbox WHERE integration_uid = ?"_s, runs); })
-            .map([](qint64) {});
+    return m_database.transact([&](Transaction &) -> Result<void> {
+        TRY(m_database.execute(u"DELETE FROM report WHERE id = ?"_s, {id}));
+        TRY(m_database.execute(u"DELETE FROM report_attempt WHERE nkey IN (SELECT nkey FROM report_outbox WHERE integration_uid = ?)"_s,
+                               runs));
+        TRY(m_database.execute(u"DELETE FROM report_outbox WHERE integration_uid = ?"_s, runs));
+        return {};
     });
 }
 

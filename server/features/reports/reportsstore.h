@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// A row of `report`. Times are ms of the database's clock.
+/// A row of `report`. Times are ms by the database's clock.
 struct StoredReport
 {
     qint64 id = 0;
@@ -19,7 +19,7 @@ struct StoredReport
     [[nodiscard]] const ReportDashboard &shown() const { return definition.dashboards.front(); }
 };
 
-/// The owner of a report as they are now.
+/// The current state of a report's owner.
 struct ReportOwner
 {
     Principal principal;
@@ -29,7 +29,7 @@ struct ReportOwner
 class ReportsStore
 {
 public:
-    static constexpr int mostDue = 50;
+    static constexpr int maxDue = 50;
 
     explicit ReportsStore(Database &database) : m_database(database) {}
 
@@ -38,18 +38,18 @@ public:
     [[nodiscard]] Result<qint64> count(OrgId orgId);
     /// Fails with NotFound.
     [[nodiscard]] Result<StoredReport> get(OrgId orgId, qint64 id);
-    /// Of all organisations.
+    /// Covers all organisations.
     [[nodiscard]] Result<std::vector<StoredReport>> findDue();
-    /// Nothing if the account was deleted.
+    /// Empty if the account was deleted.
     [[nodiscard]] Result<std::optional<ReportOwner>> ownerOf(const StoredReport &report);
     [[nodiscard]] Result<bool> hasOrganisation(OrgId orgId);
 
     Result<qint64> insert(const StoredReport &report);
-    /// False if the row has another version than @p report, or is gone.
+    /// Returns false if the row is missing or its version differs from that of @p report.
     Result<bool> update(const StoredReport &report);
-    /// Moves the next run from that of @p report to @p next. False if another node or an edit came first.
+    /// Advances the next run time of @p report to @p next. Returns false if another node or an edit changed it first.
     Result<bool> advance(const StoredReport &report, std::optional<qint64> next);
-    /// With its runs.
+    /// Also deletes the report's runs.
     Result<void> remove(qint64 id);
 
 private:

@@ -1,6 +1,7 @@
 #include "platform/cluster/clusterfindings.h"
 
 #include "base/json.h"
+#include "base/usertextjson.h"
 #include "platform/cluster/mustmatch.h"
 
 #include <set>
@@ -51,9 +52,14 @@ void addClocks(std::vector<Finding> &findings, const ClusterState &state)
     }
     if (nodes.isEmpty())
         return;
-    findings.push_back({u"clock-offset"_s, most > redOffsetMs ? FindingLevel::Red : FindingLevel::Yellow, {}, nodes,
-                        u"The clock of %1 differs from the database's by up to %2 ms."_s.arg(nodes.join(u", "_s)).arg(most),
-                        u"Synchronise the clocks of nodes and database server, for example with chrony."_s, 0});
+    findings.push_back(
+        {u"clock-offset"_s,
+         most > redOffsetMs ? FindingLevel::Red : FindingLevel::Yellow,
+         {},
+         nodes,
+         userText("cluster.clockOffset", u"The clock of %1 differs from the database clock by up to %2 ms."_s, nodes.join(u", "_s), most),
+         userText("cluster.clockOffsetAdvice", u"Synchronise the clocks of the nodes and the database server, for example with chrony."_s),
+         0});
 }
 
 void addNames(std::vector<Finding> &findings, const ClusterState &state)
@@ -67,7 +73,8 @@ void addNames(std::vector<Finding> &findings, const ClusterState &state)
     if (twice.isEmpty())
         return;
     findings.push_back({u"node-name-twice"_s, FindingLevel::Yellow, u"instance_name"_s, twice,
-                        u"More than one node is named %1."_s.arg(twice.join(u", "_s)), u"Give each node a unique instance_name."_s, 0});
+                        userText("cluster.duplicateNodeName", u"More than one node is named %1."_s, twice.join(u", "_s)),
+                        userText("cluster.duplicateNodeNameAdvice", u"Give each node a unique instance_name."_s), 0});
 }
 
 void addReleases(std::vector<Finding> &findings, const ClusterState &state)
@@ -82,9 +89,14 @@ void addReleases(std::vector<Finding> &findings, const ClusterState &state)
     }
     if (releases.size() < 2 || lastStart > state.now - dayMs)
         return;
-    findings.push_back({u"mixed-releases"_s, FindingLevel::Yellow, {}, nodes,
-                        u"Nodes of releases %1 to %2 have run side by side for a day."_s.arg(*releases.begin()).arg(*releases.rbegin()),
-                        u"Finish the upgrade: install the same version on all nodes."_s, 0});
+    findings.push_back({u"mixed-releases"_s,
+                        FindingLevel::Yellow,
+                        {},
+                        nodes,
+                        userText("cluster.mixedReleases", u"Nodes of releases %1 to %2 have run side by side for a day."_s,
+                                 *releases.begin(), *releases.rbegin()),
+                        userText("cluster.mixedReleasesAdvice", u"Finish the upgrade: install the same version on all nodes."_s),
+                        0});
 }
 
 void addMigration(std::vector<Finding> &findings, const ClusterState &state)
@@ -92,9 +104,15 @@ void addMigration(std::vector<Finding> &findings, const ClusterState &state)
     const qint64 stoodFor = state.now - state.schemaMovedAt;
     if (state.schemaMovedAt == 0 || stoodFor < migrationPatienceMs)
         return;
-    findings.push_back({u"migration-stalled"_s, FindingLevel::Yellow, {}, {},
-                        u"A migration of the schema has made no progress for %1 minutes."_s.arg(stoodFor / 60'000),
-                        u"Look for \"migration\" in the logs of the nodes, and for statements that wait for a lock in the database."_s, 0});
+    findings.push_back(
+        {u"migration-stalled"_s,
+         FindingLevel::Yellow,
+         {},
+         {},
+         userText("cluster.migrationStalled", u"A schema migration has made no progress for %1 minutes."_s, stoodFor / 60'000),
+         userText("cluster.migrationStalledAdvice",
+                  u"Search the node logs for \"migration\", and check the database for statements that are waiting for a lock."_s),
+         0});
 }
 
 void addLost(std::vector<Finding> &findings, const ClusterState &state)
@@ -106,13 +124,14 @@ void addLost(std::vector<Finding> &findings, const ClusterState &state)
     }
     if (nodes.isEmpty())
         return;
-    findings.push_back({u"node-lost"_s,
-                        FindingLevel::Yellow,
-                        {},
-                        nodes,
-                        u"%1 stopped unexpectedly."_s.arg(nodes.join(u", "_s)),
-                        u"Check the log on its machine, and restart the node if it should be running."_s,
-                        0});
+    findings.push_back(
+        {u"node-lost"_s,
+         FindingLevel::Yellow,
+         {},
+         nodes,
+         userText("nodes.crashed", u"%1 stopped unexpectedly."_s, nodes.join(u", "_s)),
+         userText("cluster.nodeDownAdvice", u"Check the log on its machine, and restart the node if it should be running."_s),
+         0});
 }
 
 void addOwn(std::vector<Finding> &findings, const ClusterState &state)
@@ -136,17 +155,18 @@ ClusterHealth sentence(ClusterHealth health)
     if (health.ready == 0) {
         health.level = ClusterHealth::Level::Down;
         health.messageId = u"cluster.health.down"_s;
-        health.text = u"No node is ready."_s;
+        health.text = userText("cluster.noNodeReady", u"No node is ready."_s);
     } else if (health.ready < health.nodes) {
         health.level = ClusterHealth::Level::Degraded;
         health.messageId = u"cluster.health.nodes"_s;
-        health.text = u"%1 of %2 nodes are ready; not ready: %3."_s.arg(health.ready).arg(health.nodes).arg(names);
+        health.text = userText("cluster.someNodesReady", u"%1 of %2 nodes are ready; not ready: %3."_s, health.ready, health.nodes, names);
     } else if (health.level == ClusterHealth::Level::Degraded) {
         health.messageId = u"cluster.health.findings"_s;
-        health.text = u"All nodes are ready, but something needs attention."_s;
+        health.text = userText("cluster.readyWithWarnings", u"All nodes are ready, but there are warnings."_s);
     } else {
         health.messageId = u"cluster.health.ok"_s;
-        health.text = health.nodes == 1 ? u"The node is ready."_s : u"All %1 nodes are ready."_s.arg(health.nodes);
+        health.text = health.nodes == 1 ? userText("cluster.singleNodeReady", u"The node is ready."_s)
+                                        : userText("cluster.allNodesReady", u"All %1 nodes are ready."_s, health.nodes);
     }
     return health;
 }
@@ -194,7 +214,8 @@ std::string writeOwnFindings(const std::vector<Finding> &findings)
     json.beginArray();
     for (const Finding &finding : findings) {
         json.beginObject().member("kind", finding.kind).member("level", finding.level == FindingLevel::Red ? "red" : "yellow");
-        json.member("key", finding.key).member("text", finding.text).member("advice", finding.advice).endObject();
+        writeUserText(json.member("key", finding.key), "text", finding.text);
+        writeUserText(json, "advice", finding.advice).endObject();
     }
     json.endArray();
     return text;
@@ -207,8 +228,13 @@ std::vector<Finding> readOwnFindings(const QString &detail)
     if (!document)
         return findings;
     for (const JsonValue &one : document->root()["findings"].elements())
-        findings.push_back({one["kind"].text(), one["level"].string() == "red" ? FindingLevel::Red : FindingLevel::Yellow, one["key"].text(),
-                            {}, one["text"].text(), one["advice"].text(), 0});
+        findings.push_back({one["kind"].text(),
+                            one["level"].string() == "red" ? FindingLevel::Red : FindingLevel::Yellow,
+                            one["key"].text(),
+                            {},
+                            readUserText(one, "text"),
+                            readUserText(one, "advice"),
+                            0});
     return findings;
 }
 

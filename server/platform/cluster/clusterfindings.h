@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/usertext.h"
 #include "platform/cluster/clusterstate.h"
 #include "platform/cluster/finding.h"
 
@@ -13,7 +14,8 @@ namespace mdash {
 struct ClusterHealth
 {
     enum class Level { Ok, Degraded, Down } level = Level::Ok;
-    QString messageId, text;
+    QString messageId;
+    UserText text;
     int ready = 0, nodes = 0; // live or lost
     QStringList names;        // of those that are not ready
 };

@@ -44,7 +44,7 @@ Result<bool> hasClusterKey(NodesStore &nodes, SchemaStore &schema, const QString
             continue;
         }
         if (!wait(lookEvery))
-            return fail(ErrorCode::Conflict, u"the start was given up"_s);
+            return fail(ErrorCode::Conflict, userText("cluster.startupAborted", u"startup was aborted"_s));
         waited += lookEvery;
     }
 }

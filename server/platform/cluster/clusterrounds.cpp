@@ -42,8 +42,8 @@ Result<NodeLook> ClusterRounds::look(Database &database)
     m_clockOffset = databaseTime - (before.time_since_epoch() + tookHalf);
     const Millis lead = databaseTime - (bootBefore + tookHalf);
     if (m_databaseLead && std::chrono::abs(lead - *m_databaseLead) > clockJump) {
-        qCWarning(lcCluster) << "the database's clock jumped by" << (lead - *m_databaseLead).count() << "ms; nothing is taken over for"
-                             << suspension.count() << "ms";
+        qCWarning(lcCluster) << "the database clock jumped by" << (lead - *m_databaseLead).count()
+                             << "ms; lease takeovers are suspended for" << suspension.count() << "ms";
         m_leases.suspendTakeOvers(suspension);
     }
     m_databaseLead = lead;

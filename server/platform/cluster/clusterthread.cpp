@@ -53,9 +53,9 @@ void ClusterThread::round()
         return;
     const auto done = roundWithConnection();
     if (!done && !std::exchange(m_isAway, true))
-        qCWarning(lcClusterThread).noquote() << "the cluster's database is away:" << done.error().detail;
+        qCWarning(lcClusterThread).noquote() << "the cluster database is unavailable:" << done.error().detail;
     if (done && std::exchange(m_isAway, false))
-        qCWarning(lcClusterThread) << "the cluster's database is back";
+        qCWarning(lcClusterThread) << "the cluster database is available again";
     m_isTaken = done && !*done;
 }
 
@@ -63,7 +63,8 @@ void ClusterThread::end()
 {
     if (m_database && !m_isTaken) {
         if (const auto left = m_rounds.leave(*m_database); !left)
-            qCWarning(lcClusterThread).noquote() << "the others will miss this node 15 s from now:" << left.error().detail;
+            qCWarning(lcClusterThread).noquote()
+                << "failed to record the shutdown; other nodes will notice it in 15 s:" << left.error().detail;
     }
     m_database.reset();
 }
@@ -89,7 +90,7 @@ void JobThread::runDue()
     if (done)
         done = m_jobs.runDue(**database);
     if (!done)
-        qCWarning(lcClusterThread).noquote() << "jobs have to wait:" << done.error().detail;
+        qCWarning(lcClusterThread).noquote() << "background jobs are postponed:" << done.error().detail;
 }
 
 } // namespace mdash

@@ -165,10 +165,10 @@ void EventBus::listen()
     if (m_isListenSwallowed.exchange(!*hears) == !*hears)
         return;
     if (*hears)
-        qCWarning(lcEvents) << "notifications come through again";
+        qCWarning(lcEvents) << "LISTEN/NOTIFY works again";
     else
-        qCWarning(lcEvents) << "notifications do not come through, events are looked for about once a second instead: a pooler in transaction mode"
-                               " stands before the database";
+        qCWarning(lcEvents) << "LISTEN/NOTIFY does not work, probably because of a pooler in transaction mode; polling for events "
+                               "about once a second instead";
 }
 
 /// Whether a notification of another connection comes through.
@@ -196,7 +196,8 @@ void EventBus::apply(const EventBatch &batch)
 {
     if (batch.lostPlace) {
         ++m_resyncCount;
-        qCWarning(lcEvents) << "the database has lost events, or they were too many: everything is read anew" << "position" << m_log->position();
+        qCWarning(lcEvents) << "cluster events were lost or too many are pending; reloading all state"
+                            << "position" << m_log->position();
         for (const auto &resync : m_resyncs)
             resync();
     }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/usertext.h"
+
 #include <QString>
 #include <QStringList>
 
@@ -18,8 +20,8 @@ struct Finding
     FindingLevel level = FindingLevel::Yellow;
     QString key;       // the setting's name as in the file, if it is about one
     QStringList nodes; // names, sorted
-    QString text;      // what is wrong; one English sentence
-    QString advice;    // what to do about it; one English sentence
+    UserText text; // what is wrong; one English sentence
+    UserText advice; // what to do about it; one English sentence
     qint64 since = 0;  // ms by the database's clock; 0 until it was recorded
 
     /// The same thing keeps its id while the nodes that have it change.

@@ -1,6 +1,7 @@
 #include "platform/cluster/healthservice.h"
 
 #include "base/json.h"
+#include "base/usertextjson.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -8,8 +9,8 @@ namespace mdash {
 
 namespace {
 
-constexpr qint64 LongestTickMs = 10'000;
-constexpr qint64 LongestStallMs = 60'000;
+constexpr qint64 MaxTickMs = 10'000;
+constexpr qint64 MaxStallMs = 60'000;
 constexpr qint64 DatabaseReadyMs = 10'000;
 
 } // namespace
@@ -32,7 +33,7 @@ void HealthService::beginEnd()
     setState(NodeState::Draining);
 }
 
-void HealthService::setProgress(const QString &waitingFor, const QString &schema)
+void HealthService::setProgress(const UserText &waitingFor, const QString &schema)
 {
     const std::lock_guard lock(m_mutex);
     m_waitingFor = waitingFor;
@@ -48,12 +49,12 @@ QString HealthService::waitingFor() const
 bool HealthService::isAlive() const
 {
     if (m_state == NodeState::Starting)
-        return true; // a migration may take long; the migrator itself gives up when nothing moves
+        return true; // a migration may take long; the migrator aborts if it stalls
     const std::lock_guard lock(m_mutex);
-    return now() - m_tickedAt <= LongestTickMs && (!m_stalledForMs || m_stalledForMs() <= LongestStallMs);
+    return now() - m_tickedAt <= MaxTickMs && (!m_stalledForMs || m_stalledForMs() <= MaxStallMs);
 }
 
-bool HealthService::setDatabaseProblem(std::string_view reason, const QString &problem)
+bool HealthService::setDatabaseProblem(std::string_view reason, const UserText &problem)
 {
     const std::lock_guard lock(m_mutex);
     m_databaseReason = reason;
@@ -66,20 +67,20 @@ bool HealthService::isReady() const
     return m_databaseProblem.isEmpty() && m_state == NodeState::Ready && now() - m_databaseAt <= DatabaseReadyMs;
 }
 
-std::pair<std::string_view, QString> HealthService::obstacle() const
+std::pair<std::string_view, UserText> HealthService::obstacle() const
 {
     if (m_state == NodeState::Starting)
-        return {"starting", m_waitingFor.isEmpty() ? u"the node is starting"_s : m_waitingFor};
+        return {"starting", m_waitingFor.isEmpty() ? userText("cluster.nodeStarting", u"the node is starting"_s) : m_waitingFor};
     if (!m_databaseProblem.isEmpty())
         return {m_databaseReason, m_databaseProblem};
     if (!isDatabaseFine() && m_isDatabaseReadOnly)
-        return {"database-read-only", u"the database is read-only"_s};
+        return {"database-read-only", userText("cluster.databaseReadOnly", u"the database is read-only"_s)};
     if (!isDatabaseFine())
-        return {"database-unreachable", u"the database is unreachable"_s};
+        return {"database-unreachable", userText("cluster.databaseUnreachable", u"the database is unreachable"_s)};
     if (m_isEnding)
-        return {"stopping", u"the node is shutting down"_s};
+        return {"stopping", userText("cluster.nodeShuttingDown", u"the node is shutting down"_s)};
     if (m_state == NodeState::Draining)
-        return {"draining", m_waitingFor.isEmpty() ? u"the node is draining"_s : m_waitingFor};
+        return {"draining", m_waitingFor.isEmpty() ? userText("cluster.nodeDraining", u"the node is draining"_s) : m_waitingFor};
     return {};
 }
 
@@ -90,8 +91,8 @@ std::string HealthService::readiness() const
     JsonWriter json(body);
     json.beginObject().member("state", std::string_view(nodeStateName(m_state).data()));
     json.member("database", isDatabaseFine() && m_databaseProblem.isEmpty() ? "ok" : "failing").member("schema", m_schema);
-    const auto [reason, sentence] = obstacle();
-    json.member("reason", reason).member("waitingFor", sentence);
+    const auto [reason, message] = obstacle();
+    writeUserText(json.member("reason", reason), "waitingFor", message);
     json.member("eventLagSeconds", static_cast<double>(m_eventLagMs) / 1000);
     json.endObject();
     return body;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
+#include "base/usertext.h"
 #include "platform/cluster/bootclock.h"
 #include "platform/cluster/nodestate.h"
 
@@ -29,14 +30,14 @@ public:
     void beginEnd();
     [[nodiscard]] bool isEnding() const { return m_isEnding; }
     /// While starting: whom the node waits for, and how far the schema is. @p schema such as "12 of 30".
-    void setProgress(const QString &waitingFor, const QString &schema);
+    void setProgress(const UserText &waitingFor, const QString &schema);
     /// Since the node began to drain; 0 unless it is draining.
     [[nodiscard]] Millis drainingFor() const { return Millis(m_state == NodeState::Draining ? now() - m_drainingSince : 0); }
     /// Empty unless the node waits for something.
     [[nodiscard]] QString waitingFor() const;
     /// What is wrong with a database that responds: @p reason is the category for /readyz, @p problem a fixed sentence. Both are empty
     /// if nothing is wrong. True if that is a change.
-    bool setDatabaseProblem(std::string_view reason, const QString &problem);
+    bool setDatabaseProblem(std::string_view reason, const UserText &problem);
     /// Why the database counts as failing: it is read-only rather than unreachable.
     void setDatabaseReadOnly(bool isReadOnly) { m_isDatabaseReadOnly = isReadOnly; }
     void onMainLoopTick() { m_tickedAt = now(); }
@@ -58,7 +59,7 @@ private:
     static constexpr qint64 Never = -3'600'000; // before the machine's start
     [[nodiscard]] qint64 now() const { return m_clock.now().count(); }
     /// The category and the sentence; both empty for a healthy node. Call with m_mutex held.
-    [[nodiscard]] std::pair<std::string_view, QString> obstacle() const;
+    [[nodiscard]] std::pair<std::string_view, UserText> obstacle() const;
 
     const BootClock &m_clock;
     std::atomic<NodeState> m_state{NodeState::Starting};
@@ -67,7 +68,8 @@ private:
     std::atomic<qint64> m_eventLagMs{0};
     mutable std::mutex m_mutex; // for what follows
     std::function<qint64()> m_stalledForMs;
-    QString m_waitingFor, m_schema, m_databaseProblem;
+    UserText m_waitingFor, m_databaseProblem;
+    QString m_schema;
     std::string m_databaseReason;
 };
 

@@ -88,7 +88,7 @@ Result<void> Leases::guard(Database &database, const Lease &lease)
         return {};
     ++m_fenced;
     forget({lease});
-    return fail(ErrorCode::Conflict, u"the lease %1 has another holder by now"_s.arg(lease.name));
+    return fail(ErrorCode::Conflict, userText("cluster.leaseLost", u"the lease %1 is now held by another node"_s, lease.name));
 }
 
 bool Leases::isInTime(const Held &held) const

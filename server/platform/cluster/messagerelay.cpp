@@ -180,7 +180,7 @@ Result<void> MessageRelay::sendBatch(const std::string &batch)
     if (m_redis && m_redis->isConnected() && m_redis->ring(QByteArray::fromStdString(batch)))
         return {};
     if (!isConnected())
-        return fail(ErrorCode::Unavailable, u"the database does not answer"_s);
+        return fail(ErrorCode::Unavailable, userText("cluster.databaseNotResponding", u"the database is not responding"_s));
     if (m_notifies)
         return notify(batch);
     if (!m_cleansAt)

@@ -17,10 +17,17 @@ using Groups = QMap<QString, QStringList>; // names of nodes by what they have
 
 Finding secretKeyFinding(const QStringList &nodes)
 {
-    return {u"secret-key-differs"_s, FindingLevel::Red, u"secret_key"_s, nodes,
-            u"secret_key of %1 differs from the one that this cluster was made with, so it does not serve."_s.arg(nodes.join(u", "_s)),
-            u"Give it the [security] secret_key of the other nodes and restart it. A node where none is set has made its own:"
-            " the file secret_key in its data folder."_s, 0};
+    return {
+        u"secret-key-differs"_s,
+        FindingLevel::Red,
+        u"secret_key"_s,
+        nodes,
+        userText("cluster.secretKeyMismatch", u"secret_key of %1 differs from the cluster's key, so the node refuses requests."_s,
+                 nodes.join(u", "_s)),
+        userText(
+            "cluster.secretKeyMismatchAdvice",
+            u"Set its [security] secret_key to that of the other nodes and restart it. A node without this setting generates a key and stores it in the file secret_key in its data directory."_s),
+        0};
 }
 
 /// Names the few that differ from the many, or all where there are no many.
@@ -36,21 +43,26 @@ Finding differenceFinding(const QString &name, const Groups &groups)
         (hasMany && nodes == *most ? others : named) += nodes;
     named.sort();
     others.sort();
-    const QString text = hasMany ? u"%1 of %2 differs from that of %3."_s.arg(subject, named.join(u", "_s), others.join(u", "_s))
-                                 : u"%1 differs between %2."_s.arg(subject, named.join(u", "_s));
+    const UserText text = hasMany ? userText("cluster.settingDiffers", u"%1 of %2 differs from that of %3."_s, subject, named.join(u", "_s),
+                                             others.join(u", "_s))
+                                  : userText("cluster.settingUndecided", u"%1 differs between %2."_s, subject, named.join(u", "_s));
     if (name == provisioningFilesName())
         return {u"provisioning-differs"_s,
                 FindingLevel::Yellow,
                 {},
                 named,
-                hasMany ? u"The provisioning files of %1 are not those of %2, which are applied."_s.arg(named.join(u", "_s),
-                                                                                                        others.join(u", "_s))
-                        : u"The provisioning files differ between %1, so no change of them is applied."_s.arg(named.join(u", "_s)),
-                u"Make the directory [paths] provisioning identical on all nodes."_s,
+                hasMany ? userText("cluster.provisioningDiffers",
+                                   u"The provisioning files of %1 differ from those of %2, which are the ones applied."_s,
+                                   named.join(u", "_s), others.join(u", "_s))
+                        : userText("cluster.provisioningUndecided",
+                                   u"The provisioning files differ between %1, so changes to them are not applied."_s, named.join(u", "_s)),
+                userText("cluster.provisioningAdvice", u"Make the directory [paths] provisioning identical on all nodes."_s),
                 0};
-    const QString advice = section.isEmpty()
-                               ? u"Set the same value on all nodes, and restart the nodes that you changed."_s
-                               : u"Set %1 to the same value on all nodes, and restart the nodes that you changed."_s.arg(subject);
+    const UserText advice =
+        section.isEmpty()
+            ? userText("cluster.settingsAdvice", u"Set the same value on all nodes, and restart the nodes that you changed."_s)
+            : userText("cluster.settingAdvice", u"Set %1 to the same value on all nodes, and restart the nodes that you changed."_s,
+                       subject);
     return {u"setting-differs"_s, yellowNames.contains(name) ? FindingLevel::Yellow : FindingLevel::Red, key, named, text, advice, 0};
 }
 

@@ -30,7 +30,7 @@ Result<QString> readNodeId(const QString &path)
         return fail(ErrorCode::Internal, u"node identity %1 cannot be read: %2"_s.arg(path, file.errorString()));
     const QUuid id(QString::fromLatin1(file.read(100)).trimmed());
     if (id.isNull())
-        return fail(ErrorCode::Internal, u"node identity %1 does not hold a UUID; delete it to get a new one"_s.arg(path));
+        return fail(ErrorCode::Internal, u"node identity %1 is not a valid UUID; delete the file to generate a new one"_s.arg(path));
     return id.toString(QUuid::WithoutBraces);
 }
 

@@ -130,7 +130,7 @@ Result<NodeLook> NodeMembership::look(Database &database)
     if (!found)
         return tl::unexpected(found.error());
     if (!*found)
-        return fail(ErrorCode::Internal, u"table cluster_event_seq has lost its row"_s);
+        return fail(ErrorCode::Internal, u"the row of table cluster_event_seq is missing"_s);
     return **found;
 }
 
@@ -161,7 +161,7 @@ Result<NodeMembership> joinCluster(Database &database, const QString &dataFolder
     auto entered = membership.enter(database);
     for (auto left = copyWait; entered && !*entered && left.count() > 0; left -= lookEach) {
         if (!wait(lookEach))
-            return fail(ErrorCode::Conflict, u"the start was given up"_s);
+            return fail(ErrorCode::Conflict, userText("cluster.startupAborted", u"startup was aborted"_s));
         entered = membership.enter(database);
     }
     if (entered && !*entered) {

@@ -1,5 +1,6 @@
 #include "platform/cluster/outagehistory.h"
 
+#include "base/try.h"
 #include "platform/cluster/clusterhistory.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -13,8 +14,8 @@ QString outageLengthText(Millis duration)
     if (seconds < 60)
         return u"%1 s"_s.arg(seconds);
     if (seconds < 3'600)
-        return u"%1 min %2 s"_s.arg(seconds / 60).arg(seconds % 60);
-    return u"%1 h %2 min"_s.arg(seconds / 3'600).arg(seconds % 3'600 / 60);
+        return userText("duration.minutesSeconds", u"%1 min %2 s"_s, seconds / 60, seconds % 60);
+    return userText("duration.hoursMinutes", u"%1 h %2 min"_s, seconds / 3'600, seconds % 3'600 / 60);
 }
 
 Result<bool> hasMatchingRow(Database &database, const QString &sql, const SqlValues &values)
@@ -34,18 +35,13 @@ Result<bool> isFirstAfterOutage(Database &database, const QString &nodeId, Milli
 
 Result<void> recordOutage(Database &database, const QString &nodeName, Millis duration)
 {
-    return database.transact([&](Transaction &) {
-        // The row lock makes nodes that return at the same instant take turns.
-        return hasMatchingRow(database, u"SELECT 1 FROM schema_state WHERE one = 1 {forupdate}"_s, {})
-            .and_then([&](bool) {
-                return hasMatchingRow(
-                    database, u"SELECT 1 FROM cluster_history WHERE happened_at > SCANNOW - ? AND kind = 'database-outage' LIMIT 1"_s,
-                    {static_cast<qint64>(duration.count())});
-            })
-            .and_then([&](bool isRecorded) {
-                return isRecorded ? Result<void>()
-                                  : recordHistory(database, u"database-outage"_s, nodeName, {}, outageLengthText(duration));
-            });
+    return database.transact([&](Transaction &) -> Result<void> {
+        // The row lock serialises nodes that reconnect at the same time.
+        TRY(hasMatchingRow(database, u"SELECT 1 FROM schema_state WHERE one = 1 {forupdate}"_s, {}));
+        const bool isRecorded = TRY(hasMatchingRow(
+            database, u"SELECT 1 FROM cluster_history WHERE happened_at > SCANNOW - ? AND kind = 'database-outage' LIMIT 1"_s,
+            {static_cast<qint64>(duration.count())}));
+        return isRecorded ? Result<void>() : recordHistory(database, u"database-outage"_s, nodeName, {}, outageLengthText(duration));
     });
 }
 

@@ -33,7 +33,7 @@ Reply command(redisContext *context, std::vector<QByteArray> words)
     }
     Reply reply(static_cast<redisReply *>(redisCommandArgv(context, static_cast<int>(words.size()), texts.data(), lengths.data())));
     if (reply && reply->type == REDIS_REPLY_ERROR) {
-        qCWarning(lcRedis) << "Redis refuses" << words.front() << "error" << QByteArray(reply->str, static_cast<qsizetype>(reply->len));
+        qCWarning(lcRedis) << "Redis rejected" << words.front() << "error" << QByteArray(reply->str, static_cast<qsizetype>(reply->len));
         return nullptr;
     }
     return reply;
@@ -153,7 +153,8 @@ void RedisBell::keepConnected()
     m_triedAt = now;
     const bool connected = subscribe();
     if (connected != m_wasConnected)
-        qCWarning(lcRedis) << (connected ? "Redis wakes the readers of events again" : "Redis does not answer, events are looked for about once a second instead")
+        qCWarning(lcRedis) << (connected ? "Redis is available again"
+                                         : "Redis is not responding; polling for events about once a second instead")
                            << "host" << m_options.host << "port" << m_options.port;
     m_wasConnected = connected;
 }

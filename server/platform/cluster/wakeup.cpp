@@ -10,7 +10,7 @@ namespace mdash {
 Wakeup::Wakeup() : m_descriptor(::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC))
 {
     if (m_descriptor < 0)
-        qFatal("no descriptor is left for an event counter");
+        qFatal("cannot create an eventfd: no file descriptor left");
 }
 
 Wakeup::~Wakeup()

@@ -38,14 +38,15 @@ Result<QString> expandReferences(const QString &value, const QMap<QString, QStri
     static const QRegularExpression otherForm(u"\\$__([a-z]+)\\{[^}]*\\}"_s);
     if (!value.contains(u'$'))
         return value;
-    return replaced(value, environmentForm, [&](const QString &name) -> Result<QString> {
-               const QString found = environment.value(name);
-               if (found.isEmpty() && name == "HOSTNAME"_L1)
-                   return QSysInfo::machineHostName();
-               if (unset && !environment.contains(name))
-                   unset->append(name);
-               return found;
-           })
+    return replaced(value, environmentForm,
+                    [&](const QString &name) -> Result<QString> {
+                        const QString found = environment.value(name);
+                        if (found.isEmpty() && name == "HOSTNAME"_L1)
+                            return QSysInfo::machineHostName();
+                        if (unset && !environment.contains(name))
+                            unset->append(name);
+                        return found;
+                    })
         .and_then([&](const QString &text) {
             return replaced(text, fileForm, [](const QString &path) -> Result<QString> {
                 QFile file(path.trimmed());
@@ -56,7 +57,7 @@ Result<QString> expandReferences(const QString &value, const QMap<QString, QStri
         })
         .and_then([&](const QString &text) {
             return replaced(text, otherForm, [](const QString &provider) -> Result<QString> {
-                return fail(ErrorCode::InvalidInput, u"provider \"%1\" is not known: expected $__env{…} or $__file{…}"_s.arg(provider));
+                return fail(ErrorCode::InvalidInput, u"unknown provider \"%1\": expected $__env{…} or $__file{…}"_s.arg(provider));
             });
         });
 }

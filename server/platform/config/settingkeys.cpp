@@ -1,6 +1,7 @@
 #include "platform/config/settingkeys.h"
 
 #include "base/duration.h"
+#include "base/try.h"
 #include "platform/config/inifile.h"
 
 #include <QFile>
@@ -16,6 +17,9 @@ namespace {
 
 QString readable(qint64 millis)
 {
+    constexpr qint64 day = 86'400'000;
+    if (millis > 0 && millis % day == 0)
+        return u"%1d"_s.arg(millis / day);
     return QString::fromStdString(formatDuration(Millis(millis)));
 }
 
@@ -63,6 +67,18 @@ Result<void> readType(SettingKey &key, const QString &annotation)
         key.choices = rest.split(u'|');
     if (key.type == Type::Integer || key.type == Type::Duration)
         return readLimits(key, rest);
+    return {};
+}
+
+/// An alias has the type and the default of its standard key, which is declared before it.
+Result<void> readAlias(SettingKey &key, const SettingKey *standard)
+{
+    if (!standard)
+        return fail(ErrorCode::Internal, u"defaults.ini: %1 is an alias of an unknown key"_s.arg(key.key));
+    SettingKey alias = *standard;
+    alias.aliasOf = std::exchange(alias.key, key.key);
+    alias.sentence = key.sentence;
+    key = std::move(alias);
     return {};
 }
 
@@ -120,14 +136,14 @@ QString SettingKey::expectation() const
     switch (type) {
     case Type::Boolean: return u"true or false"_s;
     case Type::Integer: return u"a whole number from %1 to %2"_s.arg(*least).arg(*most);
-    case Type::Duration: return u"a duration from %1 to %2, such as %3"_s.arg(readable(*least), readable(*most), defaultValue);
+    case Type::Duration: return u"a duration between %1 and %2, such as %3"_s.arg(readable(*least), readable(*most), defaultValue);
     case Type::Enum: {
         QStringList named = choices;
         const bool mayBeEmpty = named.removeAll(QString()) > 0;
         return (mayBeEmpty ? u"empty or "_s : u"one of "_s) + named.join(u", "_s);
     }
     case Type::Host: return u"a host name such as metrics.example.org"_s;
-    case Type::Url: return (defaultValue.isEmpty() ? u"empty or "_s : QString()) + u"an address such as https://metrics.example.org/"_s;
+    case Type::Url: return (defaultValue.isEmpty() ? u"empty or "_s : QString()) + u"a URL such as https://metrics.example.org/"_s;
     case Type::Networks: return u"networks such as 10.0.0.0/8, ::1"_s;
     case Type::List: return u"values separated by commas or spaces"_s;
     case Type::Text:
@@ -207,8 +223,9 @@ Result<SettingKeys> SettingKeys::parse(const QString &defaultsIni)
         if (entry.comments.isEmpty() || !entry.comments.last().startsWith(u'@'))
             return fail(ErrorCode::Internal, u"defaults.ini line %1: %2 has no type"_s.arg(entry.line).arg(entry.key));
         key.sentence = entry.comments.mid(0, entry.comments.size() - 1).join(u' ');
-        if (auto done = readType(key, entry.comments.last().mid(1).trimmed()); !done)
-            return tl::unexpected(done.error());
+        const QString annotation = entry.comments.last().mid(1).trimmed();
+        const bool isAlias = annotation.startsWith("alias "_L1);
+        TRY(isAlias ? readAlias(key, keys.find(key.section, annotation.section(u' ', 1))) : readType(key, annotation));
         keys.m_keys.push_back(std::move(key));
     }
     return keys;
@@ -273,8 +290,8 @@ QString SettingKeys::markdown() const
     for (const SettingKey &key : m_keys) {
         if (key.section != section || text.isEmpty()) {
             section = key.section;
-            text += section == "DEFAULT"_L1 ? u"## Before the first section\n\n"_s : u"\n## [%1]\n\n"_s.arg(section);
-            text += u"| key | default | what it does | a value is |\n| --- | --- | --- | --- |\n"_s;
+            text += section == "DEFAULT"_L1 ? u"## Top-level settings\n\n"_s : u"\n## [%1]\n\n"_s.arg(section);
+            text += u"| key | default | description | valid values |\n| --- | --- | --- | --- |\n"_s;
         }
         const auto cell = [](QString content) { return content.replace(u'|', u"\\|"_s); };
         const QString shown = key.defaultValue.isEmpty() ? u"empty"_s : u"`%1`"_s.arg(key.defaultValue);

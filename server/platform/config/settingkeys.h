@@ -13,7 +13,7 @@ namespace mdash {
 /// "server.http_port"; of a key before the first section "app_mode".
 [[nodiscard]] QString settingName(const QString &section, const QString &key);
 
-/// What the code knows of one setting. Declared once, in defaults.ini, from which docs/configuration.md is made too.
+/// What the code knows of one setting. Declared once, in defaults.ini, from which docs/reference/configuration.md is made too.
 struct SettingKey
 {
     enum class Type { Text, Secret, Path, Host, Url, Boolean, Integer, Duration, Enum, List, Networks };
@@ -25,6 +25,7 @@ struct SettingKey
     QString sentence;
     QStringList choices;               // of Enum
     std::optional<qint64> least, most; // of Integer, and of Duration in ms
+    QString aliasOf; // the standard key in the same section, if this key is an older alias
 
     [[nodiscard]] QString name() const { return settingName(section, key); }
     /// The environment variable that sets it, without its prefix: "SERVER_HTTP_PORT".
@@ -51,7 +52,7 @@ public:
     [[nodiscard]] const SettingKey *nearestVariable(const QString &name) const;
     /// The section that an environment variable belongs to, also if it has no such key; empty if there is none.
     [[nodiscard]] QString sectionOfVariable(const QString &name) const;
-    /// docs/configuration.md.
+    /// docs/reference/configuration.md.
     [[nodiscard]] QString markdown() const;
 
 private:

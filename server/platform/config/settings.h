@@ -34,7 +34,7 @@ struct ShownSetting
     QString origin; // as in Setting
 };
 
-/// All settings of a node: merged, expanded, checked (docs/configuration.md). Immutable after load(), thread-safe.
+/// All settings of a node: merged, expanded, checked (docs/reference/configuration.md). Immutable after load(), thread-safe.
 class Settings
 {
 public:

@@ -17,7 +17,7 @@ namespace {
 
 /// Of servers that agree among themselves who tells of an alert.
 const QString gossipSettings =
-    u"the settings [unified_alerting] ha_… have no effect: nodes agree through the database, without ports of their own"_s;
+    u"the [unified_alerting] ha_… settings have no effect: nodes coordinate through the database and need no extra ports"_s;
 
 /// After the name of a variable: it names a file that holds the value, as containers get their secrets.
 constexpr QLatin1StringView fileSuffix("__FILE");
@@ -39,11 +39,12 @@ public:
         m_result.m_homePath = QDir(m_sources.homePath.isEmpty() ? u"."_s : m_sources.homePath).absolutePath();
         for (const SettingKey &key : m_result.m_keys->all())
             m_result.m_settings.push_back({&key, key.defaultValue, u"default"_s});
-        return applyCommandLine(u"cfg:default."_s, u"default of the command line"_s)
+        return applyCommandLine(u"cfg:default."_s, u"command line default"_s)
             .and_then([this] { return applyFile(); })
             .and_then([this] { return applyEnvironment(); })
             .and_then([this] { return applyCommandLine(u"cfg:"_s, u"command line"_s); })
             .and_then([this] { return expandAndCheck(); })
+            .and_then([this] { return resolveAliases(); })
             .map([this] { return std::move(m_result); });
     }
 
@@ -124,7 +125,8 @@ private:
             if (!entry.value.isEmpty())
                 set(entry.section, entry.key, entry.value, origin);
             if (entry.endsInWord)
-                m_result.m_warnings.append(u"%1: the value of %2 ends where a # or ; begins a comment; in triple quotes (\"\"\"a#b\"\"\") it is taken whole"_s.arg(origin, entry.key));
+                m_result.m_warnings.append(u"%1: the value of %2 is cut off at # or ;, which starts a comment; enclose it in triple "
+                                           "quotes (\"\"\"a#b\"\"\") to keep it whole"_s.arg(origin, entry.key));
         }
         return {};
     }
@@ -148,7 +150,7 @@ private:
             setting.value = value;
             setting.origin = u"environment "_s + name;
             if (!file.isEmpty())
-                m_result.m_warnings.append(u"environment %1%2 has no effect, since %1 is set too"_s.arg(name, fileSuffix));
+                m_result.m_warnings.append(u"environment %1%2 has no effect, because %1 is also set"_s.arg(name, fileSuffix));
         } else if (!file.isEmpty()) {
             setting.value = u"$__file{%1}"_s.arg(file);
             setting.origin = u"environment "_s + name + fileSuffix;
@@ -240,6 +242,28 @@ private:
         for (ShownSetting &setting : m_result.m_free) {
             if (const auto done = expand(setting); !done)
                 return tl::unexpected(done.error());
+        }
+        return {};
+    }
+
+    /// Gives both names of a setting the value of the one that was set.
+    Result<void> resolveAliases()
+    {
+        for (Setting &older : m_result.m_settings) {
+            const SettingKey &key = *older.key;
+            if (key.aliasOf.isEmpty())
+                continue;
+            Setting &standard = *find(key.section, key.aliasOf);
+            const bool hasOlder = m_result.isConfigured(key.section, key.key);
+            const bool isEqual = key.type == SettingKey::Type::Boolean
+                                     ? m_result.boolean(key.section, key.key) == m_result.boolean(key.section, key.aliasOf)
+                                     : older.value == standard.value;
+            if (hasOlder && m_result.isConfigured(key.section, key.aliasOf) && !isEqual)
+                return fail(ErrorCode::InvalidInput, u"%1 (%2) and its older alias %3 (%4) have different values: remove one of them"_s.arg(
+                                                         standard.key->name(), standard.origin, key.name(), older.origin));
+            const Setting &source = hasOlder ? older : standard;
+            Setting &target = hasOlder ? standard : older;
+            target = {target.key, source.value, source.origin};
         }
         return {};
     }

@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// Finds `scheme://user:password@`; the password is its second group.
+/// Matches `scheme://user:password@`. The second group is the password.
 [[nodiscard]] inline const QRegularExpression &urlPassword()
 {
     static const QRegularExpression pattern(QStringLiteral(R"((://[^\s:/]*:)(\S+)@)"));
@@ -18,7 +18,7 @@ namespace mdash {
     return text.replace(urlPassword(), QStringLiteral("\\1") + maskedSecret() + u'@');
 }
 
-/// The value of @p setting as people may see it.
+/// The value of @p setting for display, with secrets masked.
 [[nodiscard]] inline QString shownValue(const Setting &setting)
 {
     return setting.key->type == SettingKey::Type::Secret && !setting.value.isEmpty() ? maskedSecret() : withoutUrlPasswords(setting.value);

@@ -68,7 +68,7 @@ Result<Phc> parse(const QString &phc)
         uR"(^\$argon2id\$v=19\$m=(\d{1,7}),t=(\d{1,2}),p=1\$([A-Za-z0-9+/]+)\$([A-Za-z0-9+/]+)$)"_s);
     const auto match = form.match(phc);
     if (!match.hasMatch())
-        return fail(ErrorCode::Internal, u"a stored password hash is no argon2id PHC string"_s);
+        return fail(ErrorCode::Internal, u"a stored password hash is not a valid argon2id PHC string"_s);
     Phc parsed{{match.captured(1).toUInt(), match.captured(2).toUInt()},
                QByteArray::fromBase64(match.captured(3).toLatin1(), unpadded),
                QByteArray::fromBase64(match.captured(4).toLatin1(), unpadded)};

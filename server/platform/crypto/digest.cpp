@@ -18,7 +18,7 @@ namespace {
 void require(bool succeeded)
 {
     if (!succeeded)
-        qFatal("libcrypto refused a digest");
+        qFatal("libcrypto failed to compute a digest");
 }
 
 } // namespace

@@ -20,14 +20,14 @@ KeyHandle owned(EVP_PKEY *key)
     return {key, EVP_PKEY_free};
 }
 
-/// Library calls that fail only when memory is out or the library is not there.
+/// For library calls that fail only if memory is exhausted or the library is missing.
 void mustSucceed(bool succeeded)
 {
     if (!succeeded)
-        qFatal("libcrypto refused an Ed25519 key");
+        qFatal("libcrypto failed to create an Ed25519 key");
 }
 
-/// Without it the library would ask on the terminal.
+/// Without this callback, the library would prompt on the terminal.
 int noPassword(char *, int, int, void *)
 {
     return -1;
@@ -51,7 +51,7 @@ bool VerifyingKey::verifies(QByteArrayView message, QByteArrayView signature) co
                             static_cast<std::size_t>(message.size())) == 1;
 }
 
-SigningKey SigningKey::make()
+SigningKey SigningKey::create()
 {
     KeyHandle key = owned(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"));
     mustSucceed(key != nullptr);
@@ -63,7 +63,7 @@ Result<SigningKey> SigningKey::fromPem(const Secret &text)
     const Buffer buffer(BIO_new_mem_buf(text.reveal().constData(), static_cast<int>(text.reveal().size())), BIO_free);
     KeyHandle key = owned(buffer ? PEM_read_bio_PrivateKey(buffer.get(), nullptr, noPassword, nullptr) : nullptr);
     if (!key || EVP_PKEY_get_id(key.get()) != EVP_PKEY_ED25519)
-        return fail(ErrorCode::InvalidInput, u"expected a private Ed25519 key in PEM form, without a password"_s);
+        return fail(ErrorCode::InvalidInput, u"expected an unencrypted Ed25519 private key in PEM format"_s);
     return SigningKey(std::move(key));
 }
 

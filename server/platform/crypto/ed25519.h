@@ -18,7 +18,7 @@ class VerifyingKey
 public:
     static constexpr qsizetype size = 32;
 
-    /// Nothing unless there are size bytes.
+    /// Empty unless @p bytes has exactly `size` bytes.
     [[nodiscard]] static std::optional<VerifyingKey> of(QByteArrayView bytes);
     [[nodiscard]] const QByteArray &bytes() const { return m_bytes; }
     [[nodiscard]] bool verifies(QByteArrayView message, QByteArrayView signature) const;
@@ -33,9 +33,9 @@ private:
 class SigningKey
 {
 public:
-    [[nodiscard]] static SigningKey make();
-    /// Reads what pem() or `openssl genpkey -algorithm ed25519` wrote. Fails with InvalidInput for anything else, an encrypted key among
-    /// it.
+    [[nodiscard]] static SigningKey create();
+    /// Reads the output of pem() or `openssl genpkey -algorithm ed25519`. Fails with InvalidInput for anything else, including an encrypted
+    /// key.
     [[nodiscard]] static Result<SigningKey> fromPem(const Secret &text);
     [[nodiscard]] Secret pem() const;
 

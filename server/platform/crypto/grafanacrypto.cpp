@@ -21,11 +21,11 @@ QByteArray grafanaPbkdf2(QByteArrayView secret, QByteArrayView salt, int length)
     QByteArray derived(length, Qt::Uninitialized);
     if (PKCS5_PBKDF2_HMAC(secret.data(), static_cast<int>(secret.size()), unsignedData(salt), static_cast<int>(salt.size()), rounds,
                           EVP_sha256(), length, unsignedData(derived)) != 1)
-        qFatal("libcrypto refused to derive a key");
+        qFatal("libcrypto failed to derive a key");
     return derived;
 }
 
-/// With a @p tag it is AES-256-GCM, else AES-256-CFB.
+/// Uses AES-256-GCM if there is a @p tag, otherwise AES-256-CFB.
 std::optional<Secret> decryptGrafanaAes(const Secret &key, const QByteArray &iv, const QByteArray &ciphertext, QByteArray tag)
 {
     const std::unique_ptr<EVP_CIPHER_CTX, decltype(&EVP_CIPHER_CTX_free)> cipher(EVP_CIPHER_CTX_new(), &EVP_CIPHER_CTX_free);

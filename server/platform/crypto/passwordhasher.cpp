@@ -30,7 +30,8 @@ QFuture<Result<T>> PasswordHasher::enqueue(std::function<Result<T>()> work)
     auto future = promise->future();
     if (m_queued.fetch_add(1) >= m_queueLimit) {
         m_queued.fetch_sub(1);
-        promise->addResult(fail(ErrorCode::TooManyRequests, u"Too many sign-ins at once, please try again"_s, u"login.busy"_s));
+        promise->addResult(fail(ErrorCode::TooManyRequests,
+                                userText("auth.tooManySignIns", u"Too many sign-ins at once, please try again"_s), u"login.busy"_s));
         promise->finish();
         return future;
     }

@@ -8,7 +8,7 @@ QByteArray randomBytes(qsizetype count)
 {
     QByteArray bytes(count, Qt::Uninitialized);
     if (RAND_bytes(reinterpret_cast<unsigned char *>(bytes.data()), static_cast<int>(count)) != 1)
-        qFatal("the system gives no random numbers");
+        qFatal("failed to get random numbers from the system");
     return bytes;
 }
 

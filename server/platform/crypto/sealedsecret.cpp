@@ -33,8 +33,8 @@ QByteArray authenticatedData(const SecretPlace &place)
 
 tl::unexpected<Error> unreadable(const SecretPlace &place)
 {
-    return fail(ErrorCode::Internal, u"the secret %1 of %2 %3 cannot be decrypted: wrong secret_key or changed data"_s
-                                         .arg(place.field, place.table, place.rowUid));
+    return fail(ErrorCode::Internal, u"the secret %1 of %2 %3 cannot be decrypted: wrong secret_key or corrupt data"_s.arg(
+                                         place.field, place.table, place.rowUid));
 }
 
 } // namespace
@@ -60,7 +60,7 @@ QByteArray sealSecret(const Secret &key, DataKeyId keyId, const SecretPlace &pla
         && EVP_EncryptFinal_ex(cipher.get(), out + textLength, &written) == 1
         && EVP_CIPHER_CTX_ctrl(cipher.get(), EVP_CTRL_GCM_GET_TAG, tagLength, out + textLength) == 1;
     if (!done)
-        qFatal("libcrypto refused to encrypt");
+        qFatal("libcrypto failed to encrypt");
     return sealed;
 }
 

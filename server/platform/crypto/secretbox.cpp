@@ -30,7 +30,7 @@ Result<Secret> SecretBox::open(const SecretPlace &place, const QByteArray &seale
     if (!wrapped)
         return tl::unexpected(wrapped.error());
     if (!*wrapped)
-        return fail(ErrorCode::Internal, u"data key %1 of %2 %3 is gone"_s.arg(keyId->value).arg(place.table, place.rowUid));
+        return fail(ErrorCode::Internal, u"data key %1 of %2 %3 is missing"_s.arg(keyId->value).arg(place.table, place.rowUid));
     return unwrapped(**wrapped).and_then([&](const Secret &key) { return openSecret(key, place, sealed); });
 }
 
@@ -50,7 +50,7 @@ Result<WrappedDataKey> SecretBox::keyForNewSecrets(OrgId orgId)
     if (!current)
         return tl::unexpected(current.error());
     if (!*current)
-        return fail(ErrorCode::Internal, u"the data key of organisation %1 vanished"_s.arg(orgId.value));
+        return fail(ErrorCode::Internal, u"the data key of organisation %1 is missing"_s.arg(orgId.value));
     return **current;
 }
 

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// Where data keys are stored. Implemented in features/secrets.
+/// Where data keys are stored. Implemented in platform/secrets.
 class DataKeySource
 {
 public:

@@ -1,4 +1,4 @@
-# What features are made of.
+# The building blocks of features.
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
 execute_process(COMMAND git rev-parse --short HEAD WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
                 OUTPUT_VARIABLE MDASH_COMMIT OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET RESULT_VARIABLE failed)

@@ -6,6 +6,7 @@
 #include "platform/cluster/leases.h"
 #include "platform/cluster/redisbell.h"
 #include "platform/config/settings.h"
+#include "platform/feature/part.h"
 #include "platform/feature/partlist.h"
 #include "platform/net/mailer.h"
 #include "platform/storage/databaseoptions.h"
@@ -17,12 +18,8 @@
 
 namespace mdash {
 
-/// Runs a function with a feature's worker part on whichever worker is idle; false if all are too busy. Any thread.
-template<class Part>
-using PostTo = std::function<bool(std::function<void(Part &)>)>;
-
-/// What a node gives to the parts of its features; whatever else a part uses stands in its Needs. One per node, made on the main
-/// thread. Thread-safe or read only, as soon as it is set.
+/// The services that a node provides to its features' parts. A part declares all else that it uses in its Needs. One per node, created on
+/// the main thread. Each member is thread-safe or read-only once it is set.
 struct NodeBase
 {
     NodeBase(std::shared_ptr<const Settings> given, QUrl root, SmtpOptions smtp)
@@ -33,7 +30,7 @@ struct NodeBase
 
     /// `instance_name`.
     [[nodiscard]] QString name() const { return settings->text(QStringLiteral("DEFAULT"), QStringLiteral("instance_name")); }
-    /// Path of the root URL without its last slash: what every address in an answer begins with.
+    /// The path of the root URL without its trailing slash. Every URL in a response starts with it.
     [[nodiscard]] QString subUrl() const { return rootUrl.path().chopped(1); }
 
     const std::shared_ptr<const Settings> settings; // never null
@@ -42,22 +39,22 @@ struct NodeBase
     const SystemBootClock boot;
     Mailer mailer;
     const std::shared_ptr<prometheus::Registry> registry = std::make_shared<prometheus::Registry>();
-    HealthService health{boot}; // knows whether the node is starting, ready or draining
-    OwnFindings findings; // whoever sees something wrong with this node raises it here
+    HealthService health{boot}; // whether the node is starting, ready or draining
+    OwnFindings warnings; // any part may raise a cluster warning about this node here
     IdleWorker workers;
 
-    // Set before the parts are made:
+    // Set before the parts are created:
     Secret secretKey;
-    Millis drainDelay{}; // how long balancers need to notice that the node drains
-    std::optional<RedisOptions> redis; // wakes those who wait for other nodes
-    std::function<void(const QString &)> tellOperator = [](const QString &) {}; // on the terminal, once, and in no log
+    Millis drainDelay{}; // how long load balancers need to notice that the node is draining
+    std::optional<RedisOptions> redis; // wakes threads that wait for other nodes
+    std::function<void(const QString &)> notifyOperator = [](const QString &) {}; // prints once to the terminal, never to a log
 
     // Set once the node has joined its cluster, before start() of the parts:
-    DatabaseOptions database; // for connections of a part's own; its events have this node as author
+    DatabaseOptions database; // for a part's own connections; their events have this node as author
     QString nodeId;
-    QString url; // under which programs on other machines reach this very node; ends with '/'
+    QString url; // where other machines reach this particular node; ends with '/'
     Leases *leases = nullptr;
-    std::function<Millis()> clockOffset = [] { return Millis(0); }; // by which the database's clock is ahead of `clock`
+    std::function<Millis()> clockOffset = [] { return Millis(0); }; // how far the database's clock is ahead of `clock`
 };
 
 } // namespace mdash

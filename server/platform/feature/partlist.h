@@ -4,10 +4,11 @@
 #include <tuple>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 namespace mdash {
 
-/// What a part is given of others: needs.get<DashboardsWorker>(). Nothing else can be asked for.
+/// The other parts that a part may access, as in needs.get<DashboardsWorker>(). No others are available.
 template<class... Others>
 class Uses
 {
@@ -23,7 +24,7 @@ private:
     std::tuple<Others &...> m_others;
 };
 
-/// What the lowest list has below it.
+/// The empty list below the lowest list.
 struct NoParts
 {
     template<class>
@@ -31,8 +32,8 @@ struct NoParts
 };
 inline constexpr NoParts noParts;
 
-/// One part of each feature, made in the order of the list and ended in the reverse one. A part that needs others says so by
-/// `using Needs = Uses<…>`: they stand before it or in the list @p Below, or it does not compile.
+/// One part per feature, created in list order and destroyed in reverse order. A part declares its dependencies with `using Needs =
+/// Uses<…>`. They must come before it or be in the list @p Below, or the code does not compile.
 template<class Base, class Below, class... Parts>
 class PartList
 {
@@ -40,8 +41,8 @@ public:
     template<class Part>
     static constexpr bool has = (std::is_same_v<Part, Parts> || ...);
 
-    /// Both outlive the parts.
-    PartList(Base &base, Below &below) : m_below(below) { (make<Parts>(base), ...); }
+    /// Both must outlive the parts.
+    PartList(Base &base, Below &below) : m_below(below) { (create<Parts>(base), ...); }
     ~PartList() { end(std::index_sequence_for<Parts...>{}); }
     PartList(const PartList &) = delete;
     PartList &operator=(const PartList &) = delete;
@@ -51,7 +52,13 @@ public:
     {
         return *std::get<std::unique_ptr<Part>>(m_parts);
     }
-    /// Calls @p call with each part that it takes.
+    /// All parts in list order. Does not compile unless each one derives from @p Interface.
+    template<class Interface>
+    [[nodiscard]] std::vector<Interface *> all()
+    {
+        return {&get<Parts>()...};
+    }
+    /// Calls @p call with each part that it accepts as an argument.
     template<class Call>
     void each(Call call)
     {
@@ -61,35 +68,19 @@ public:
         };
         (one(get<Parts>()), ...);
     }
-    /// The same in the reverse order.
-    template<class Call>
-    void eachBackwards(Call call)
-    {
-        const auto one = [&call](auto &part) {
-            if constexpr (std::is_invocable_v<Call, decltype(part)>)
-                call(part);
-        };
-        [&]<std::size_t... I>(std::index_sequence<I...>) {
-            (one(*std::get<sizeof...(Parts) - 1 - I>(m_parts)), ...);
-        }(std::index_sequence_for<Parts...>{});
-    }
-    /// The same for what a part says without being made: @p call takes a std::type_identity<Part>.
+    /// Calls @p call with std::type_identity<Part> for each part, without creating it.
     template<class Call>
     static void eachType(Call call)
     {
-        const auto one = [&call](auto type) {
-            if constexpr (std::is_invocable_v<Call, decltype(type)>)
-                call(type);
-        };
-        (one(std::type_identity<Parts>{}), ...);
+        (call(std::type_identity<Parts>{}), ...);
     }
 
 private:
     template<class Part>
     static constexpr std::size_t placeOf()
     {
-        std::size_t place = 0, found = sizeof...(Parts);
-        ((std::is_same_v<Part, Parts> ? found = place : 0, ++place), ...);
+        std::size_t position = 0, found = sizeof...(Parts);
+        ((std::is_same_v<Part, Parts> ? found = position : 0, ++position), ...);
         return found;
     }
     template<class Other>
@@ -101,16 +92,16 @@ private:
             return m_below.template get<Other>();
     }
     template<class Part, class... Others>
-    std::unique_ptr<Part> makeWith(Base &base, std::type_identity<Uses<Others...>>)
+    std::unique_ptr<Part> createWith(Base &base, std::type_identity<Uses<Others...>>)
     {
         static_assert(((placeOf<Others>() < placeOf<Part>() || Below::template has<Others>)&&...), "a part stands after all that it needs");
         return std::make_unique<Part>(base, Uses<Others...>(find<Others>()...));
     }
     template<class Part>
-    void make(Base &base)
+    void create(Base &base)
     {
-        if constexpr (requires { typename Part::Needs; })
-            std::get<std::unique_ptr<Part>>(m_parts) = makeWith<Part>(base, std::type_identity<typename Part::Needs>{});
+        if constexpr (requires { typename Part::Dependencies; })
+            std::get<std::unique_ptr<Part>>(m_parts) = createWith<Part>(base, std::type_identity<typename Part::Dependencies>{});
         else
             std::get<std::unique_ptr<Part>>(m_parts) = std::make_unique<Part>(base);
     }

@@ -8,34 +8,34 @@ namespace mdash {
 
 RecentLog &RecentLog::ofProcess()
 {
-    static auto *const log = new RecentLog; // never deleted: libraries log until the process has ended
+    static auto *const log = new RecentLog; // never deleted: libraries log until the process exits
     return *log;
 }
 
 void RecentLog::add(LogLevel level, const char *logger, const QString &message)
 {
-    constexpr std::size_t mostLines = 1'000;
-    constexpr qsizetype longest = 1'000;
-    // Half of a secret would not be recognised as one.
-    const QString kept = message.size() <= longest ? message : message.left(message.lastIndexOf(u' ', longest) + 1) + u'…';
+    constexpr std::size_t maxLines = 1'000;
+    constexpr qsizetype maxLength = 1'000;
+    // Truncates at a space, because a partial secret would escape masking.
+    const QString kept = message.size() <= maxLength ? message : message.left(message.lastIndexOf(u' ', maxLength) + 1) + u'…';
     Line line{0, QDateTime::currentMSecsSinceEpoch(), level, logger, kept.toUtf8()};
     line.message.squeeze();
     const std::lock_guard lock(m_mutex);
     line.number = m_newest = std::max(m_newest + 1, line.time * 1'000);
-    auto &lines = level < LogLevel::Warn ? m_chatter : m_trouble;
-    if (lines.size() == mostLines)
+    auto &lines = level < LogLevel::Warn ? m_verboseLines : m_problem;
+    if (lines.size() == maxLines)
         lines.pop_front();
     lines.push_back(std::move(line));
 }
 
-std::vector<RecentLog::Line> RecentLog::after(qint64 number, LogLevel least) const
+std::vector<RecentLog::Line> RecentLog::after(qint64 number, LogLevel minimum) const
 {
     std::vector<Line> found;
     {
         const std::lock_guard lock(m_mutex);
-        for (const auto *lines : {&m_chatter, &m_trouble})
+        for (const auto *lines : {&m_verboseLines, &m_problem})
             std::ranges::copy_if(*lines, std::back_inserter(found),
-                                 [&](const Line &one) { return one.number > number && one.level >= least; });
+                                 [&](const Line &one) { return one.number > number && one.level >= minimum; });
     }
     std::ranges::sort(found, {}, &Line::number);
     return found;

@@ -12,29 +12,30 @@ namespace mdash {
 enum class LogLevel { Debug, Info, Warn, Error };
 inline constexpr std::array logLevelNames{"debug", "info", "warn", "error"};
 
-/// The newest 1,000 lines of the log below `warn`, and the newest 1,000 from there on, so that chatter pushes no warning out. Thread-safe.
+/// Keeps the latest 1,000 log lines below `warn` and the latest 1,000 at `warn` or above, so that verbose output cannot evict warnings.
+/// Thread-safe.
 class RecentLog
 {
 public:
     struct Line
     {
-        qint64 number = 0; // µs since 1970 or more, so it also grows over restarts
+        qint64 number = 0; // at least the µs since 1970, so it also increases across restarts
         qint64 time = 0; // epoch ms
         LogLevel level = LogLevel::Info;
         QByteArray logger, message;
     };
 
-    /// That of this process, which the log writes.
+    /// The process-wide instance that the logger writes to.
     [[nodiscard]] static RecentLog &ofProcess();
 
-    /// Keeps the words of @p message that fit into 1,000 characters.
+    /// Truncates @p message to 1,000 characters, at a word boundary.
     void add(LogLevel level, const char *logger, const QString &message);
     /// Oldest first.
-    [[nodiscard]] std::vector<Line> after(qint64 number, LogLevel least) const;
+    [[nodiscard]] std::vector<Line> after(qint64 number, LogLevel minimum) const;
 
 private:
-    mutable std::mutex m_mutex; // guards what follows
-    std::deque<Line> m_chatter, m_trouble;
+    mutable std::mutex m_mutex; // guards the members below
+    std::deque<Line> m_verboseLines, m_problem;
     qint64 m_newest = 0;
 };
 

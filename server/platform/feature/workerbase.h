@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// What a worker gives to the parts of its features. Lives on the worker's thread, as they do.
+/// The services that a worker provides to its features' parts. Lives on the worker's thread, like the parts.
 struct WorkerBase
 {
     NodeBase &node;

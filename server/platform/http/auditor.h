@@ -4,14 +4,14 @@
 
 namespace mdash {
 
-/// Stands around every handler, and records those that write. One per worker. Implemented in features/audit.
+/// Wraps every handler and records writes. One per worker. Implemented in features/operations/audit.
 class Auditor
 {
 public:
     virtual ~Auditor() = default;
-    /// What @p answer gives, which checks the route's access rule and runs its handler. It is not called for a write that may not be
-    /// made now, or cannot be recorded.
-    [[nodiscard]] virtual Reply serve(const Route &route, const Request &request, const Principal &caller, const Handler &answer) = 0;
+    /// Returns the result of @p result, which checks the route's access rule and runs its handler. Does not call it for a write that is
+    /// currently not allowed or cannot be recorded.
+    [[nodiscard]] virtual Reply serve(const Route &route, const Request &request, const Principal &caller, const Handler &result) = 0;
 };
 
 } // namespace mdash

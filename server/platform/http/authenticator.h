@@ -23,7 +23,7 @@ struct Authentication
     std::optional<QFuture<Result<void>>> wait;
 };
 
-/// Says who asks. One per worker, on its thread. Implemented in features/sessions.
+/// Says who asks. One per worker, on its thread. Implemented in features/identity/sessions.
 class Authenticator
 {
 public:
@@ -31,7 +31,7 @@ public:
     [[nodiscard]] virtual Authentication authenticate(const Request &request) = 0;
 };
 
-/// Says whether a caller may do something at all. One per worker. Implemented in features/permissions.
+/// Says whether a caller may do something at all. One per worker. Implemented in features/identity/permissions.
 class Authorizer
 {
 public:

@@ -49,10 +49,10 @@ Result<bool> hasAnyAction(Authorizer &authorizer, const Principal &caller, std::
 }
 
 /// "any of a, b" for "a|b".
-QString namesOf(const std::string &actions)
+UserText namesOf(const std::string &actions)
 {
     const QString names = QString::fromStdString(actions);
-    return names.contains('|'_L1) ? u"any of "_s + QString(names).replace('|'_L1, ", "_L1) : names;
+    return names.contains('|'_L1) ? userText("access.anyOf", u"any of %1"_s, QString(names).replace('|'_L1, ", "_L1)) : UserText(names);
 }
 
 Authentication unauthenticated(const Error &error)
@@ -144,9 +144,9 @@ std::optional<Error> Dispatcher::refusal(HandlerContext &context, const Route &r
     if (!caller.isSignedIn() || (route.access.kind == Access::Kind::User && !caller.isUser()))
         return unauthenticated;
     if (route.access.kind == Access::Kind::Member && !caller.orgId.isSet())
-        return accessDenied(u"member of the organisation"_s);
+        return accessDenied(userText("access.orgMember", u"member of the organisation"_s));
     if (route.access.kind == Access::Kind::ServerAdmin && !caller.isServerAdmin)
-        return accessDenied(u"server administrator"_s);
+        return accessDenied(userText("access.serverAdmin", u"server administrator"_s));
     if (route.access.kind == Access::Kind::Action) {
         const auto isAllowed = hasAnyAction(context.authorizer(), caller, route.access.action);
         if (!isAllowed)
@@ -161,7 +161,7 @@ std::optional<Error> Dispatcher::refusal(HandlerContext &context, const Route &r
 const Route &Dispatcher::routeOf(HandlerContext &context, const Job &job)
 {
     static const Route Unknown{Method::Other, {}, Access::signedIn(), 0, [](const Request &, const Principal &) -> Reply {
-                                   return Reply(fail(ErrorCode::NotFound, u"Not found"_s));
+                                   return Reply(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
                                }};
     return job.route ? context.router().at(*job.route) : Unknown;
 }
@@ -186,7 +186,7 @@ Result<Reply> Dispatcher::reply(HandlerContext &context, const Job &job, Authent
         return guarded(route.handler, job.request, Principal{});
     if (isFromForeignSite(job.request, who)) {
         m_metrics.refusedOrigins.Increment();
-        return fail(ErrorCode::Forbidden, u"origin not allowed"_s, u"origin.notAllowed"_s);
+        return fail(ErrorCode::Forbidden, userText("http.originNotAllowed", u"origin not allowed"_s), u"origin.notAllowed"_s);
     }
     const Principal caller = std::move(who.principal);
     const Handler ifAllowed = [&](const Request &request, const Principal &) -> Reply {
@@ -222,9 +222,12 @@ void Dispatcher::authenticate(Worker &worker, const std::shared_ptr<Job> &job, i
     if (asksWhoCalls(route, job->request))
         who = context.authenticator().authenticate(job->request);
     if (who.principal.isSignedIn())
-        m_recentCallers.note(job->request, who.principal);
+        m_recentCallers.record(job->request, who.principal);
     if (who.wait && waits == 0)
-        who = unauthenticated({ErrorCode::TooManyRequests, u"Too many sign-ins at once, please try again"_s, u"login.busy"_s, {}});
+        who = unauthenticated({ErrorCode::TooManyRequests,
+                               userText("auth.tooManySignIns", u"Too many sign-ins at once, please try again"_s),
+                               u"login.busy"_s,
+                               {}});
     if (!who.wait)
         return serveAs(context, job, std::move(who));
     whenFinished(*who.wait, [this, &worker, job, waits](const Result<void> &done) {

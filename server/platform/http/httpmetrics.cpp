@@ -35,12 +35,12 @@ std::string_view methodName(Method method)
 
 HttpMetrics::HttpMetrics(prometheus::Registry &registry)
     : connections(gauge(registry, "md_http_connections", "Open client connections.")),
-      requestsInFlight(gauge(registry, "grafana_http_request_in_flight", "Requests whose answer is not sent to its end.")),
-      refusedConnections(counter(registry, "md_http_refused_connections_total", "Connections closed at once because a limit was reached.")),
-      refusedOrigins(counter(registry, "md_csrf_refused_total", "Changes refused since another site may have sent them.")),
+      requestsInFlight(gauge(registry, "grafana_http_request_in_flight", "HTTP requests in flight.")),
+      refusedConnections(counter(registry, "md_http_refused_connections_total", "Connections refused because a limit was reached.")),
+      refusedOrigins(counter(registry, "md_csrf_refused_total", "Write requests rejected by the CSRF check.")),
       m_durations(prometheus::BuildHistogram()
                       .Name("grafana_http_request_duration_seconds")
-                      .Help("Time from a request's header to its answer.")
+                      .Help("Time from receiving a request's header to its response, in seconds.")
                       .Register(registry))
 {
 }

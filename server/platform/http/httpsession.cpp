@@ -1,5 +1,7 @@
 #include "platform/http/httpsession.h"
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 namespace {
@@ -144,9 +146,15 @@ bool HttpSession::readHeader()
     switch (verdict) {
     case HeaderScanner::Verdict::NeedMore:
     case HeaderScanner::Verdict::Complete: break;
-    case HeaderScanner::Verdict::Malformed: refuse(ErrorCode::InvalidInput, "malformed request header"); return true;
-    case HeaderScanner::Verdict::LineTooLong: refuse(ErrorCode::InvalidInput, "request line is too long", 414); return true;
-    case HeaderScanner::Verdict::TooLarge: refuse(ErrorCode::InvalidInput, "request header is too large", 431); return true;
+    case HeaderScanner::Verdict::Malformed:
+        refuse(ErrorCode::InvalidInput, userText("http.malformedHeader", u"malformed request header"_s));
+        return true;
+    case HeaderScanner::Verdict::LineTooLong:
+        refuse(ErrorCode::InvalidInput, userText("http.requestLineTooLong", u"request line is too long"_s), 414);
+        return true;
+    case HeaderScanner::Verdict::TooLarge:
+        refuse(ErrorCode::InvalidInput, userText("http.headerTooLarge", u"request header is too large"_s), 431);
+        return true;
     }
     const std::size_t length = m_scanner.length();
     const std::size_t skipped = m_scanner.skipped();
@@ -155,7 +163,7 @@ bool HttpSession::readHeader()
     if (m_parser.parseHeader(m_buffer.bytes().substr(skipped, length - skipped)))
         beginRequest(m_parser.header());
     else
-        refuse(ErrorCode::InvalidInput, "malformed request header");
+        refuse(ErrorCode::InvalidInput, userText("http.malformedHeader", u"malformed request header"_s));
     m_buffer.consume(length);
     if (m_state == State::Body)
         beginBody();
@@ -197,7 +205,8 @@ void HttpSession::beginBody()
 
 void HttpSession::refuseLargeBody()
 {
-    refuse(ErrorCode::TooLarge, ("request body is too large: at most " + std::to_string(m_bodyLimit) + " bytes are accepted here").c_str());
+    refuse(ErrorCode::TooLarge,
+           userText("http.bodyTooLarge", u"request body is too large: at most %1 bytes are accepted here"_s, m_bodyLimit));
 }
 
 bool HttpSession::readBody()
@@ -207,13 +216,15 @@ bool HttpSession::readBody()
     m_buffer.consume(consumed);
     if (!reserveBody()) {
         m_request.body = {};
-        refuse(ErrorCode::Unavailable, "too many request bodies at once");
+        refuse(ErrorCode::Unavailable, userText("http.tooManyBodies", u"too many concurrent uploads"_s));
         return true;
     }
     switch (verdict) {
     case RequestParser::Body::NeedMore: break;
     case RequestParser::Body::Complete: submit(); return true;
-    case RequestParser::Body::Malformed: refuse(ErrorCode::InvalidInput, "malformed request body"); return true;
+    case RequestParser::Body::Malformed:
+        refuse(ErrorCode::InvalidInput, userText("http.malformedBody", u"malformed request body"_s));
+        return true;
     case RequestParser::Body::TooLarge: refuseLargeBody(); return true;
     }
     const qint64 now = IoThread::nowMs();
@@ -264,11 +275,11 @@ void HttpSession::onDeadline()
     if (m_waiting)
         return refuseWaiting();
     if (m_state == State::Serving)
-        return refuse(ErrorCode::Timeout, "the request took too long");
+        return refuse(ErrorCode::Timeout, userText("http.handlerTimeout", u"the request took too long"_s));
     const bool hasBegun = (m_state == State::Header && !m_buffer.isEmpty()) || m_state == State::Body;
     if (!hasBegun || m_isWritingInterim)
         return close();
-    refuse(ErrorCode::Timeout, "the request did not come in time", 408);
+    refuse(ErrorCode::Timeout, userText("http.readTimeout", u"timed out while reading the request"_s), 408);
 }
 
 void HttpSession::onWriteProgress()

@@ -72,7 +72,7 @@ private:
     void hand(const std::shared_ptr<Job> &job);
     void refuseWaiting();
     void onAnswer(quint64 serial, Response &&response);
-    void refuse(ErrorCode code, const char *sentence, int status = 0);
+    void refuse(ErrorCode code, const UserText &sentence, int status = 0);
     void refuseLargeBody();
     void send(Response &&response);
     void sendStream(Response &&response, ResponseHead::Line line);

@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 Q_LOGGING_CATEGORY(lcAccess, "mdash.access", QtInfoMsg)
@@ -44,7 +46,7 @@ public:
     ~Sink() override
     {
         if (m_session)
-            answer(toResponse({ErrorCode::Unavailable, QStringLiteral("the server is stopping"), {}, {}}, {}));
+            answer(toResponse({ErrorCode::Unavailable, userText("http.serverStopping", u"the server is stopping"_s), {}, {}}, {}));
     }
     void answer(Response response) override
     {
@@ -66,7 +68,7 @@ bool HttpSession::locate(const RequestParser::Header &header)
 {
     const auto target = splitTarget(header.target);
     if (!target || !isWellFormedQuery(target->query)) {
-        refuse(ErrorCode::InvalidInput, "malformed request target");
+        refuse(ErrorCode::InvalidInput, userText("http.malformedTarget", u"malformed request target"_s));
         return false;
     }
     m_target = *target;
@@ -75,7 +77,7 @@ bool HttpSession::locate(const RequestParser::Header &header)
     } else if (auto path = canonicalPath(target->path)) {
         m_path = std::move(*path);
     } else {
-        refuse(ErrorCode::InvalidInput, path.error().detail.toUtf8().constData());
+        refuse(ErrorCode::InvalidInput, path.error().detail);
         return false;
     }
     const auto *direct = m_context.direct.find(m_path);
@@ -111,7 +113,7 @@ bool HttpSession::leaveSubPath()
         send(redirectOnce(prefix + std::string(m_target.path) + (m_target.query.empty() ? "" : "?" + std::string(m_target.query)),
                           m_target.query, 302, ProxyMismatch::PathCutOff));
     else
-        refuse(ErrorCode::NotFound, "Not found");
+        refuse(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s));
     return false;
 }
 
@@ -132,7 +134,7 @@ bool HttpSession::admit(const RequestParser::Header &header)
 {
     const ServerContext::Backend *backend = m_context.backend();
     if (!backend) {
-        refuse(ErrorCode::Unavailable, "the server is starting");
+        refuse(ErrorCode::Unavailable, userText("http.serverStarting", u"the server is starting"_s));
         return false;
     }
     m_match = backend->router.match(m_method, m_path);
@@ -148,7 +150,7 @@ bool HttpSession::admit(const RequestParser::Header &header)
     }
     const std::string_view coding = header.field("content-encoding");
     if (!coding.empty() && coding != "identity") {
-        refuse(ErrorCode::UnsupportedMedia, "request bodies must not be compressed");
+        refuse(ErrorCode::UnsupportedMedia, userText("http.compressedBody", u"request bodies must not be compressed"_s));
         return false;
     }
     return true;
@@ -266,7 +268,8 @@ void HttpSession::hand(const std::shared_ptr<Job> &job)
         dispatcher.serve(worker, job);
     });
     if (!isTaken)
-        job->reply->answer(toResponseAt(m_path, {ErrorCode::Unavailable, QStringLiteral("the server is too busy"), {}, {}}, m_traceId));
+        job->reply->answer(
+            toResponseAt(m_path, {ErrorCode::Unavailable, userText("live.serverBusy", u"the server is too busy"_s), {}, {}}, m_traceId));
 }
 
 /// From the end of the request to the last byte of its answer: a node that drains waits for it.
@@ -291,13 +294,13 @@ void HttpSession::onAnswer(quint64 serial, Response &&response)
 }
 
 /// Ends the connection with an error. @p status overrides the one of @p code.
-void HttpSession::refuse(ErrorCode code, const char *sentence, int status)
+void HttpSession::refuse(ErrorCode code, const UserText &sentence, int status)
 {
     if (m_traceId.empty())
         m_traceId = m_thread.newTraceId();
     ++m_serial;
     m_keepsAlive = false;
-    Response response = toResponseAt(m_path, {code, QString::fromUtf8(sentence), {}, {}}, m_traceId);
+    Response response = toResponseAt(m_path, {code, sentence, {}, {}}, m_traceId);
     if (status != 0)
         response.status = status;
     send(std::move(response));

@@ -3,13 +3,15 @@
 #include <algorithm>
 #include <cstring>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 
 /// The request is answered: a node that drains does not wait for the WebSocket's end as for an answer's.
 void HttpSession::upgrade(const Response &response)
 {
     if (!m_isHttp11)
-        return refuse(ErrorCode::InvalidInput, "a WebSocket needs HTTP/1.1", 426);
+        return refuse(ErrorCode::InvalidInput, userText("http.webSocketNeedsHttp11", u"a WebSocket needs HTTP/1.1"_s), 426);
     WebSocketUpgrade wanted = *response.upgrade;
     wanted.headers = response.headers;
     record(response.status);

@@ -138,10 +138,10 @@ void Listener::countRefused(const std::string &address)
         return;
     m_tellsAgainAt = now + std::chrono::minutes(1);
     const HttpLimits &limits = context.options.limits;
-    qCWarning(lcListener).nospace().noquote()
-        << "connections refused, the last one from " << QString::fromStdString(address) << ": an address may hold "
-        << limits.connectionsPerAddress << ", all together " << limits.connections
-        << "; a load balancer may hold more once [server] trusted_proxies names it";
+    qCWarning(lcListener).nospace().noquote() << "connections refused, most recently from " << QString::fromStdString(address)
+                                              << ": the limit per address is " << limits.connectionsPerAddress << ", in total "
+                                              << limits.connections
+                                              << "; to allow a load balancer more, add it to [server] trusted_proxies";
 }
 
 void Listener::close()

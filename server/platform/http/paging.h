@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// `page` (from 1) and `perpage` of a list, as docs/http-api.md says: what is missing, unreadable or below 1 is the default.
+/// `page` (from 1) and `perpage` of a list, as docs/reference/http-api.md says: what is missing, unreadable or below 1 is the default.
 struct Paging
 {
     static constexpr qint64 most = 5'000;

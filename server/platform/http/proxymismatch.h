@@ -4,14 +4,14 @@
 
 namespace mdash {
 
-/// How the settings and a proxy in front can disagree about our address. Each would send browsers round in circles.
+/// Ways in which the settings and a reverse proxy can disagree about the server's URL. Each would cause a redirect loop.
 enum class ProxyMismatch { PathCutOff, PathKept, HostReplaced };
 
-/// 404, with a text that names the setting.
+/// A 404 response whose text names the setting.
 [[nodiscard]] Response explainMismatch(ProxyMismatch mismatch);
 
-/// Sends the client to @p address with a mark in the query. If @p query, that of the request, has the mark already, a proxy has
-/// undone that redirect: then explainMismatch().
+/// Redirects to @p address with a marker in the query string. If the request's @p query already has the marker, a proxy has undone the
+/// redirect, and this returns explainMismatch().
 [[nodiscard]] Response redirectOnce(const std::string &address, std::string_view query, int status, ProxyMismatch otherwise);
 
 } // namespace mdash

@@ -8,11 +8,11 @@
 
 namespace mdash {
 
-/// Who came with such credentials last time: a guess at what will be read, which gives no right. Thread-safe.
+/// Remembers the last caller for given credentials, to predict which rows to read ahead. It grants no permissions. Thread-safe.
 class RecentCallers
 {
 public:
-    /// Without an organisation if nobody did.
+    /// Returns a principal without an organisation for unknown credentials.
     [[nodiscard]] Principal guess(const Request &request)
     {
         const std::lock_guard lock(m_mutex);
@@ -20,7 +20,7 @@ public:
         return {.userId = caller.userId, .orgId = caller.orgId, .role = caller.role};
     }
 
-    void note(const Request &request, const Principal &caller)
+    void record(const Request &request, const Principal &caller)
     {
         const std::lock_guard lock(m_mutex);
         slotOf(request) = {caller.userId, caller.orgId, caller.role};

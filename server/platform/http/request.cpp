@@ -1,6 +1,7 @@
 #include "platform/http/request.h"
 
 #include "base/badrequest.h"
+#include "base/commontexts.h"
 #include "base/textfile.h"
 #include "platform/http/takeuntil.h"
 #include "platform/http/uri.h"
@@ -90,7 +91,7 @@ Result<qint64> Request::idParam(std::string_view name) const
         if (error == std::errc() && end == text.data() + text.size() && id > 0)
             return id;
     }
-    return fail(ErrorCode::InvalidInput, u"%1 is invalid"_s.arg(toText(name)));
+    return fail(ErrorCode::InvalidInput, userText("http.invalidParameter", u"%1 is invalid"_s, toText(name)));
 }
 
 std::optional<QString> Request::query(std::string_view name) const
@@ -133,12 +134,15 @@ bool Request::queryBoolean(std::string_view name, bool fallback) const
 Result<JsonDocument> Request::json() const
 {
     if (const std::string_view type = header("content-type"); !isJsonContentType(type))
-        return badRequestData(u"Content-Type: expected application/json, got %1"_s.arg(type.empty() ? u"nothing"_s : toText(type).left(80)));
+        return badRequestData(
+            type.empty() ? withLabel(u"Content-Type"_s, userText("http.contentTypeMissing", u"expected application/json, got nothing"_s))
+                         : withLabel(u"Content-Type"_s,
+                                     userText("http.wrongContentType", u"expected application/json, got %1"_s, toText(type).left(80))));
     auto document = JsonDocument::parse(body.empty() ? std::string_view("{}") : std::string_view(body));
     if (!document) // a file as an editor saved it?
         document = decodeText(body).and_then([](const std::string &text) { return JsonDocument::parse(text); });
     if (!document)
-        return badRequestData(u"the body: "_s + document.error().detail);
+        return badRequestData(userText("http.invalidBody", u"request body: %1"_s, document.error().detail));
     return document;
 }
 

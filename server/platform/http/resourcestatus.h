@@ -5,16 +5,16 @@
 
 namespace mdash {
 
-/// Whether @p path belongs to the resource interface, whose clients read errors as Status objects of Kubernetes.
+/// Whether @p path belongs to the resource API, whose clients expect errors as Kubernetes Status objects.
 [[nodiscard]] bool isResourcePath(std::string_view path);
 
-/// toResponse(), under /apis with the members of a Status besides. There a messageId "resources.<Reason>" names the reason, and
-/// `causes` among the error's further members go into the details.
+/// Like toResponse(), but adds the fields of a Status under /apis. There, a messageId "resources.<Reason>" sets the reason, and `causes` in
+/// the error's extra fields goes into the details.
 [[nodiscard]] Response toResponseAt(std::string_view path, const Error &error, std::string_view traceId);
 
-/// "default" for the first organisation, else "org-<id>".
+/// "default" for the first organisation, otherwise "org-<id>".
 [[nodiscard]] std::string namespaceOf(OrgId orgId);
-/// Not set if @p name is no namespace of an organisation.
+/// Unset if @p name is not an organisation's namespace.
 [[nodiscard]] OrgId organisationOfNamespace(const QString &name);
 
 } // namespace mdash

@@ -1,5 +1,7 @@
 #include "platform/http/response.h"
 
+#include "base/usertextjson.h"
+
 #include <QLoggingCategory>
 
 using namespace Qt::Literals::StringLiterals;
@@ -83,20 +85,22 @@ int httpStatus(ErrorCode code)
 
 Response toResponse(const Error &error, std::string_view traceId)
 {
-    QString text = error.detail;
+    UserText text = error.detail;
     if (error.code == ErrorCode::Internal) {
         qCWarning(lcResponse) << "request failed"
                               << "trace" << QByteArray(traceId.data(), static_cast<qsizetype>(traceId.size())).constData()
                               << "error" << error.detail;
-        text = u"Internal Server Error"_s;
+        text = userText("http.internalServerError", u"Internal Server Error"_s);
     } else if (text.isEmpty()) {
-        text = error.code == ErrorCode::NotFound ? u"Not Found"_s : defaultMessageId(error.code);
+        text = error.code == ErrorCode::NotFound ? userText("http.notFound", u"Not Found"_s) : UserText(defaultMessageId(error.code));
     }
-    Response response = Response::json(jsonBody([&](JsonWriter &writer) {
-        writer.beginObject().member("message", text);
-        writer.member("messageId", error.messageId.isEmpty() ? defaultMessageId(error.code) : error.messageId);
-        writer.member("traceID", traceId).endObject();
-    }), httpStatus(error.code));
+    Response response =
+        Response::json(jsonBody([&](JsonWriter &writer) {
+                           writeTranslation(writer.beginObject().member("message", text.english()), "translation", text);
+                           writer.member("messageId", error.messageId.isEmpty() ? defaultMessageId(error.code) : error.messageId);
+                           writer.member("traceID", traceId).endObject();
+                       }),
+                       httpStatus(error.code));
     if (!error.extra.empty()) {
         auto &json = std::get<std::string>(response.body);
         json.insert(json.size() - 1, "," + error.extra);

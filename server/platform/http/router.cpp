@@ -77,15 +77,32 @@ Router::~Router() = default;
 
 void Router::add(Route route)
 {
+    insert(route.method, route.pattern, m_routes.size());
+    m_routes.push_back(std::move(route));
+}
+
+void Router::addAlias(std::string_view older, std::string_view standard)
+{
+    for (std::size_t index = 0; index < m_routes.size(); ++index) {
+        Route &route = m_routes[index];
+        if (!route.standardPattern.empty() || !route.pattern.starts_with(older))
+            continue;
+        if (const std::string below = route.pattern.substr(older.size()); below.empty() || below.front() == '/') {
+            route.standardPattern = std::string(standard) + below;
+            insert(route.method, route.standardPattern, index);
+        }
+    }
+}
+
+void Router::insert(Method method, std::string_view pattern, std::size_t index)
+{
     Node *node = m_root.get();
-    std::string_view path = route.pattern == "/" ? std::string_view() : std::string_view(route.pattern);
-    const auto method = static_cast<std::size_t>(route.method);
-    const std::size_t index = m_routes.size();
+    std::string_view path = pattern == "/" ? std::string_view() : pattern;
+    const auto slot = static_cast<std::size_t>(method);
     while (!path.empty()) {
         const std::string_view segment = takeSegment(path);
         if (segment.starts_with('*')) {
-            node->rest[method] = index;
-            m_routes.push_back(std::move(route));
+            node->rest[slot] = index;
             return;
         }
         auto &child = segment.starts_with(':') ? node->parameter : node->statics[std::string(segment)];
@@ -93,8 +110,7 @@ void Router::add(Route route)
             child = std::make_unique<Node>();
         node = child.get();
     }
-    node->here[method] = index;
-    m_routes.push_back(std::move(route));
+    node->here[slot] = index;
 }
 
 std::optional<Router::Match> Router::match(Method method, std::string_view path) const

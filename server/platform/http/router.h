@@ -62,6 +62,9 @@ struct Route
     std::string quota{};
     /// What the handler will likely read for such a caller; it goes to the database with the question who calls. May be empty.
     std::function<void(const Request &, const Principal &)> readAhead{};
+    /// A second path of the route, set by Router::addAlias(); usually empty. The API description prefers it. Metrics and the audit log
+    /// always use `pattern`.
+    std::string standardPattern{};
 };
 
 /// The routes of one worker. Every worker declares the same routes in the same order, so an index found in one router is
@@ -73,6 +76,8 @@ public:
     Router();
     ~Router();
     void add(Route route);
+    /// Serves the routes at or below the pattern @p older under @p standard too. Routes that already have an alias keep it.
+    void addAlias(std::string_view older, std::string_view standard);
 
     struct Match
     {
@@ -86,6 +91,8 @@ public:
 
 private:
     struct Node;
+    void insert(Method method, std::string_view pattern, std::size_t index);
+
     std::vector<Route> m_routes;
     std::unique_ptr<Node> m_root;
 };

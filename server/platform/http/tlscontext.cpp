@@ -23,9 +23,9 @@ QString reasonOf(const error_code &error)
     if (error.category() != boost::asio::error::get_ssl_category())
         return text;
     if (text.startsWith("no start line"_L1))
-        return u"there is no such thing in PEM form in it"_s;
+        return u"the file does not contain the expected PEM block"_s;
     if (text.startsWith("bad decrypt"_L1) || text.startsWith("bad password"_L1))
-        return u"cert_pass does not open it"_s;
+        return u"cert_pass does not decrypt it"_s;
     return text;
 }
 
@@ -73,8 +73,8 @@ Result<std::shared_ptr<ssl::context>> makeTlsContext(const TlsOptions &options)
         return tlsError(u"cert_key"_s, options.keyFile, error);
     if (error || SSL_CTX_check_private_key(native) != 1) {
         ERR_clear_error();
-        return fail(ErrorCode::InvalidInput, u"[server] cert_key \"%1\" does not belong to cert_file \"%2\""_s.arg(
-                                                 options.keyFile, options.certFile));
+        return fail(ErrorCode::InvalidInput,
+                    u"[server] cert_key \"%1\" does not match cert_file \"%2\""_s.arg(options.keyFile, options.certFile));
     }
     return context;
 }

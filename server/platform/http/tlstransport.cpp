@@ -62,8 +62,11 @@ private:
     /// For those who came with http://, whose browser would only say that the answer was empty.
     void nameTheProtocol()
     {
-        constexpr std::string_view answer = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n"
-                                            "This server speaks HTTPS here: begin the address with https://\n";
+        constexpr std::string_view answer = "HTTP/1.1 400 Bad Request\r\n"
+                                            "Content-Type: text/plain\r\n"
+                                            "Connection: close\r\n"
+                                            "\r\n"
+                                            "This port expects HTTPS: use a URL that starts with https://\n";
         error_code ignored;
         m_stream.next_layer().write_some(asio::buffer(answer), ignored);
     }

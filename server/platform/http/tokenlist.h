@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// Whether the list @p value, such as "keep-alive, Upgrade", has @p token in any letter case.
+/// Whether the list @p value, such as "keep-alive, Upgrade", contains @p token, ignoring case.
 [[nodiscard]] inline bool hasToken(std::string_view value, std::string_view token)
 {
     return boost::beast::http::token_list(value).exists(token);

@@ -55,7 +55,7 @@ Result<std::string> decodeSegment(std::string_view raw)
         if (c == '%') {
             const int code = escapeAt(raw, i);
             if (code < 0)
-                return badPath(u"holds a '%' that is not followed by two hex digits"_s);
+                return badPath(u"contains a '%' that is not followed by two hex digits"_s);
             c = static_cast<char>(code);
             i += 2;
             if (c == '/') {
@@ -64,11 +64,11 @@ Result<std::string> decodeSegment(std::string_view raw)
             }
         }
         if (isControl(c))
-            return badPath(u"holds a control character"_s);
+            return badPath(u"contains a control character"_s);
         segment += c;
     }
     if (!isUtf8(segment))
-        return badPath(u"is not UTF-8"_s);
+        return badPath(u"is not valid UTF-8"_s);
     return segment;
 }
 
@@ -111,7 +111,7 @@ std::string decodeQueryComponent(std::string_view text)
 Result<std::string> canonicalPath(std::string_view rawPath)
 {
     if (!rawPath.starts_with('/'))
-        return badPath(u"does not begin with '/'"_s);
+        return badPath(u"does not start with '/'"_s);
     std::vector<std::string> segments;
     for (std::size_t at = 1; at <= rawPath.size();) {
         const std::size_t end = std::min(rawPath.find('/', at), rawPath.size());
@@ -121,7 +121,7 @@ Result<std::string> canonicalPath(std::string_view rawPath)
         at = end + 1;
         if (*segment == "..") {
             if (segments.empty())
-                return badPath(u"climbs above the root"_s);
+                return badPath(u"points outside the root"_s);
             segments.pop_back();
         } else if (!segment->empty() && *segment != ".") {
             segments.push_back(std::move(*segment));

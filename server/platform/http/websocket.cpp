@@ -34,7 +34,9 @@ Response upgradeToWebSocket(const Request &request, std::shared_ptr<WebSocketHan
         response.upgrade = std::make_shared<const WebSocketUpgrade>(WebSocketUpgrade{std::string(key), std::move(handler)});
         return response;
     }
-    Response response = toResponse({ErrorCode::InvalidInput, u"expected a WebSocket of version 13"_s, u"websocket.expected"_s, {}}, request.traceId);
+    Response response = toResponse(
+        {ErrorCode::InvalidInput, userText("http.webSocketVersion", u"expected WebSocket version 13"_s), u"websocket.expected"_s, {}},
+        request.traceId);
     response.status = 426;
     return std::move(response.header("Upgrade", "websocket").header("Sec-WebSocket-Version", "13"));
 }

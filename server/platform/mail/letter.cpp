@@ -1,4 +1,4 @@
-#include "features/mail/letter.h"
+#include "platform/mail/letter.h"
 
 using namespace Qt::Literals::StringLiterals;
 

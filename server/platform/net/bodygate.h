@@ -5,22 +5,22 @@
 
 namespace mdash {
 
-/// Holds the body of a request back that must not be sent twice: connection and head come first, then the sender notes that the message
-/// may arrive from now on, and only then lets the body go. Thread-safe.
+/// Holds back the body of a request that must not be sent twice. The connection is opened and the headers are sent first. The sender then
+/// records that the message may be delivered, and only then releases the body. Thread-safe.
 class BodyGate
 {
 public:
-    /// @p onHeadSent is called once, on the thread that sends; it must be quick. Later somebody calls open() or refuse().
+    /// @p onHeadSent is called once, on the sending thread, and must be fast. The owner must later call open() or reject().
     explicit BodyGate(std::function<void()> onHeadSent) : m_onHeadSent(std::move(onHeadSent)) {}
 
-    /// After these, call Egress::resume().
+    /// Call Egress::resume() after open() or reject().
     void open() { m_state = State::Open; }
-    /// Ends the request: no byte of the body leaves.
-    void refuse() { m_state = State::Refused; }
+    /// Aborts the request without sending any of the body.
+    void reject() { m_state = State::Rejected; }
 
     [[nodiscard]] bool isOpen() const { return m_state == State::Open; }
-    [[nodiscard]] bool isRefused() const { return m_state == State::Refused; }
-    /// For who sends: the body is wanted now.
+    [[nodiscard]] bool isRejected() const { return m_state == State::Rejected; }
+    /// Called by the transfer when it needs the body.
     void arrive()
     {
         if (!m_hasArrived.exchange(true))
@@ -28,9 +28,9 @@ public:
     }
 
 private:
-    enum class State { Shut, Open, Refused };
+    enum class State { Closed, Open, Rejected };
     const std::function<void()> m_onHeadSent;
-    std::atomic<State> m_state{State::Shut};
+    std::atomic<State> m_state{State::Closed};
     std::atomic<bool> m_hasArrived{false};
 };
 

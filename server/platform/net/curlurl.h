@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// A URL as curl reads it, so that what is checked is what curl connects to. The parts of a text that is not a URL are empty.
+/// A URL parsed by curl, so that checks apply to exactly what curl connects to. All parts of an invalid URL are empty.
 class CurlUrl
 {
 public:

@@ -94,7 +94,7 @@ void Egress::Private::startChecked()
         } else if (curl_multi_add_handle(multi, transfer->handle()) == CURLM_OK) {
             active.push_back(std::move(transfer));
         } else {
-            transfer->finish({ErrorCode::Unavailable, u"The request could not be started"_s, {}, {}});
+            transfer->finish({ErrorCode::Unavailable, userText("net.requestNotStarted", u"The request could not be started"_s), {}, {}});
         }
     }
 }
@@ -124,7 +124,7 @@ void Egress::Private::dropCancelled()
 {
     for (std::size_t i = active.size(); i-- > 0;) {
         if (active[i]->isCancelled()) {
-            active[i]->finish({ErrorCode::Unavailable, u"The request was cancelled"_s, {}, {}});
+            active[i]->finish({ErrorCode::Unavailable, userText("net.requestCancelled", u"The request was cancelled"_s), {}, {}});
             remove(i);
         }
     }
@@ -132,7 +132,7 @@ void Egress::Private::dropCancelled()
 
 void Egress::Private::dropAll()
 {
-    const Error stopping{ErrorCode::Unavailable, u"The node is stopping"_s, {}, {}};
+    const Error stopping{ErrorCode::Unavailable, userText("net.nodeStopping", u"The node is stopping"_s), {}, {}};
     startIncoming();
     for (const auto &transfer : std::exchange(prepared, {}))
         transfer->finish(stopping);

@@ -40,7 +40,7 @@ struct EgressRequest
     std::string url;
     std::vector<std::pair<std::string, std::string>> headers;
     std::string body;
-    std::string server = "The server"; // what errors call it, at the beginning of a sentence
+    UserText server = userText("net.theServer", QStringLiteral("The server")); // what errors call it, at the beginning of a sentence
     std::optional<std::chrono::milliseconds> timeout{}; // none: that of EgressOptions
     std::chrono::milliseconds connectTimeout{10'000};
     std::size_t maxBody = 64u << 20; // after decompression

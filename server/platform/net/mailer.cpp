@@ -43,9 +43,11 @@ QFuture<Result<Value>> Mailer::enqueue(std::function<Result<Value>()> talk)
         promise->finish();
     };
     if (++m_waiting > mostWaiting)
-        finish(fail(ErrorCode::Unavailable, u"too many e-mails wait for the mail server"_s));
+        finish(fail(ErrorCode::Unavailable, userText("smtp.queueFull", u"too many e-mails are queued for the mail server"_s)));
     else if (!isOn())
-        finish(fail(ErrorCode::PreconditionFailed, u"SMTP not configured, check [smtp] in the configuration"_s, u"mail.off"_s));
+        finish(fail(ErrorCode::PreconditionFailed,
+                    userText("passwordReset.smtpNotConfigured", u"SMTP not configured, check [smtp] in the configuration"_s),
+                    u"mail.off"_s));
     else
         m_threads.start([talk = std::move(talk), finish] { finish(talk()); });
     return promise->future();

@@ -54,7 +54,8 @@ Result<std::string> mailAddressOf(const QString &text)
     const QString local = text.left(std::max<qsizetype>(0, at));
     const QString domain = QString::fromLatin1(QUrl::toAce(text.mid(at + 1)));
     if (!localForm.match(local).hasMatch() || !domainForm.match(domain).hasMatch())
-        return fail(ErrorCode::InvalidInput, u"\"%1\": expected an e-mail address such as ada@example.org"_s.arg(text.left(100)));
+        return fail(ErrorCode::InvalidInput,
+                    userText("smtp.invalidAddress", u"\"%1\": expected an e-mail address such as ada@example.org"_s, text.left(100)));
     return (local + u'@' + domain).toStdString();
 }
 

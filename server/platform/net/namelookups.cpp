@@ -31,16 +31,16 @@ std::vector<IpAddress> resolvedAddresses(const std::string &host)
 
 std::optional<std::vector<IpAddress>> NameLookups::addressesOf(const std::string &host)
 {
-    constexpr std::chrono::seconds keptFor{30}, patience{2}; // behind a proxy, name servers often do not respond at all
-    constexpr std::ptrdiff_t mostRunning = 64;
+    constexpr std::chrono::seconds retention{30}, timeout{2}; // behind a proxy, name servers often do not respond at all
+    constexpr std::ptrdiff_t maxRunning = 64;
     const QByteArray ascii = QUrl::toAce(fromUtf8(host));
     const std::string name = ascii.isEmpty() ? host : ascii.toStdString();
     if (const auto literal = IpAddress::parse(name.c_str()))
         return std::vector{*literal};
     const auto now = std::chrono::steady_clock::now();
-    std::erase_if(m_lookups, [&](const auto &each) { return now - each.second.startedAt > keptFor && each.second.isDone(); });
+    std::erase_if(m_lookups, [&](const auto &each) { return now - each.second.startedAt > retention && each.second.isDone(); });
     if (!m_lookups.contains(name)) {
-        if (std::ranges::count_if(m_lookups, [](const auto &each) { return !each.second.isDone(); }) >= mostRunning)
+        if (std::ranges::count_if(m_lookups, [](const auto &each) { return !each.second.isDone(); }) >= maxRunning)
             return std::nullopt;
         std::packaged_task<std::vector<IpAddress>()> task([name] { return resolvedAddresses(name); });
         m_lookups[name] = {task.get_future().share(), now};
@@ -49,7 +49,7 @@ std::optional<std::vector<IpAddress>> NameLookups::addressesOf(const std::string
     const Lookup &lookup = m_lookups.at(name);
     if (lookup.isDone())
         return lookup.addresses.get();
-    return now - lookup.startedAt < patience ? std::nullopt : std::optional(std::vector<IpAddress>());
+    return now - lookup.startedAt < timeout ? std::nullopt : std::optional(std::vector<IpAddress>());
 }
 
 } // namespace mdash

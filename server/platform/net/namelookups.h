@@ -7,11 +7,11 @@
 
 namespace mdash {
 
-/// Resolves the targets of proxied requests for the address check, which curl leaves to the proxy. Never blocks. Of the egress thread.
+/// Resolves the targets of proxied requests for the address check, because curl leaves that to the proxy. Never blocks. Egress thread only.
 class NameLookups
 {
 public:
-    /// The addresses of @p host; none if only the proxy can resolve it. Nullopt while the lookup runs: call again.
+    /// The addresses of @p host. Empty if only the proxy can resolve it. Returns nullopt while the lookup runs: call again later.
     [[nodiscard]] std::optional<std::vector<IpAddress>> addressesOf(const std::string &host);
 
 private:

@@ -72,7 +72,7 @@ std::string OutboundProxy::urlFor(std::string_view scheme, std::string_view host
 
 std::string OutboundProxy::description() const
 {
-    const auto shown = [](const std::string &url) { // a password may hold any character here
+    const auto shown = [](const std::string &url) { // a password may contain any character here
         const std::size_t at = url.rfind('@');
         return at == url.npos ? url : std::string(redacted) + url.substr(at);
     };

@@ -7,17 +7,17 @@
 
 namespace mdash {
 
-/// Which requests go through a proxy, by the rules of Go's standard library. URLs may hold a password. Plain value.
+/// Selects the requests that go through a proxy, by the rules of Go's standard library. URLs may contain a password. A value type.
 struct OutboundProxy
 {
     std::string forHttp{}, forHttps{}; // URLs by the target's scheme; empty: connect directly
-    std::string exceptions{}; // as NO_PROXY: names, domains, addresses and networks between commas, each with an optional port
+    std::string exceptions{}; // as in NO_PROXY: comma-separated names, domains, addresses and networks, each with an optional port
     bool exceptsLoopback = true;
     std::vector<std::pair<std::string, std::string>> headers{}; // for the proxy itself
 
     /// HTTP_PROXY, HTTPS_PROXY and NO_PROXY, or the same in lower case.
     [[nodiscard]] static OutboundProxy ofEnvironment();
-    /// The proxy's URL with a scheme; empty for a direct connection. @p host is as a URL has it.
+    /// The proxy's URL with a scheme. Empty for a direct connection. @p host is in URL form.
     [[nodiscard]] std::string urlFor(std::string_view scheme, std::string_view host, int port) const;
     /// For the log, without credentials; empty if there is no proxy.
     [[nodiscard]] std::string description() const;

@@ -14,7 +14,7 @@ constexpr long transferSeconds = 30;
 constexpr long replySeconds = 30;
 constexpr std::size_t longestReply = 300;
 
-Error notYet(const QString &sentence, const QString &reason = {})
+Error notYet(const UserText &sentence, const UserText &reason = {})
 {
     return {ErrorCode::Unavailable, sentence, u"mail.unavailable"_s, {}, reason};
 }
@@ -28,10 +28,19 @@ bool isSmtpRefusal(std::string_view reply)
 Error smtpRefusalOf(std::string_view reply)
 {
     if (reply.starts_with("530")) // the operator can correct that, so the message is kept
-        return notYet(u"the mail server requires [smtp] user and password, or encryption"_s, fromUtf8(reply));
+        return notYet(userText("smtp.authenticationRequired", u"the mail server requires [smtp] user and password, or encryption"_s),
+                      fromUtf8(reply));
     if (reply.starts_with('5'))
-        return {ErrorCode::BadGateway, u"the mail server refused the message"_s, u"mail.refused"_s, {}, fromUtf8(reply)};
-    return {ErrorCode::Unavailable, u"the mail server does not take the message now"_s, mailDeferredId, {}, fromUtf8(reply)};
+        return {ErrorCode::BadGateway,
+                userText("smtp.messageRejected", u"the mail server rejected the message"_s),
+                u"mail.refused"_s,
+                {},
+                fromUtf8(reply)};
+    return {ErrorCode::Unavailable,
+            userText("smtp.messageDeferred", u"the mail server temporarily rejected the message"_s),
+            mailDeferredId,
+            {},
+            fromUtf8(reply)};
 }
 
 } // namespace
@@ -90,7 +99,9 @@ void SmtpTransfer::addDocument(curl_mime *bodies)
 ReceiverResults SmtpTransfer::run()
 {
     if (m_isStopping || !m_easy || !m_receivers || !m_head || !m_parts)
-        return ReceiverResults(m_message.to.size(), tl::unexpected(notYet(m_isStopping ? u"the node is stopping"_s : u"out of memory"_s)));
+        return ReceiverResults(m_message.to.size(),
+                               tl::unexpected(notYet(m_isStopping ? userText("smtp.nodeStopping", u"the node is stopping"_s)
+                                                                  : userText("smtp.outOfMemory", u"out of memory"_s))));
     setServer();
     setMessage();
     const CURLcode code = perform();
@@ -118,7 +129,8 @@ Result<double> SmtpTransfer::greet()
 {
     CURL *easy = m_easy.get();
     if (m_isStopping || !easy)
-        return tl::unexpected(notYet(m_isStopping ? u"the node is stopping"_s : u"out of memory"_s));
+        return tl::unexpected(notYet(m_isStopping ? userText("smtp.nodeStopping", u"the node is stopping"_s)
+                                                  : userText("smtp.outOfMemory", u"out of memory"_s)));
     setServer();
     curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, "NOOP");
     curl_easy_setopt(easy, CURLOPT_NOBODY, 1L); // or the answer would go to standard output
@@ -245,10 +257,13 @@ Error SmtpTransfer::errorOf(CURLcode code) const
 {
     const QString reply = isSmtpRefusal(m_reply) ? fromUtf8(m_reply) : QString();
     if (code == CURLE_LOGIN_DENIED)
-        return notYet(u"the mail server does not accept [smtp] user and password"_s,
-                      m_hasSentAuth ? reply : u"no supported authentication mechanism"_s);
+        return notYet(userText("smtp.credentialsRejected", u"the mail server rejected [smtp] user and password"_s),
+                      m_hasSentAuth ? UserText(reply) : userText("smtp.noAuthMechanism", u"no supported authentication mechanism"_s));
     if (code == CURLE_USE_SSL_FAILED)
-        return notYet(u"the mail server offers no encryption, which [smtp] startTLS_policy or a password demands"_s, reply);
+        return notYet(
+            userText("smtp.tlsUnsupported",
+                     u"the mail server does not support STARTTLS, which is required by [smtp] startTLS_policy or for sending a password"_s),
+            reply);
     return reply.isEmpty() ? connectionErrorOf(code) : smtpRefusalOf(m_reply);
 }
 
@@ -256,20 +271,27 @@ Error SmtpTransfer::connectionErrorOf(CURLcode code) const
 {
     long systemError = 0;
     curl_easy_getinfo(m_easy.get(), CURLINFO_OS_ERRNO, &systemError);
-    const QString cause = QString::fromUtf8(curl_easy_strerror(code)), unreachable = u"the mail server cannot be reached"_s;
+    const UserText cause = QString::fromUtf8(curl_easy_strerror(code)),
+                   unreachable = userText("smtp.unreachable", u"the mail server cannot be reached"_s);
     switch (code) {
     case CURLE_URL_MALFORMAT: return notYet(unreachable, cause);
-    case CURLE_COULDNT_RESOLVE_HOST: return notYet(unreachable, u"unknown host"_s);
-    case CURLE_COULDNT_CONNECT: return notYet(unreachable, systemError == ECONNREFUSED ? u"connection refused"_s : cause);
+    case CURLE_COULDNT_RESOLVE_HOST: return notYet(unreachable, userText("net.unknownHost", u"unknown host"_s));
+    case CURLE_COULDNT_CONNECT:
+        return notYet(unreachable, systemError == ECONNREFUSED ? userText("sql.connectionRefused", u"connection refused"_s) : cause);
     case CURLE_PEER_FAILED_VERIFICATION:
     case CURLE_SSL_CERTPROBLEM:
-    case CURLE_SSL_CONNECT_ERROR: return notYet(u"no encrypted connection to the mail server"_s, u"TLS: "_s + cause);
+    case CURLE_SSL_CONNECT_ERROR:
+        return notYet(userText("smtp.tlsFailed", u"TLS connection to the mail server failed"_s), u"TLS: "_s + cause);
     default: break;
     }
-    const QString reason = code == CURLE_OPERATION_TIMEDOUT ? u"timeout"_s : cause;
+    const UserText reason = code == CURLE_OPERATION_TIMEDOUT ? UserText(u"timeout"_s) : cause;
     if (m_hasBegun)
-        return {ErrorCode::Timeout, u"the mail server did not say whether it took the message"_s, u"mail.unknown"_s, {}, reason};
-    return notYet(u"the mail server does not answer"_s, reason);
+        return {ErrorCode::Timeout,
+                userText("smtp.deliveryUnconfirmed", u"the mail server did not confirm that it accepted the message"_s),
+                u"mail.unknown"_s,
+                {},
+                reason};
+    return notYet(userText("smtp.timeout", u"the mail server is not responding"_s), reason);
 }
 
 } // namespace mdash

@@ -1,6 +1,7 @@
 #include "platform/net/transfer.h"
 
 #include "base/asciitext.h"
+#include "base/commontexts.h"
 #include "base/failpoint.h"
 #include "base/utf8.h"
 #include "platform/net/namelookups.h"
@@ -24,10 +25,10 @@ namespace {
 
 constexpr std::size_t mostHeaderBytes = 256u << 10;
 
-Error unreachable(const std::string &server)
+Error unreachable(const UserText &server)
 {
     // One sentence for closed, filtered, unknown and not allowed, so that nobody can scan a network through us.
-    return {ErrorCode::BadGateway, fromUtf8(server) + u" could not be reached"_s, u"egress.unreachable"_s, {}};
+    return {ErrorCode::BadGateway, userText("net.unreachable", u"%1 could not be reached"_s, server), u"egress.unreachable"_s, {}};
 }
 
 bool hasLineBreak(std::string_view text)
@@ -39,7 +40,8 @@ bool hasLineBreak(std::string_view text)
 Result<std::string> headerLine(const std::string &name, const std::string &value)
 {
     if (name.empty() || hasLineBreak(name) || name.find(':') != std::string::npos || hasLineBreak(value))
-        return fail(ErrorCode::InvalidInput, u"header \"%1\": expected a name without ':' and a value of one line"_s.arg(fromUtf8(name)));
+        return fail(ErrorCode::InvalidInput,
+                    userText("net.invalidHeader", u"header \"%1\": expected a name without ':' and a single-line value"_s, name));
     return value.empty() ? name + ';' : name + ": " + value;
 }
 
@@ -56,7 +58,7 @@ Transfer::Transfer(EgressRequest request, QPromise<Result<EgressResponse>> promi
 Result<void> Transfer::prepare()
 {
     if (!m_easy)
-        return fail(ErrorCode::Unavailable, u"Out of memory"_s);
+        return fail(ErrorCode::Unavailable, userText("net.outOfMemory", u"Out of memory"_s));
     if (auto done = parseUrl(); !done)
         return done;
     if (auto done = setProxy(); !done)
@@ -72,7 +74,8 @@ Result<void> Transfer::prepare()
 Result<void> Transfer::parseUrl()
 {
     if (hasLineBreak(m_request.url) || !m_url.isHttp())
-        return fail(ErrorCode::InvalidInput, u"url: expected an address that begins with http:// or https://"_s);
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"url"_s, userText("integrations.invalidUrl", u"expected a URL that starts with http:// or https://"_s)));
     m_host = m_url.host();
     m_port = m_peerPort = m_url.port();
     if (!m_policy.allowsTarget(m_host, m_port)) {
@@ -95,7 +98,9 @@ Result<void> Transfer::setProxy()
     const CurlUrl url(text, CURLU_NON_SUPPORT_SCHEME);
     const bool isSocks = (url.scheme() == "socks5" || url.scheme() == "socks5h") && !url.host().empty();
     if (!url.isHttp() && !isSocks)
-        return fail(ErrorCode::BadGateway, u"proxy: expected a URL that begins with http://, https:// or socks5://"_s);
+        return fail(
+            ErrorCode::BadGateway,
+            withLabel(u"proxy"_s, userText("net.invalidProxyUrl", u"expected a URL that starts with http://, https:// or socks5://"_s)));
     m_proxyHost = url.host();
     m_peerPort = url.port() > 0 ? url.port() : socksPort;
     if (m_request.proxy && !m_policy.allowsTarget(m_proxyHost, m_peerPort)) // the operator's own needs no entry in the allow-list
@@ -322,12 +327,12 @@ std::size_t Transfer::onRead(char *buffer, std::size_t, std::size_t most, void *
 std::size_t Transfer::giveBody(char *buffer, std::size_t most)
 {
     BodyGate &gate = *m_request.gate;
-    if (!gate.isOpen() && !gate.isRefused()) {
+    if (!gate.isOpen() && !gate.isRejected()) {
         m_isHeldBack = true;
         gate.arrive();
         return CURL_READFUNC_PAUSE;
     }
-    if (gate.isRefused())
+    if (gate.isRejected())
         return CURL_READFUNC_ABORT;
     if (failPointsAreOn) { // sent in halves, so that there is a place between them
         const std::size_t half = m_request.body.size() / 2;
@@ -386,7 +391,7 @@ void Transfer::resumeIfPossible()
 {
     if (failPointsAreOn && m_request.gate && !m_hasAnswer && m_sentBody == m_request.body.size())
         static_cast<void>(failPoint(FailPoint::NotifyBodySent));
-    if (m_isHeldBack && (m_request.gate->isOpen() || m_request.gate->isRefused())) {
+    if (m_isHeldBack && (m_request.gate->isOpen() || m_request.gate->isRejected())) {
         m_isHeldBack = false;
         curl_easy_pause(handle(), CURLPAUSE_CONT); // calls giveBody()
     }
@@ -433,46 +438,60 @@ Error Transfer::errorOf(CURLcode code) const
     switch (code) {
     case CURLE_OPERATION_TIMEDOUT:
         if (connected > 0)
-            return {ErrorCode::Timeout, u"%1 did not answer within %2 s"_s.arg(fromUtf8(m_request.server)).arg(static_cast<double>(m_timeout.count()) / 1000),
-                    u"egress.timeout"_s, {}};
+            return {ErrorCode::Timeout,
+                    userText("net.timeout", u"%1 did not respond within %2 s"_s, m_request.server,
+                             static_cast<double>(m_timeout.count()) / 1000),
+                    u"egress.timeout"_s,
+                    {}};
         return unreachable(m_request.server);
     case CURLE_FILESIZE_EXCEEDED:
     case CURLE_WRITE_ERROR:
         if (!m_charged)
             return m_charged.error();
         if (m_isTooLarge || code == CURLE_FILESIZE_EXCEEDED)
-            return {ErrorCode::TooLarge, u"The answer is larger than the %1 MiB that are accepted"_s.arg(m_request.maxBody >> 20),
-                    u"egress.tooLarge"_s, {}};
-        return {ErrorCode::BadGateway, fromUtf8(m_request.server) + u" gave an answer that is not valid HTTP"_s, u"egress.badAnswer"_s, {}};
+            return {ErrorCode::TooLarge,
+                    userText("queries.responseTooLarge", u"The response exceeds the limit of %1 MiB"_s, m_request.maxBody >> 20),
+                    u"egress.tooLarge"_s,
+                    {}};
+        return {ErrorCode::BadGateway,
+                userText("net.invalidResponse", u"%1 returned an invalid HTTP response"_s, m_request.server),
+                u"egress.badAnswer"_s,
+                {}};
     case CURLE_PEER_FAILED_VERIFICATION:
     case CURLE_SSL_CACERT_BADFILE:
     case CURLE_SSL_CERTPROBLEM:
-        return {ErrorCode::BadGateway, u"The TLS certificates do not fit: check CA certificate, server name, client certificate and key"_s,
-                u"egress.certificate"_s, {}};
+        return {ErrorCode::BadGateway,
+                userText("net.tlsFailed", u"TLS certificate error: check the CA certificate, server name, client certificate and key"_s),
+                u"egress.certificate"_s,
+                {}};
     case CURLE_BAD_CONTENT_ENCODING:
     case CURLE_WEIRD_SERVER_REPLY:
     case CURLE_PARTIAL_FILE:
     case CURLE_GOT_NOTHING:
     case CURLE_RECV_ERROR:
-        return {ErrorCode::BadGateway, fromUtf8(m_request.server) + u" broke off, or its answer is not valid HTTP"_s, u"egress.badAnswer"_s, {}};
+        return {ErrorCode::BadGateway,
+                userText("net.connectionClosed", u"%1 closed the connection or returned an invalid HTTP response"_s, m_request.server),
+                u"egress.badAnswer"_s,
+                {}};
     default:
         return unreachable(m_request.server);
     }
 }
 
 /// Empty where the error says it all, and after a refusal by the address policy.
-QString Transfer::reasonOf(CURLcode code) const
+UserText Transfer::reasonOf(CURLcode code) const
 {
     if (m_isRefused || m_isTooLarge || code == CURLE_FILESIZE_EXCEEDED || code == CURLE_ABORTED_BY_CALLBACK)
         return {};
-    const std::string via = m_proxyHost.empty() ? "" : " via proxy " + m_proxyHost + ':' + std::to_string(m_peerPort);
-    const QString place = fromUtf8(m_host + ':' + std::to_string(m_port) + via);
+    const QString address = fromUtf8(m_host + ':' + std::to_string(m_port));
+    const UserText place =
+        m_proxyHost.empty() ? UserText(address) : userText("net.viaProxy", u"%1 via proxy %2:%3"_s, address, m_proxyHost, m_peerPort);
     const QString words = QString::fromUtf8(m_detail[0] ? m_detail.data() : curl_easy_strerror(code));
     long osError = 0;
     curl_easy_getinfo(handle(), CURLINFO_OS_ERRNO, &osError);
     switch (code) {
-    case CURLE_COULDNT_RESOLVE_HOST: return place + u": unknown host"_s;
-    case CURLE_COULDNT_RESOLVE_PROXY: return place + u": unknown host of the proxy"_s;
+    case CURLE_COULDNT_RESOLVE_HOST: return withLabel(place, userText("net.unknownHost", u"unknown host"_s));
+    case CURLE_COULDNT_RESOLVE_PROXY: return withLabel(place, userText("net.unknownProxyHost", u"unknown proxy host"_s));
     case CURLE_OPERATION_TIMEDOUT: return place + u": timeout"_s;
     case CURLE_COULDNT_CONNECT:
         return place + u": "_s + (osError == 0 ? words : fromUtf8(std::generic_category().message(static_cast<int>(osError))).toLower());

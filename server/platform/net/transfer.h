@@ -61,7 +61,7 @@ private:
     [[nodiscard]] bool isTooLarge() const;
     void answer();
     [[nodiscard]] Error errorOf(CURLcode code) const;
-    [[nodiscard]] QString reasonOf(CURLcode code) const;
+    [[nodiscard]] UserText reasonOf(CURLcode code) const;
     void append(std::unique_ptr<curl_slist, FreeList> &list, const std::string &line);
 
     static curl_socket_t onOpenSocket(void *self, curlsocktype, curl_sockaddr *address);

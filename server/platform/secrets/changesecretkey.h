@@ -4,8 +4,9 @@
 
 namespace mdash {
 
-/// `admin change-secret-key`: makes @p present the cluster's, and seals anew what was sealed with the @p former one; without
-/// it that is lost. Everybody has to sign in again. Fails with Conflict while a node runs, with InvalidInput if @p former is another key.
-[[nodiscard]] Result<void> changeSecretKey(Database &database, const Secret &present, const std::optional<Secret> &former);
+/// Implements `admin change-secret-key`. Makes @p present the cluster's key and re-encrypts everything that was encrypted with @p previous.
+/// Without the former key, that data is lost. All users must sign in again. Fails with Conflict while a node is running, and with
+/// InvalidInput if @p previous is the wrong key.
+[[nodiscard]] Result<void> changeSecretKey(Database &database, const Secret &present, const std::optional<Secret> &previous);
 
 } // namespace mdash

@@ -1,22 +1,22 @@
 #pragma once
 
-#include "features/secrets/datakeysstore.h"
 #include "platform/feature/workerbase.h"
+#include "platform/secrets/datakeysstore.h"
 
 namespace mdash {
 
-struct SecretsNode
+struct SecretsNode final : NodePart
 {
     explicit SecretsNode(NodeBase &node) : keys(node.secretKey, node.clock) {}
 
     KeyRing keys;
 };
 
-/// Who has a connection of his own makes a box of his own: `SecretBox box(needs.get<SecretsNode>().keys, dataKeysStore)`.
-struct SecretsWorker
+/// Code with its own connection creates its own box: `SecretBox box(needs.get<SecretsNode>().keys, dataKeysStore)`.
+struct SecretsWorker final : WorkerPart
 {
-    using Needs = Uses<SecretsNode>;
-    SecretsWorker(WorkerBase &worker, Needs needs) : store(worker.database), box(needs.get<SecretsNode>().keys, store) {}
+    using Dependencies = Uses<SecretsNode>;
+    SecretsWorker(WorkerBase &worker, Dependencies deps) : store(worker.database), box(deps.get<SecretsNode>().keys, store) {}
 
     DataKeysStore store;
     SecretBox box;

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// A WHERE clause that grows with what is asked for, and its parameters.
+/// Builds a WHERE clause and its parameters from optional conditions.
 struct SqlConditions
 {
     QString sql;
@@ -17,14 +17,14 @@ struct SqlConditions
         sql += QStringLiteral(" AND (%1)").arg(condition);
         values.insert(values.end(), bound.begin(), bound.end());
     }
-    /// @p column is one of @p choices.
+    /// Requires @p column to equal one of @p choices.
     void addAnyOf(const QString &column, const SqlValues &choices) { add(anyOf(column, choices), choices); }
     [[nodiscard]] static QString anyOf(const QString &column, const SqlValues &choices)
     {
         const QString marks = QStringList(std::ssize(choices), QStringLiteral("?")).join(u',');
         return choices.empty() ? QStringLiteral("1 = 0") : QStringLiteral("%1 IN (%2)").arg(column, marks);
     }
-    /// The parameters, and those of `LIMIT ? OFFSET ?`.
+    /// The parameters, followed by those for `LIMIT ? OFFSET ?`.
     [[nodiscard]] SqlValues paged(qint64 limit, qint64 offset) const
     {
         SqlValues all = values;

@@ -26,7 +26,7 @@ Driver driverOf(DatabaseKind kind)
 SetUpResult describeReadOnlyFile(QSqlDatabase &connection, const DatabaseOptions &options, const HostAddress &)
 {
     if (const QFileInfo file(options.path); !file.isFile() || !file.isReadable())
-        return refused(u"there is no such file that the user who runs this may read"_s);
+        return refused(userText("database.fileUnreadable", u"the file does not exist or is not readable by the current user"_s));
     connection.setDatabaseName(options.path);
     connection.setConnectOptions(u"QSQLITE_OPEN_READONLY;QSQLITE_BUSY_TIMEOUT=%1"_s.arg(options.statementTimeout.count()));
     return {};
@@ -69,7 +69,7 @@ tl::expected<QSqlDatabase, ConnectFailure> openHost(const Driver &driver, const 
     static const QRegularExpression again(u"^connection to server at .*? failed: (FATAL: )?"_s); // libpq names the place, too
     problem.sentence.remove(again);
     const QString where = options.kind == DatabaseKind::Sqlite ? options.path : address.toString();
-    problem.sentence = u"%1 at %2 cannot be used: %3"_s.arg(driver.product, where, problem.sentence);
+    problem.sentence = userText("database.unusable", u"%1 at %2 cannot be used: %3"_s, driver.product, where, problem.sentence);
     return tl::unexpected(problem);
 }
 
@@ -77,8 +77,8 @@ tl::expected<QSqlDatabase, ConnectFailure> openFirstHost(const Driver &driver, c
 {
     if (options.kind == DatabaseKind::Sqlite)
         return openHost(driver, options, name, {});
-    ConnectFailure problem{SqlFailure::Refused, u"no database host is configured"_s};
-    QStringList sentences;
+    ConnectFailure problem{SqlFailure::Refused, userText("database.hostMissing", u"no database host is configured"_s)};
+    UserTextList sentences;
     for (const QString &text : options.hosts) {
         auto connection = openHost(driver, options, name, HostAddress::parse(text, driver.port));
         if (connection)
@@ -89,7 +89,7 @@ tl::expected<QSqlDatabase, ConnectFailure> openFirstHost(const Driver &driver, c
         sentences += connection.error().sentence;
     }
     if (!sentences.isEmpty())
-        problem.sentence = sentences.join("; "_L1);
+        problem.sentence = joinTexts(sentences, u"; "_s);
     return tl::unexpected(problem);
 }
 

@@ -12,7 +12,7 @@ namespace mdash {
 struct ConnectFailure
 {
     SqlFailure failure = SqlFailure::ConnectionLost;
-    QString sentence;
+    UserText sentence;
 };
 
 /// Opens the Qt SQL connection @p name to the first host that accepts writes, with the settings that our statements rely on. Call on the

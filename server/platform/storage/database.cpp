@@ -68,7 +68,7 @@ Result<qint64> Database::insert(const QString &sql, const SqlValues &values)
             if (!returnsId)
                 return running.statement().lastInsertId();
             if (!running.statement().next())
-                return fail(ErrorCode::Internal, u"the database gave no id for a new row"_s);
+                return fail(ErrorCode::Internal, u"the database returned no id for a new row"_s);
             return running.statement().integer(0);
         });
     if (!id || d->options.kind != DatabaseKind::Postgres || !hasDoubledYoungTable(*id))
@@ -158,7 +158,7 @@ bool Database::isSharingReads() const
     return d->sharesReadsSince && !d->inTransaction;
 }
 
-SharedReads::Answer Database::findShared(const QString &sql, const SqlValues &values) const
+SharedReads::CachedResult Database::findShared(const QString &sql, const SqlValues &values) const
 {
     return isSharingReads() ? d->options.sharedReads->find(sql, values, *d->sharesReadsSince) : nullptr;
 }

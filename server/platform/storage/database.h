@@ -85,7 +85,7 @@ public:
     auto selectShared(const QString &sql, const SqlValues &values, Read read) -> decltype(selectOne(sql, values, read))
     {
         using Answer = typename decltype(selectOne(sql, values, read))::value_type;
-        const SharedReads::Answer shared = findShared(sql, values);
+        const SharedReads::CachedResult shared = findShared(sql, values);
         if (const auto *known = std::any_cast<Answer>(shared.get()))
             return *known;
         auto own = selectOne(sql, values, read);
@@ -131,7 +131,7 @@ private:
     explicit Database(std::unique_ptr<Private> d);
     /// True if the last statement failed in a way that a new attempt may cure; waits the back-off of attempt @p attempt.
     bool waitBeforeRetry(int attempt);
-    [[nodiscard]] SharedReads::Answer findShared(const QString &sql, const SqlValues &values) const;
+    [[nodiscard]] SharedReads::CachedResult findShared(const QString &sql, const SqlValues &values) const;
     void share(const QString &sql, const SqlValues &values, std::any answer);
     std::unique_ptr<Private> d;
 };

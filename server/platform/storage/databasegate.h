@@ -1,7 +1,7 @@
 #pragma once
 
 #include "platform/storage/connectionsockets.h"
-#include "platform/storage/writewatch.h"
+#include "platform/storage/writemonitor.h"
 
 #include <chrono>
 #include <condition_variable>
@@ -49,7 +49,7 @@ public:
     void onChange(std::function<void(bool isOpen)> changed) { m_onChange.push_back(std::move(changed)); }
 
     ConnectionSockets sockets;
-    WriteWatch writes;
+    WriteMonitor writes;
 
 private:
     void tell(bool isOpen);

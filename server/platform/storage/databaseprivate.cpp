@@ -54,7 +54,7 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
 {
     const SqlFailure failure = options.gate && lacksTable(options.kind, error) ? SqlFailure::Emptied : classify(options.kind, error);
     if (failure == SqlFailure::Full && options.gate)
-        options.gate->writes.noteFull();
+        options.gate->writes.recordFull();
     lastDriverText = driverText(error);
     doomed = inTransaction;
     if (failure == SqlFailure::Mistake)
@@ -71,7 +71,7 @@ Error Database::Private::failed(const QSqlError &error, const QString &sql)
 
 bool Database::Private::areWritesStalled() const
 {
-    return options.gate && options.gate->writes.state() == WriteWatch::State::Stalled;
+    return options.gate && options.gate->writes.state() == WriteMonitor::State::Stalled;
 }
 
 std::shared_ptr<void> Database::Private::watchCommit(const QString &sql) const
@@ -79,7 +79,8 @@ std::shared_ptr<void> Database::Private::watchCommit(const QString &sql) const
     if (!options.gate || options.statementTimeout.count() == 0 || !(inTransaction ? sql == "COMMIT"_L1 : changesRows(sql)))
         return nullptr;
     const auto withItsWork = std::chrono::ceil<std::chrono::seconds>(options.statementTimeout) + std::chrono::seconds(1);
-    return options.gate->writes.watch(socket, inTransaction ? WriteWatch::longestCommit : std::max(withItsWork, WriteWatch::longestCommit));
+    return options.gate->writes.watch(socket,
+                                      inTransaction ? WriteMonitor::maxCommitTime : std::max(withItsWork, WriteMonitor::maxCommitTime));
 }
 
 /// A node writes its heartbeat more than once a second, also to a disk that is full.
@@ -208,7 +209,7 @@ Result<Database::Private::Running> Database::Private::execute(const QString &sql
 {
     lastFailure = SqlFailure::None;
     if (std::ranges::any_of(values, &SqlValue::hasNul))
-        return fail(ErrorCode::InvalidInput, u"text must not contain the character U+0000"_s);
+        return fail(ErrorCode::InvalidInput, userText("database.nulCharacter", u"text must not contain the character U+0000"_s));
     if (!sql.startsWith("SELECT"_L1))
         sharesReadsSince.reset();
     if (auto answered = takeReadAhead(sql, values))

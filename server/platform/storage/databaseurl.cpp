@@ -1,5 +1,7 @@
 #include "platform/storage/databaseurl.h"
 
+#include "base/commontexts.h"
+
 #include <QHash>
 #include <QUrl>
 #include <QUrlQuery>
@@ -63,8 +65,10 @@ Result<void> readParameter(const QString &key, const QString &value, DatabaseOpt
     } else if (key == "host"_L1 || key == "socket"_L1) {
         options.hosts += value.split(u',', Qt::SkipEmptyParts);
     } else if (!isSettledByUs(key)) {
-        return fail(ErrorCode::InvalidInput,
-                    u"url: unknown parameter \"%1\", expected sslmode, sslrootcert, sslcert, sslkey or host"_s.arg(key));
+        return fail(
+            ErrorCode::InvalidInput,
+            withLabel(u"url"_s, userText("database.unknownUrlParameter",
+                                         u"unknown parameter \"%1\", expected sslmode, sslrootcert, sslcert, sslkey or host"_s, key)));
     }
     return {};
 }
@@ -90,7 +94,8 @@ Result<DatabaseKind> parseDatabaseKind(const QString &type)
         return DatabaseKind::Postgres;
     if (type == "mysql"_L1 || type == "mariadb"_L1)
         return DatabaseKind::Mysql;
-    return fail(ErrorCode::InvalidInput, u"database type \"%1\" is unknown, expected sqlite3, postgres or mysql"_s.arg(type));
+    return fail(ErrorCode::InvalidInput,
+                userText("database.unknownType", u"database type \"%1\" is unknown, expected sqlite3, postgres or mysql"_s, type));
 }
 
 Result<QString> parseTlsMode(const QString &mode)
@@ -105,14 +110,16 @@ Result<QString> parseTlsMode(const QString &mode)
     if (ofMysql.contains(mode))
         return ofMysql.value(mode);
     return fail(ErrorCode::InvalidInput,
-                u"ssl_mode \"%1\" is unknown, expected disable, allow, prefer, require, verify-ca or verify-full"_s.arg(mode));
+                userText("database.unknownSslMode",
+                         u"ssl_mode \"%1\" is unknown, expected disable, allow, prefer, require, verify-ca or verify-full"_s, mode));
 }
 
 Result<DatabaseOptions> parseDatabaseUrl(const QString &url)
 {
     const qsizetype colon = url.indexOf("://"_L1);
     if (colon < 0)
-        return fail(ErrorCode::InvalidInput, u"url: expected postgres://…, mysql://… or sqlite3:///path"_s);
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"url"_s, userText("database.invalidUrl", u"expected postgres://…, mysql://… or sqlite3:///path"_s)));
     const auto kind = parseDatabaseKind(url.left(colon));
     if (!kind)
         return tl::unexpected(kind.error());
@@ -122,7 +129,8 @@ Result<DatabaseOptions> parseDatabaseUrl(const QString &url)
     if (*kind == DatabaseKind::Sqlite) {
         options.path = decoded(rest.left(rest.indexOf(u'?') < 0 ? rest.size() : rest.indexOf(u'?')));
         if (options.path.isEmpty())
-            return fail(ErrorCode::InvalidInput, u"url: expected the path of a file after sqlite3://"_s);
+            return fail(ErrorCode::InvalidInput,
+                        withLabel(u"url"_s, userText("database.sqlitePathMissing", u"expected a file path after sqlite3://"_s)));
         return options;
     }
     const qsizetype question = rest.indexOf(u'?', rest.lastIndexOf(u'@') + 1);
@@ -133,7 +141,9 @@ Result<DatabaseOptions> parseDatabaseUrl(const QString &url)
     }
     readAuthority(rest, options);
     if (options.name.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"url: expected the database's name after the host, as in …@host:port/name"_s);
+        return fail(
+            ErrorCode::InvalidInput,
+            withLabel(u"url"_s, userText("database.nameMissing", u"expected the database name after the host, as in …@host:port/name"_s)));
     if (options.hosts.isEmpty())
         options.hosts = {u"127.0.0.1"_s};
     return options;

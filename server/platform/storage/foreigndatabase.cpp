@@ -1,5 +1,6 @@
 #include "platform/storage/foreigndatabase.h"
 
+#include "base/try.h"
 #include "platform/storage/connection.h"
 
 #include <QDateTime>
@@ -43,7 +44,7 @@ Result<std::unique_ptr<ForeignDatabase>> ForeignDatabase::open(const DatabaseOpt
         return fail(ErrorCode::Unavailable, connection.error().sentence);
     database->m_tables = connection->tables();
     for (QString &table : database->m_tables)
-        table = table.section(u'.', -1); // PostgreSQL's come with their schema
+        table = table.section(u'.', -1); // PostgreSQL's table names include the schema
     return database;
 }
 
@@ -111,16 +112,12 @@ Result<void> ForeignDatabase::forEach(const ForeignRows &wanted, const std::func
     const QString order = u" ORDER BY %1 LIMIT %2"_s.arg(key).arg(wanted.pageSize);
     for (QVariantList last; has(wanted.table);) {
         const QString after = last.isEmpty() ? QString() : u" AND %1 > ?"_s.arg(key);
-        const auto page = select(wanted.table, sql + after + order, values + last);
-        if (!page)
-            return tl::unexpected(page.error());
-        for (const ForeignRow &row : *page) {
-            if (auto taken = take(row); !taken)
-                return taken;
-        }
-        if (std::ssize(*page) < wanted.pageSize)
+        const auto page = TRY(select(wanted.table, sql + after + order, values + last));
+        for (const ForeignRow &row : page)
+            TRY(take(row));
+        if (std::ssize(page) < wanted.pageSize)
             break;
-        last = {page->back().value(wanted.key)};
+        last = {page.back().value(wanted.key)};
     }
     return {};
 }

@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// A row with all its columns. One that the table does not have is NULL, so one reader serves several ages of a schema.
+/// A row with all its columns. A missing column reads as NULL, so one reader can handle several schema versions.
 class ForeignRow
 {
 public:
@@ -17,7 +17,7 @@ public:
     [[nodiscard]] QByteArray bytes(const char *column) const { return value(column).toByteArray(); }
     [[nodiscard]] std::string utf8(const char *column) const { return bytes(column).toStdString(); }
     [[nodiscard]] qint64 integer(const char *column) const { return value(column).toLongLong(); }
-    [[nodiscard]] bool truth(const char *column) const { return value(column).toBool(); }
+    [[nodiscard]] bool boolean(const char *column) const { return value(column).toBool(); }
     [[nodiscard]] bool isNull(const char *column) const { return value(column).isNull(); }
     /// Epoch milliseconds; UTC unless the value has an offset. nullopt for NULL. Fails with Unavailable for a value that is not a time.
     [[nodiscard]] Result<std::optional<qint64>> time(const char *column) const;
@@ -26,7 +26,7 @@ private:
     QVariantHash m_values;
 };
 
-/// Which rows of a table are wanted.
+/// Selects rows of a table.
 struct ForeignRows
 {
     const char *table;
@@ -35,8 +35,8 @@ struct ForeignRows
     int pageSize = 1'000;
 };
 
-/// The database of another program, which is only read. No lock is held between two pages, so that program may go on.
-/// Lives on the thread that opened it. Reads fail with Unavailable.
+/// Read-only access to another program's database. No lock is held between pages, so that program can keep running. Use on the thread that
+/// opened it. Reads fail with Unavailable.
 class ForeignDatabase
 {
 public:
@@ -47,7 +47,7 @@ public:
 
     [[nodiscard]] DatabaseKind kind() const { return m_kind; }
     [[nodiscard]] bool has(const char *table) const { return m_tables.contains(QLatin1StringView(table)); }
-    /// In the order of the key, until @p take fails; it may read too. A table that is not there has no rows.
+    /// Calls @p take for each row in key order, until it fails. @p take may read too. A missing table has no rows.
     Result<void> forEach(const ForeignRows &wanted, const std::function<Result<void>(const ForeignRow &)> &take);
     [[nodiscard]] Result<std::vector<ForeignRow>> all(const ForeignRows &wanted);
     [[nodiscard]] Result<qint64> count(const char *table);

@@ -49,8 +49,8 @@ Result<MigrationPlan> planMigration(Database &database, const std::vector<Migrat
         return tl::unexpected(recorded.error());
     if (recorded->state.contracted > release)
         return fail(ErrorCode::PreconditionFailed,
-                    u"the database was migrated to release %1, which this program of release %2 cannot use; install release"
-                    " %1 or later"_s.arg(QString::number(recorded->state.contracted), QString::number(release)));
+                    u"the database was migrated to release %1, which release %2 cannot use; install release %1 or later"_s.arg(
+                        QString::number(recorded->state.contracted), QString::number(release)));
     MigrationPlan plan;
     plan.state = recorded->state;
     for (const MigrationStep &step : steps) {
@@ -59,9 +59,9 @@ Result<MigrationPlan> planMigration(Database &database, const std::vector<Migrat
         const RecordedStep *row = find(recorded->steps, step);
         if (row && row->checksum != step.checksum)
             return fail(ErrorCode::PreconditionFailed,
-                        u"migration %1 is not the one that ran on this database (checksum %2 here, %3 there); use the program"
-                        " that made the database, or one of its successors"_s.arg(step.fileName(), step.checksum.left(12),
-                                                                                  row->checksum.left(12)));
+                        u"migration %1 differs from the one applied to this database (checksum %2 in this program, %3 in the "
+                        "database); use the release that created the database, or a later one"_s.arg(
+                            step.fileName(), step.checksum.left(12), row->checksum.left(12)));
         if (row && row->done)
             ++plan.done;
         else

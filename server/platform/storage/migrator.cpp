@@ -58,10 +58,10 @@ private:
     Result<void> makeState();
     Result<MigrationPlan> plan() { return planMigration(m_database, m_steps, m_options.release, m_options.until); }
     Result<void> waitForHolder();
-    Result<QString> olderNodes(int release);
+    Result<UserText> olderNodes(int release);
     Result<void> waitForOlderNodes(int release);
     void pause() const;
-    void reportProgress(int done, const QString &waitingFor = {}, bool waitsForOlderNodes = false);
+    void reportProgress(int done, const UserText &waitingFor = {}, bool waitsForOlderNodes = false);
 
     Database &m_database;
     const MigrationOptions &m_options;
@@ -197,7 +197,10 @@ Result<void> Migrator::refuseForeignTables(const MigrationPlan &now)
             if (!found)
                 return tl::unexpected(found.error());
             if (*found)
-                return fail(ErrorCode::Conflict, u"the database holds tables of another program, such as \"%1\"; expected an empty database"_s.arg(table));
+                return fail(ErrorCode::Conflict,
+                            userText("database.foreignTables",
+                                     u"the database contains tables of another application, such as \"%1\"; expected an empty database"_s,
+                                     table));
         }
     }
     return {};
@@ -263,22 +266,25 @@ Result<void> Migrator::waitForHolder()
         m_lastMove = now;
     const QString who = holder.name.isEmpty() ? u"another node"_s : holder.name;
     if (now - m_lastMove >= m_options.patience)
-        return fail(ErrorCode::Timeout, u"%1 holds the migration lock of the database, and nothing moved for %2 s"_s.arg(
-                                            who, QString::number(m_options.patience.count())));
+        return fail(ErrorCode::Timeout,
+                    userText("database.migrationLockStalled", u"%1 holds the schema migration lock and has made no progress for %2 s"_s,
+                             who, m_options.patience.count()));
     const auto steps = exists ? m_store.steps().value_or(std::vector<RecordedStep>{}) : std::vector<RecordedStep>{};
-    reportProgress(static_cast<int>(steps.size()), u"waits for %1, which migrates the database"_s.arg(who));
+    reportProgress(static_cast<int>(steps.size()),
+                   userText("database.waitingForMigration", u"waiting for %1 to migrate the schema"_s, who));
     pause();
     return {};
 }
 
 /// What to do about nodes that would miss what goes when only @p release and later ones are served; empty if there are none.
-Result<QString> Migrator::olderNodes(int release)
+Result<UserText> Migrator::olderNodes(int release)
 {
     return m_options.olderNodes(m_database, release).map([&](const QStringList &names) {
         if (names.isEmpty())
-            return QString();
-        return u"%1 still runs; upgrade it to release %2, or stop it, before release %3 changes the schema"_s.arg(
-            names.join(", "_L1), QString::number(release), QString::number(m_options.release));
+            return UserText();
+        return userText("database.oldNodeRunning",
+                        u"%1 is still running; upgrade it to release %2, or stop it, before release %3 changes the schema"_s,
+                        names.join(", "_L1), release, m_options.release);
     });
 }
 
@@ -303,7 +309,7 @@ void Migrator::pause() const
     QThread::msleep(static_cast<unsigned long>(static_cast<double>(m_options.retryPause.count()) * factor));
 }
 
-void Migrator::reportProgress(int done, const QString &waitingFor, bool waitsForOlderNodes)
+void Migrator::reportProgress(int done, const UserText &waitingFor, bool waitsForOlderNodes)
 {
     m_options.report({waitingFor, done, static_cast<int>(m_steps.size()), waitsForOlderNodes});
 }

@@ -13,7 +13,7 @@ extern const int schemaRelease;
 /// How far a migration is, and what it waits for.
 struct MigrationProgress
 {
-    QString waitingFor; // sentence: who holds the lock and at which step; empty while this node migrates itself
+    UserText waitingFor; // sentence: who holds the lock and at which step; empty while this node migrates itself
     int step = 0;       // steps that are done
     int steps = 0;      // steps that this program knows
     bool waitsForOlderNodes = false; // otherwise for the lock

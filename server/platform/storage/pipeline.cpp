@@ -1,5 +1,7 @@
 #include "platform/storage/databaseprivate.h"
 
+#include "base/try.h"
+
 #include <QScopeGuard>
 
 using namespace Qt::Literals::StringLiterals;
@@ -22,15 +24,14 @@ Error Database::Private::outdated()
 
 Result<void> Database::Private::defer(Queued write)
 {
-    constexpr std::size_t mostDeferred = 12;
+    constexpr std::size_t maxDeferred = 12;
     readsAhead.clear();
-    if (isPipelined && inTransaction && deferred.size() < mostDeferred && std::ranges::none_of(write.values, &SqlValue::hasNul)) {
+    if (isPipelined && inTransaction && deferred.size() < maxDeferred && std::ranges::none_of(write.values, &SqlValue::hasNul)) {
         deferred.push_back(std::move(write));
         return {};
     }
-    return execute(write.sql, write.values, false).and_then([&](const Running &running) {
-        return write.isGuard && running.statement().next() ? tl::unexpected(outdated()) : Result<void>();
-    });
+    const Running running = TRY(execute(write.sql, write.values, false));
+    return write.isGuard && running.statement().next() ? tl::unexpected(outdated()) : Result<void>();
 }
 
 Result<void> Database::Private::sendDeferred()
@@ -53,14 +54,14 @@ std::optional<Database::Private::Running> Database::Private::takeReadAhead(const
     const auto found = std::ranges::find_if(readsAhead, [&](const Queued &each) { return each.sql == sql && each.values == values; });
     if (found == readsAhead.end())
         return std::nullopt;
-    const auto erasing = qScopeGuard([&] { readsAhead.erase(found); }); // GCC 12 takes a local optional for uninitialised
+    const auto erasing = qScopeGuard([&] { readsAhead.erase(found); }); // GCC 12 reports a local optional as uninitialised
     return std::move(found->running);
 }
 
 Result<Database::Private::Running> Database::Private::executeWithQueued(const QString &sql, const SqlValues &values)
 {
     std::list<Queued> batch = std::exchange(deferred, {});
-    // After a deadlock MariaDB has left the transaction, and would commit what follows in the batch.
+    // After a deadlock, MariaDB has ended the transaction and would autocommit the rest of the batch.
     if (options.kind == DatabaseKind::Mysql && inTransaction && !batch.empty() && !std::exchange(isAutocommitOff, true))
         batch.push_front({u"SET autocommit=0"_s});
     const bool restoresAutocommit = !inTransaction && !batch.empty();
@@ -82,16 +83,14 @@ Result<Database::Private::Running> Database::Private::executeWithQueued(const QS
 Result<void> Database::Private::sendBatch(std::list<Queued> &batch)
 {
     for (Queued &each : batch) {
-        auto statement = prepare(each.sql);
-        if (!statement)
-            return tl::unexpected(statement.error());
-        each.running.emplace(*std::move(statement), WriterQueue::Turn{});
+        auto statement = TRY(prepare(each.sql));
+        each.running.emplace(std::move(statement), WriterQueue::Turn{});
     }
     for (const Queued &each : batch) {
         if (Statement &statement = each.running->statement();
             !statement.send(each.values, {&each == &batch.front(), &each == &batch.back()})) {
             const Error error = failed(statement.error(), each.sql);
-            close(); // answers are under way
+            close(); // responses are still in flight
             return tl::unexpected(error);
         }
     }

@@ -16,24 +16,24 @@ SharedReads::Slot &SharedReads::slotOf(const QString &sql, const SqlValues &valu
     return m_slots[hash % m_slots.size()];
 }
 
-SharedReads::Answer SharedReads::find(const QString &sql, const SqlValues &values, Instant since)
+SharedReads::CachedResult SharedReads::find(const QString &sql, const SqlValues &values, Instant since)
 {
     Slot &slot = slotOf(sql, values);
     const std::lock_guard lock(slot.mutex);
-    return slot.askedAt > since && slot.sql == sql && slot.values == values ? slot.answer : nullptr;
+    return slot.requestedAt > since && slot.sql == sql && slot.values == values ? slot.result : nullptr;
 }
 
-void SharedReads::put(const QString &sql, const SqlValues &values, Instant askedAt, std::any answer)
+void SharedReads::put(const QString &sql, const SqlValues &values, Instant requestedAt, std::any result)
 {
-    Answer made = std::make_shared<const std::any>(std::move(answer));
+    CachedResult created = std::make_shared<const std::any>(std::move(result));
     Slot &slot = slotOf(sql, values);
     const std::lock_guard lock(slot.mutex);
-    if (slot.askedAt > askedAt)
+    if (slot.requestedAt > requestedAt)
         return;
     slot.sql = sql;
     slot.values = values;
-    slot.askedAt = askedAt;
-    slot.answer.swap(made);
+    slot.requestedAt = requestedAt;
+    slot.result.swap(created);
 }
 
 } // namespace mdash

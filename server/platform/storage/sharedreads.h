@@ -10,31 +10,31 @@
 
 namespace mdash {
 
-/// The newest answers of some statements, with the instant before which none was sent. Whoever was waiting by then may take such an
-/// answer as his own: it holds every commit that he can know of. So this is no cache, and nothing has to tell it of changes.
-/// One for all connections of a node; thread-safe.
+/// Holds the latest results of some statements, each with the earliest time at which it may have been sent. A request that was already
+/// waiting at that time may reuse the result, because it includes every commit that the client can have seen. So this is not a cache and
+/// needs no invalidation. Shared by all connections of a node. Thread-safe.
 class SharedReads
 {
 public:
     using Instant = std::chrono::steady_clock::time_point;
-    using Answer = std::shared_ptr<const std::any>;
+    using CachedResult = std::shared_ptr<const std::any>;
 
-    /// Null unless it was asked after @p since.
-    [[nodiscard]] Answer find(const QString &sql, const SqlValues &values, Instant since);
-    void put(const QString &sql, const SqlValues &values, Instant askedAt, std::any answer);
+    /// Null unless the statement was sent after @p since.
+    [[nodiscard]] CachedResult find(const QString &sql, const SqlValues &values, Instant since);
+    void put(const QString &sql, const SqlValues &values, Instant requestedAt, std::any result);
 
 private:
     struct Slot
     {
-        std::mutex mutex; // guards the rest
+        std::mutex mutex; // guards the members below
         QString sql;
         SqlValues values;
-        Instant askedAt;
-        Answer answer;
+        Instant requestedAt;
+        CachedResult result;
     };
     Slot &slotOf(const QString &sql, const SqlValues &values);
 
-    std::array<Slot, 256> m_slots; // an answer is of use for a few milliseconds; two that meet in a slot cost a statement
+    std::array<Slot, 256> m_slots; // a result is useful for a few milliseconds; a collision costs one statement
 };
 
 } // namespace mdash

@@ -144,42 +144,58 @@ SqlFailure classify(DatabaseKind kind, const QSqlError &error)
 
 Error toError(SqlFailure failure)
 {
-    const auto unavailable = [](QString detail) {
+    const auto unavailable = [](UserText detail) {
         return Error{ErrorCode::Unavailable, std::move(detail), u"database.unavailable"_s, {}};
     };
     switch (failure) {
-    case SqlFailure::Conflict: return {ErrorCode::Conflict, u"An entry with these values exists already"_s, {}, {}};
-    case SqlFailure::Transient: return unavailable(u"The database is busy"_s);
-    case SqlFailure::ConnectionLost: return unavailable(u"The database does not answer"_s);
-    case SqlFailure::ReadOnly: return unavailable(u"The database accepts no writes at present"_s);
-    case SqlFailure::Timeout: return unavailable(u"The database did not finish a statement in time"_s);
+    case SqlFailure::Conflict:
+        return {ErrorCode::Conflict, userText("database.duplicateEntry", u"An entry with these values already exists"_s), {}, {}};
+    case SqlFailure::Transient: return unavailable(userText("database.busy", u"The database is busy"_s));
+    case SqlFailure::ConnectionLost: return unavailable(userText("database.notResponding", u"The database is not responding"_s));
+    case SqlFailure::ReadOnly: return unavailable(userText("database.readOnly", u"The database is currently read-only"_s));
+    case SqlFailure::Timeout: return unavailable(userText("database.statementTimeout", u"A database statement timed out"_s));
     case SqlFailure::Full:
-        return {ErrorCode::Unavailable, u"The disk of the database is full or cannot be written; free some space there"_s, databaseFull, {}};
+        return {ErrorCode::Unavailable,
+                userText("database.diskFull", u"The database disk is full or not writable; free some space on it"_s),
+                databaseFull,
+                {}};
     case SqlFailure::Stalled:
-        return {ErrorCode::Unavailable,
-                u"The database does not confirm commits: its synchronous standby may be gone, or the disk of its log stalls. A change "
-                "that was under way may still take effect"_s,
-                databaseStalled,
-                {}};
+        return {
+            ErrorCode::Unavailable,
+            userText(
+                "database.commitUnconfirmed",
+                u"The database is not confirming commits: its synchronous standby may be down, or its log disk may be stalled. A change that was in progress may still take effect"_s),
+            databaseStalled,
+            {}};
     case SqlFailure::Emptied:
-        return {ErrorCode::Unavailable,
-                u"The tables of the database are gone, as if it was dropped and made anew. Restore a backup, or run "
-                "\"metrics-dashboard-server migrate\" to begin with an empty database; the nodes then serve again by themselves"_s,
-                databaseEmptied,
-                {}};
-    case SqlFailure::Crowded: return unavailable(u"The database has no connections or memory left"_s);
+        return {
+            ErrorCode::Unavailable,
+            userText(
+                "database.tablesMissing",
+                u"The database tables are missing; the database may have been dropped and recreated. Restore a backup, or run \"metrics-dashboard-server migrate\" to start with an empty database. The nodes then recover automatically"_s),
+            databaseEmptied,
+            {}};
+    case SqlFailure::Crowded:
+        return unavailable(userText("database.resourcesExhausted", u"The database has run out of connections or memory"_s));
     case SqlFailure::TooLarge:
-        return {ErrorCode::TooLarge, u"This is more than the database takes at once; raise its setting max_allowed_packet"_s, {}, {}};
-    case SqlFailure::Damaged: return unavailable(u"The file of the database is damaged; stop the node and restore a backup"_s);
+        return {ErrorCode::TooLarge,
+                userText("database.packetTooLarge", u"The data is too large for the database; increase its max_allowed_packet setting"_s),
+                {},
+                {}};
+    case SqlFailure::Damaged:
+        return unavailable(userText("database.fileCorrupt", u"The database file is corrupt; stop the node and restore a backup"_s));
     case SqlFailure::Moved:
-        return unavailable(u"The file of the database was deleted or replaced while the node used it; stop the node, delete the"
-                           " files -wal and -shm beside it, and start the node again"_s);
-    case SqlFailure::Refused: return {ErrorCode::Unavailable, u"The database refuses access"_s, databaseRefused, {}};
-    case SqlFailure::StalePlan: return unavailable(u"The database has forgotten a prepared statement"_s);
+        return unavailable(userText(
+            "database.fileReplaced",
+            u"The database file was deleted or replaced while the node was using it; stop the node, delete the -wal and -shm files next to it, and start the node again"_s));
+    case SqlFailure::Refused:
+        return {ErrorCode::Unavailable, userText("database.accessDenied", u"The database denied access"_s), databaseRefused, {}};
+    case SqlFailure::StalePlan:
+        return unavailable(userText("database.preparedStatementLost", u"A prepared statement no longer exists in the database"_s));
     case SqlFailure::None:
     case SqlFailure::Mistake: break;
     }
-    return {ErrorCode::Internal, u"A database statement failed; the log says why"_s, {}, {}};
+    return {ErrorCode::Internal, u"A database statement failed; see the log for details"_s, {}, {}};
 }
 
 bool lacksTable(DatabaseKind kind, const QSqlError &error)

@@ -16,7 +16,7 @@ enum class SqlFailure {
     ReadOnly, // the server became a replica: the connection is of no use any more
     Timeout, // the statement was cancelled after its time
     Full, // no space on the database's disk
-    Stalled, // commits hang, see WriteWatch
+    Stalled, // commits hang, see WriteMonitor
     Emptied, // a table is gone under a node that serves
     Crowded, // no connections, no memory at the database
     TooLarge, // MySQL: more than the server takes at once

@@ -25,7 +25,7 @@ Result<void> copySqliteFile(Database &database, const QString &name)
         return fail(ErrorCode::Unavailable, u"the database cannot be copied to %1 before its migration: %2"_s.arg(
                                                 copy, database.lastDriverText()));
     if (!QFile::setPermissions(unfinished, QFile::ReadOwner | QFile::WriteOwner) || !QFile::rename(unfinished, copy))
-        return fail(ErrorCode::Unavailable, u"the copy of the database at %1 cannot be finished"_s.arg(copy));
+        return fail(ErrorCode::Unavailable, u"failed to complete the copy of the database at %1"_s.arg(copy));
     return {};
 }
 

@@ -8,7 +8,7 @@ Result<Transaction> Transaction::begin(Database &database)
 {
     Database::Private &state = *database.d;
     if (state.inTransaction)
-        return fail(ErrorCode::Internal, u"a transaction is open already on this connection"_s);
+        return fail(ErrorCode::Internal, u"a transaction is already open on this connection"_s);
     state.committing = false;
     state.lastFailure = SqlFailure::None;
     auto turn = state.waitForTurn(u"BEGIN"_s);

@@ -1,4 +1,4 @@
-#include "platform/storage/writewatch.h"
+#include "platform/storage/writemonitor.h"
 
 #include <fcntl.h>
 #include <sys/socket.h>
@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-std::shared_ptr<void> WriteWatch::watch(int socket, std::chrono::seconds limit)
+std::shared_ptr<void> WriteMonitor::watch(int socket, std::chrono::seconds limit)
 {
     const int own = socket < 0 ? -1 : ::fcntl(socket, F_DUPFD_CLOEXEC, 0);
     const std::lock_guard adding(m_mutex);
@@ -19,7 +19,7 @@ std::shared_ptr<void> WriteWatch::watch(int socket, std::chrono::seconds limit)
             }};
 }
 
-void WriteWatch::tick()
+void WriteMonitor::tick()
 {
     const std::lock_guard lock(m_mutex);
     if (m_fullFor.count() > 0)
@@ -36,24 +36,24 @@ void WriteWatch::tick()
     }
 }
 
-void WriteWatch::noteFull()
+void WriteMonitor::recordFull()
 {
     const std::lock_guard lock(m_mutex);
-    m_fullFor = std::chrono::seconds(7); // more than from one heartbeat to the next
+    m_fullFor = std::chrono::seconds(7); // longer than the heartbeat interval
 }
 
-void WriteWatch::noteStored()
+void WriteMonitor::recordStored()
 {
     const std::lock_guard lock(m_mutex);
     m_isStalled = false;
 }
 
-WriteWatch::State WriteWatch::state() const
+WriteMonitor::State WriteMonitor::state() const
 {
     const std::lock_guard lock(m_mutex);
     if (m_isStalled)
         return State::Stalled;
-    return m_fullFor.count() > 0 ? State::Full : State::Fine;
+    return m_fullFor.count() > 0 ? State::Full : State::Ok;
 }
 
 } // namespace mdash

@@ -7,33 +7,33 @@
 
 namespace mdash {
 
-/// Whether a database that answers also stores. No time-out of a server covers a commit that waits for a dead standby or a
-/// stalled disk, so the node times its commits itself. Thread-safe; shared by all connections of a node.
-class WriteWatch
+/// Detects a database that responds but does not complete writes. No server timeout covers a commit that waits for a dead standby or a
+/// stalled disk, so the node times its own commits. Thread-safe. Shared by all connections of a node.
+class WriteMonitor
 {
 public:
-    enum class State { Fine, Stalled, Full };
-    static constexpr std::chrono::seconds longestCommit{5};
+    enum class State { Ok, Stalled, Full };
+    static constexpr std::chrono::seconds maxCommitTime{5};
 
-    /// A statement that commits is under way on @p socket (-1: none) until the answer goes out of scope.
+    /// Marks a committing statement as in progress on @p socket (-1: none) until the returned guard is destroyed.
     [[nodiscard]] std::shared_ptr<void> watch(int socket, std::chrono::seconds limit);
-    /// A second has passed; counted, so that the time in which this process stood still is not held against the database. When
-    /// one statement is over its limit, writes are stalled, and all that are under way fail as if their connections were lost.
+    /// Call once a second. Counting ticks avoids blaming the database for time in which this process was suspended. If one statement
+    /// exceeds its limit, writes count as stalled, and all pending ones fail as if their connections were lost.
     void tick();
-    /// The disk is full. That holds for some seconds, since small writes may still fit where a dashboard does not.
-    void noteFull();
-    /// A commit that changed a row was confirmed.
-    void noteStored();
+    /// Records a full disk. The state lasts several seconds, because small writes may still succeed when a dashboard does not fit.
+    void recordFull();
+    /// Records a confirmed commit that changed a row.
+    void recordStored();
     [[nodiscard]] State state() const;
 
 private:
     struct Pending
     {
-        int socket = -1; // a descriptor of our own, as in ConnectionSockets
+        int socket = -1; // our own descriptor, as in ConnectionSockets
         std::chrono::seconds left{};
     };
 
-    mutable std::mutex m_mutex; // guards the rest
+    mutable std::mutex m_mutex; // guards the members below
     std::list<Pending> m_pending;
     bool m_isStalled = false;
     std::chrono::seconds m_fullFor{0};

@@ -18,7 +18,7 @@
 namespace mdash {
 namespace {
 
-[[maybe_unused]] char handOver; // stands for Qt's lock around a continuation, which the thread sanitizer does not see
+[[maybe_unused]] char handOver; // represents Qt's lock around a continuation, which the thread sanitizer does not see
 
 struct Continuable : QFutureInterfaceBase
 {
@@ -30,7 +30,7 @@ struct Continuable : QFutureInterfaceBase
 
 void continueOnce(const QFutureInterfaceBase &future, std::function<void(const QFutureInterfaceBase &)> step)
 {
-    // Qt's two calls never overlap: it holds the function where only one thread finds it.
+    // Qt's two calls never overlap, because it stores the function where only one thread can access it.
     std::function<void(const QFutureInterfaceBase &)> next = [step = std::move(step)](const QFutureInterfaceBase &finished) mutable {
         MDASH_TELL_SANITIZER(acquire);
         const auto once = std::exchange(step, nullptr);

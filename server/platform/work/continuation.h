@@ -8,14 +8,15 @@
 
 namespace mdash {
 
-/// Runs @p step once when @p future has its result; drops it if the future is cancelled. What it throws is logged.
+/// Runs @p step once when @p future has its result, or drops it if the future is cancelled. Exceptions from @p step are logged.
 void continueOnce(const QFutureInterfaceBase &future, std::function<void(const QFutureInterfaceBase &)> step);
 
-/// Gives @p next the result of @p future, or the finished future if it takes that: at once, or on the thread that finishes it. Returns
-/// the future of what @p next returns, if anything; that one is cancelled if @p future is, or @p next throws. A future has one such step.
+/// Calls @p next with the result of @p future, or with the finished future if it accepts that. It runs immediately, or on the thread that
+/// finishes the future. Returns a future for the result of @p next, if it has one. That future is cancelled if @p future is cancelled or @p
+/// next throws. A future can have only one continuation.
 ///
-/// In place of QFuture::then() and QtFuture::whenAll(): when one thread attaches those while another finishes the future, Qt 6.4 runs
-/// them twice, and the process dies.
+/// Use this instead of QFuture::then() and QtFuture::whenAll(). If one thread attaches those while another finishes the future, Qt 6.4 runs
+/// them twice and the process crashes.
 template<class T, class Next>
 auto whenFinished(const QFuture<T> &future, Next next)
 {

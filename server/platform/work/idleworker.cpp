@@ -10,7 +10,7 @@ IdleWorker::IdleWorker()
               if (!workers->pool || workers->pool->post([shared](Worker &) { (*shared)(); }))
                   return;
           }
-          (*shared)(); // the queue is full: rather here than never, somebody waits for it
+          (*shared)(); // the queue is full: run it here, because a caller is waiting
       })
 {}
 

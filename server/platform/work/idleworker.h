@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Runs functions on whichever worker of a pool is idle; drops them before attach() and after detach(). Thread-safe.
+/// Runs functions on any idle worker of a pool. Drops them before attach() and after detach(). Thread-safe.
 class IdleWorker
 {
 public:

@@ -1,4 +1,4 @@
-#include "features/yaml/references.h"
+#include "platform/yaml/references.h"
 
 #include "platform/config/expander.h"
 

@@ -1,4 +1,6 @@
-#include "features/yaml/yamltree.h"
+#include "platform/yaml/yamltree.h"
+
+#include "base/try.h"
 
 #include <istream>
 #include <map>
@@ -10,14 +12,14 @@ namespace {
 
 constexpr std::size_t bytesOfYamlNode = sizeof(YamlNode) + 24, bytesToReadYamlNode = 168;
 
-/// An upper bound for the tokens that yaml-cpp finds in @p text, if all of it is inside a flow collection.
+/// An upper bound for the memory of the tokens that yaml-cpp finds in @p text, if all of it is inside a flow collection.
 std::size_t sizeOfYamlTokens(std::string_view text)
 {
     constexpr std::size_t token = 96;
     std::size_t bytes = 0;
     for (const char c : text) {
         if (c == ',' || c == '[' || c == '{')
-            bytes += 3 * token; // itself, a possible key and a scalar
+            bytes += 3 * token; // the token itself, a possible key and a scalar
         else if (c == '"' || c == '\'')
             bytes += token / 2;
         else if (std::string_view(":?&!*#]}").find(c) != std::string_view::npos)
@@ -26,8 +28,8 @@ std::size_t sizeOfYamlTokens(std::string_view text)
     return bytes;
 }
 
-/// Hands text to the parser piece by piece. yaml-cpp queues all tokens of a flow collection before it reports the first, so the text that
-/// it has read since its last event is charged too. Over the budget the text ends early.
+/// Feeds text to the parser in pieces. yaml-cpp queues all tokens of a flow collection before it reports the first, so the text read since
+/// its last event is charged too. If the budget is exceeded, the input ends early.
 class ChargedYamlInput final : public std::streambuf
 {
 public:
@@ -37,7 +39,7 @@ public:
         setg(m_text.data(), m_text.data(), m_text.data());
     }
 
-    void noteEvent() { m_hadEvent = true; }
+    void recordEvent() { m_hadEvent = true; }
 
 private:
     int_type underflow() override
@@ -113,7 +115,7 @@ private:
             m_charged = tl::unexpected(added.error());
             throw YAML::Exception(YAML::Mark::null_mark(), {}); // the only way to stop the parser
         }
-        m_input.noteEvent();
+        m_input.recordEvent();
         m_open.back()->children.push_back(*added);
         if (anchor != YAML::NullAnchor)
             m_anchors[anchor] = *added;
@@ -130,7 +132,7 @@ private:
 
 Result<const YamlNode *> YamlTree::parse(std::string_view text)
 {
-    // JSON does not go through yaml-cpp, which refuses its escaped surrogate pairs.
+    // JSON bypasses yaml-cpp, which rejects escaped surrogate pairs.
     if (const auto json = JsonDocument::parse(text))
         return addJson(json->root());
     return Builder(*this, text).run();
@@ -143,8 +145,7 @@ void YamlTree::finish()
 
 Result<YamlNode *> YamlTree::add(YamlNode node)
 {
-    if (const auto room = m_memory.add(bytesOfYamlNode + bytesToReadYamlNode + node.text.size()); !room)
-        return tl::unexpected(room.error());
+    TRY(m_memory.add(bytesOfYamlNode + bytesToReadYamlNode + node.text.size()));
     return &m_nodes.emplace_back(std::move(node));
 }
 
@@ -155,17 +156,13 @@ Result<const YamlNode *> YamlTree::addJson(const JsonValue &json)
     if (node.kind == Scalar)
         node.text = json.isString() ? std::string(json.string()) : json.json();
     for (const JsonValue &element : json.elements()) {
-        const auto child = addJson(element);
-        if (!child)
-            return child;
-        node.children.push_back(*child);
+        const auto child = TRY(addJson(element));
+        node.children.push_back(child);
     }
     for (const JsonMember &field : json.members()) {
-        const Result<const YamlNode *> key = add({Scalar, true, std::string(field.key)});
-        const auto child = key ? addJson(field.value) : key;
-        if (!child)
-            return child;
-        node.children.insert(node.children.end(), {*key, *child});
+        const YamlNode *const key = TRY(add({Scalar, true, std::string(field.key)}));
+        const auto child = TRY(addJson(field.value));
+        node.children.insert(node.children.end(), {key, child});
     }
     return add(std::move(node));
 }

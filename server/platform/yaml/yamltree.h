@@ -13,9 +13,9 @@ struct YamlNode
     enum class Kind : char { Null, Scalar, List, Mapping };
 
     Kind kind = Kind::Null;
-    bool isQuoted = false; // a scalar that is a string whatever it looks like
+    bool isQuoted = false; // a quoted scalar is always a string
     std::string text{}; // of a scalar
-    std::vector<const YamlNode *> children{}; // of a mapping: key, value, key, value, …
+    std::vector<const YamlNode *> children{}; // for a mapping: key, value, key, value, …
 };
 
 /// Owns the nodes of one file. They take a sixth of the memory of yaml-cpp's own nodes, and are charged to a budget while they are parsed.
@@ -24,9 +24,10 @@ class YamlTree
 public:
     explicit YamlTree(const MemoryBudget &budget) : m_budget(budget), m_memory(budget) {}
 
-    /// The root of the first document in @p text, which may also be JSON. Fails over the budget; throws YAML::Exception for bad syntax.
+    /// The root of the first document in @p text, which may also be JSON. Fails if the budget is exceeded. Throws YAML::Exception for a
+    /// syntax error.
     [[nodiscard]] Result<const YamlNode *> parse(std::string_view text);
-    /// Ends parsing. Until then each node is also charged for what its readers will need, which bounds their number.
+    /// Ends parsing. Until then, each node is also charged for the memory that its readers will need, which limits the number of nodes.
     void finish();
 
 private:

@@ -1,10 +1,12 @@
-#include "features/yaml/yamlvalue.h"
+#include "platform/yaml/yamlvalue.h"
 
+#include "base/commontexts.h"
 #include "base/json.h"
 #include "base/textfile.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/yaml/references.h"
-#include "features/yaml/yamltree.h"
+#include "platform/yaml/references.h"
+#include "platform/yaml/yamltree.h"
 
 #include <QRegularExpression>
 
@@ -17,19 +19,21 @@ namespace mdash {
 
 namespace {
 
-/// What pasted text often has, and what the parser's own words do not name.
-QString likelyCause(const std::string &text)
+/// Appends a likely cause to the parser's @p message if @p text has a common copy-and-paste mistake.
+UserText withLikelyCause(const QString &message, const std::string &text)
 {
     if (text.starts_with("```"))
-        return u"; the file begins with the ``` of Markdown"_s;
+        return userText("yaml.markdownFence", u"%1; the file starts with a Markdown code fence (```)"_s, message);
     if (text.find("\n\t") != std::string::npos)
-        return u"; lines are indented with tabs, expected spaces"_s;
-    return text.find("\u00a0") != std::string::npos ? u"; the file has no-break spaces (U+00A0), expected plain ones"_s : QString();
+        return userText("yaml.tabIndentation", u"%1; lines are indented with tabs, expected spaces"_s, message);
+    return text.find("\u00a0") != std::string::npos
+               ? userText("yaml.noBreakSpaces", u"%1; the file contains no-break spaces (U+00A0), expected ordinary spaces"_s, message)
+               : UserText(message);
 }
 
 const YamlNode absentYamlNode;
 
-/// The value of the first key of the mapping @p node for which @p isWanted holds; else null.
+/// The value of the first key in the mapping @p node that satisfies @p isWanted, or null.
 template<class IsWanted>
 const YamlNode *findYamlKey(const YamlNode &node, IsWanted isWanted)
 {
@@ -61,7 +65,7 @@ const YamlNode *yamlMember(const YamlNode &node, const char *key, int &visits)
 
 using YamlMembers = std::vector<std::pair<std::string_view, const YamlNode *>>;
 
-/// Adds the members of @p node, a mapping or a list of them, whose names are not @p taken, and then what they merge in.
+/// Adds the entries of @p node, a mapping or a list of mappings, whose keys are not in @p taken. Then adds the entries that they merge in.
 void addYamlMembers(YamlMembers &members, std::set<std::string_view> &taken, const YamlNode &node, int &visits)
 {
     if (--visits < 0)
@@ -101,17 +105,17 @@ QString yamlFieldOf(const QString &parent, const QString &key)
     return (parent.isEmpty() ? QString() : parent + u'.') + key.left(200);
 }
 
-/// Takes the size of @p node, with its aliases written out, from @p room.
-bool fitsWrittenOut(const YamlNode &node, int levels, qint64 &room)
+/// Subtracts the size of @p node, with aliases expanded, from @p remaining.
+bool fitsWrittenOut(const YamlNode &node, int levels, qint64 &remaining)
 {
     constexpr qint64 perValue = 16;
-    room -= perValue + std::ssize(node.text);
-    if (room < 0 || levels < 0)
+    remaining -= perValue + std::ssize(node.text);
+    if (remaining < 0 || levels < 0)
         return false;
-    return std::ranges::all_of(node.children, [&](const YamlNode *each) { return fitsWrittenOut(*each, levels - 1, room); });
+    return std::ranges::all_of(node.children, [&](const YamlNode *each) { return fitsWrittenOut(*each, levels - 1, remaining); });
 }
 
-/// Where the document ends that begins at @p begin. YAML::LoadAll() would never end on some texts.
+/// The end of the document that starts at @p begin. YAML::LoadAll() loops forever on some inputs.
 std::size_t endOfYamlDocument(const std::string &text, std::size_t begin)
 {
     constexpr std::string_view mark = "\n---";
@@ -128,7 +132,7 @@ struct YamlValue::Document
 {
     enum class Dollars { Expanded, Unescaped, Verbatim };
 
-    QString path; // empty: it was sent
+    QString path; // empty for text from a request
     QMap<QString, QString> environment;
     Dollars dollars = Dollars::Expanded;
     bool isTextual = false;
@@ -154,10 +158,12 @@ Result<std::vector<YamlValue>> YamlValue::parseDocuments(const QString &path, co
 Result<std::vector<YamlValue>> YamlValue::parseSent(const std::string &text)
 {
     constexpr int levels = 64;
-    qint64 room = 10 * std::ssize(text) + (4 << 20);
+    qint64 remaining = 10 * std::ssize(text) + (4 << 20);
     auto all = parseAll(text, {{}, {}, Document::Dollars::Verbatim});
-    if (all && !std::ranges::all_of(*all, [&](const YamlValue &each) { return fitsWrittenOut(*each.m_node, levels, room); }))
-        return fail(ErrorCode::InvalidInput, u"expected at most 64 levels, and aliases that make the file at most ten times as large"_s);
+    if (all && !std::ranges::all_of(*all, [&](const YamlValue &each) { return fitsWrittenOut(*each.m_node, levels, remaining); }))
+        return fail(ErrorCode::InvalidInput,
+                    userText("yaml.tooComplex",
+                             u"the file is nested more than 64 levels deep, or its aliases expand it to more than ten times its size"_s));
     return all;
 }
 
@@ -178,8 +184,10 @@ Result<std::vector<YamlValue>> YamlValue::parseAll(const std::string &text, Docu
                 all.push_back({shared, **node, {}});
         } catch (const YAML::Exception &error) {
             const auto line = std::ranges::count(std::string_view(text).substr(0, begin), '\n') + error.mark.line + 1;
-            const QString why = QString::fromStdString(error.msg) + likelyCause(text);
-            return fail(ErrorCode::InvalidInput, u"%1 line %2: %3"_s.arg(document.path, QString::number(line), why).trimmed());
+            const UserText reason = withLikelyCause(QString::fromStdString(error.msg), text);
+            return fail(ErrorCode::InvalidInput, document.path.isEmpty()
+                                                     ? userText("templates.errorAtLine", u"%1line %2: %3"_s, QString(), line, reason)
+                                                     : userText("yaml.errorAtLine", u"%1 line %2: %3"_s, document.path, line, reason));
         }
     }
     document.tree->finish();
@@ -196,14 +204,16 @@ bool YamlValue::isList() const
     return m_node->kind == YamlNode::Kind::List;
 }
 
-tl::unexpected<Error> YamlValue::failExpecting(const QString &what) const
+tl::unexpected<Error> YamlValue::failExpecting(const UserText &what) const
 {
-    const QString got = m_node->kind == YamlNode::Kind::Scalar ? u"\"%1\""_s.arg(QString::fromStdString(m_node->text))
-                        : isMapping()                          ? u"a mapping"_s
-                        : isList()                             ? u"a list"_s
-                                                               : u"nothing"_s;
+    const UserText got = m_node->kind == YamlNode::Kind::Scalar ? UserText(u"\"%1\""_s.arg(QString::fromStdString(m_node->text)))
+                         : isMapping()                          ? userText("expected.mapping", u"a mapping"_s)
+                         : isList()                             ? userText("expected.list", u"a list"_s)
+                                                                : userText("expected.nothing", u"nothing"_s);
     const QString file = m_document->path.isEmpty() ? QString() : m_document->path + u": "_s;
-    return fail(ErrorCode::InvalidInput, u"%1%2: expected %3, got %4"_s.arg(file, m_field.isEmpty() ? u"the file"_s : m_field, what, got));
+    return fail(ErrorCode::InvalidInput,
+                m_field.isEmpty() ? userText("yaml.invalidRoot", u"%1the file: expected %2, got %3"_s, file, what, got)
+                                  : withLabel(file + m_field, userText("validation.expectedGot", u"expected %1, got %2"_s, what, got)));
 }
 
 bool YamlValue::exists() const
@@ -260,14 +270,14 @@ std::vector<std::pair<QString, YamlValue>> YamlValue::members() const
 Result<std::vector<YamlValue>> YamlValue::list() const
 {
     if (exists() && !isList())
-        return failExpecting(u"a list"_s);
+        return failExpecting(userText("expected.list", u"a list"_s));
     return elements();
 }
 
 Result<std::vector<std::pair<QString, YamlValue>>> YamlValue::mapping() const
 {
     if (exists() && !isMapping())
-        return failExpecting(u"a mapping"_s);
+        return failExpecting(userText("expected.mapping", u"a mapping"_s));
     return members();
 }
 
@@ -279,7 +289,7 @@ Result<std::string> YamlValue::scalar() const
         return m_node->text;
     auto expanded = withReferences(QString::fromStdString(m_node->text), m_document->environment);
     if (!expanded)
-        return fail(ErrorCode::InvalidInput, u"%1: %2: %3"_s.arg(m_document->path, m_field, expanded.error().detail));
+        return fail(ErrorCode::InvalidInput, withLabel(m_document->path, withLabel(m_field, expanded.error().detail)));
     return expanded->toStdString();
 }
 
@@ -288,7 +298,7 @@ Result<QString> YamlValue::text(const QString &fallback) const
     if (!exists())
         return fallback;
     if (m_node->kind != YamlNode::Kind::Scalar)
-        return failExpecting(u"text"_s);
+        return failExpecting(userText("expected.string", u"a string"_s));
     return scalar().map([](const std::string &text) { return QString::fromStdString(text); });
 }
 
@@ -297,21 +307,19 @@ Result<QString> YamlValue::templateText() const
     const auto plain = text(); // its errors name the field
     if (!plain || m_document->dollars != Document::Dollars::Expanded)
         return plain;
-    return verbatim().text().and_then(
-        [&](const QString &written) { return withReferences(written, m_document->environment, ReferringText::Template); });
+    const QString written = TRY(verbatim().text());
+    return withReferences(written, m_document->environment, ReferringText::Template);
 }
 
 Result<bool> YamlValue::boolean(bool fallback) const
 {
     if (!exists())
         return fallback;
-    const auto value = text();
-    if (!value)
-        return tl::unexpected(value.error());
+    const auto value = TRY(text());
     static const QStringList yes{u"true"_s, u"yes"_s, u"on"_s}, no{u"false"_s, u"no"_s, u"off"_s};
-    const QString word = value->toLower();
+    const QString word = value.toLower();
     if (!yes.contains(word) && !no.contains(word))
-        return failExpecting(u"true or false"_s);
+        return failExpecting(userText("expected.boolean", u"true or false"_s));
     return yes.contains(word);
 }
 
@@ -319,12 +327,10 @@ Result<qint64> YamlValue::integer(qint64 fallback) const
 {
     if (!exists())
         return fallback;
-    const auto value = text();
-    if (!value)
-        return tl::unexpected(value.error());
+    const auto value = TRY(text());
     bool isNumber = false;
-    const qint64 number = value->toLongLong(&isNumber);
-    return isNumber ? Result<qint64>(number) : Result<qint64>(failExpecting(u"a whole number"_s));
+    const qint64 number = value.toLongLong(&isNumber);
+    return isNumber ? Result<qint64>(number) : Result<qint64>(failExpecting(userText("expected.integer", u"a whole number"_s)));
 }
 
 Result<std::string> YamlValue::json(std::size_t largest) const
@@ -335,27 +341,25 @@ Result<std::string> YamlValue::json(std::size_t largest) const
 
 Result<void> YamlValue::writeScalar(std::string &out) const
 {
-    const auto value = scalar();
-    if (!value)
-        return tl::unexpected(value.error());
-    const QString text = QString::fromStdString(*value);
+    const auto value = TRY(scalar());
+    const QString text = QString::fromStdString(value);
     static const QRegularExpression jsonNumber(u"^-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?$"_s);
     static const QStringList truths{u"true"_s, u"True"_s, u"TRUE"_s, u"false"_s, u"False"_s, u"FALSE"_s};
     const bool isQuoted = m_document->isTextual || m_node->isQuoted;
     if (!isQuoted && jsonNumber.match(text).hasMatch())
-        out += *value; // as it stands: long ids keep all their digits
+        out += value; // verbatim, so long ids keep all their digits
     else if (!isQuoted && truths.contains(text))
         out += text.toLower().toStdString();
     else
-        JsonWriter(out).value(*value);
+        JsonWriter(out).value(value);
     return {};
 }
 
 Result<void> YamlValue::writeJson(std::string &out, int depth, std::size_t largest) const
 {
-    constexpr int deepest = 64;
-    if (out.size() > largest || depth > deepest) // aliases can make a small file a large value
-        return failExpecting(u"at most %1 MiB and 64 levels"_s.arg(largest >> 20));
+    constexpr int maxDepth = 64;
+    if (out.size() > largest || depth > maxDepth) // aliases can expand a small file into a large value
+        return failExpecting(userText("expected.yamlLimits", u"at most %1 MiB and 64 levels"_s, largest >> 20));
     if (!exists()) {
         out += "null";
     } else if (m_node->kind == YamlNode::Kind::Scalar) {
@@ -373,8 +377,7 @@ Result<void> YamlValue::writeJson(std::string &out, int depth, std::size_t large
             }
             const YamlValue value = isMap ? YamlValue(m_document, *fields[i].second, yamlFieldOf(m_field, key))
                                           : YamlValue(m_document, *m_node->children[i], u"%1[%2]"_s.arg(m_field).arg(i));
-            if (auto done = value.writeJson(out, depth + 1, largest); !done)
-                return done;
+            TRY(value.writeJson(out, depth + 1, largest));
         }
         out += isMap ? '}' : ']';
     }

@@ -13,50 +13,50 @@ namespace mdash {
 
 struct YamlNode;
 
-/// A value of a provisioning file that knows where it stands, so that errors can say so. Copies share the document.
+/// A value in a provisioning file, with its location for error messages. Copies share the document.
 class YamlValue
 {
 public:
-    /// Fails with InvalidInput that names the file and the line, and if the file is over its memory budget.
+    /// Fails with InvalidInput, naming the file and line. Also fails if the file exceeds its memory budget.
     [[nodiscard]] static Result<YamlValue> parseFile(const QString &path, const QMap<QString, QString> &environment);
 
-    /// Every document of the file that is not empty.
+    /// All non-empty documents in the file.
     [[nodiscard]] static Result<std::vector<YamlValue>> parseDocuments(const QString &path, const QMap<QString, QString> &environment);
-    /// The same of @p text that somebody sent, verbatim: it names neither variables nor files of this machine. With its aliases written
-    /// out it is at most 64 levels deep and ten times as large, plus 4 MiB.
+    /// The same for @p text from a request. It is read verbatim, without expanding local environment variables or files. With aliases
+    /// expanded, it may be at most 64 levels deep and ten times its size plus 4 MiB.
     [[nodiscard]] static Result<std::vector<YamlValue>> parseSent(const std::string &text);
 
     [[nodiscard]] bool exists() const;
     [[nodiscard]] bool isMapping() const;
     [[nodiscard]] bool isList() const;
-    /// Where it stands in its document: "datasources[0].url".
+    /// The value's path in its document: "datasources[0].url".
     [[nodiscard]] const QString &field() const { return m_field; }
-    /// Also in another letter case, or of a mapping that `<<` merges in.
+    /// Falls back to a case-insensitive match, then to mappings merged in with `<<`.
     [[nodiscard]] YamlValue operator[](const char *key) const;
-    /// The same value with texts as they are written: where `$` names no environment variable, as in templates and formulas.
+    /// The same value without expansion of strings. Use it where `$` is not an environment variable, as in templates and formulas.
     [[nodiscard]] YamlValue verbatim() const;
-    /// The same value in whose texts `$$` is a dollar sign, and references stay as they are.
+    /// The same value, but `$$` in strings becomes a dollar sign and references are not expanded.
     [[nodiscard]] YamlValue unescaped() const;
-    /// The same value whose json() has numbers and truths as the texts that they are written as.
+    /// The same value, but json() returns numbers and booleans as strings, exactly as written.
     [[nodiscard]] YamlValue textual() const;
     /// Empty unless it is a list.
     [[nodiscard]] std::vector<YamlValue> elements() const;
-    /// With those that `<<` merges in; empty unless it is a mapping.
+    /// Includes the entries merged in with `<<`. Empty unless the value is a mapping.
     [[nodiscard]] std::vector<std::pair<QString, YamlValue>> members() const;
 
     // Getters fail with InvalidInput "<file>: <field>: expected …, got …" for a value of the wrong kind.
-    /// Empty if there is none.
+    /// Empty if the value is absent.
     [[nodiscard]] Result<std::vector<YamlValue>> list() const;
     [[nodiscard]] Result<std::vector<std::pair<QString, YamlValue>>> mapping() const;
     [[nodiscard]] Result<QString> text(const QString &fallback = {}) const;
-    /// As text(), of a template, whose own variables such as `$labels` stay.
+    /// Like text(), but keeps a template's own variables, such as `$labels`.
     [[nodiscard]] Result<QString> templateText() const;
     [[nodiscard]] Result<bool> boolean(bool fallback) const;
     [[nodiscard]] Result<qint64> integer(qint64 fallback) const;
-    /// As compact JSON; numbers, true, false and null keep their kind, quoted scalars are strings. At most @p largest bytes.
+    /// Returns compact JSON of at most @p largest bytes. Numbers, true, false and null keep their type. Quoted scalars are strings.
     [[nodiscard]] Result<std::string> json(std::size_t largest = 1 << 20) const;
 
-    [[nodiscard]] tl::unexpected<Error> failExpecting(const QString &what) const;
+    [[nodiscard]] tl::unexpected<Error> failExpecting(const UserText &what) const;
 
 private:
     struct Document;

@@ -1,3 +1,3 @@
-# Who may do what to a folder, dashboard, team or service account: the routes that show and change it.
+# Routes that show and change the permissions on folders, dashboards, teams and service accounts.
 mdash_add_feature(STORE dependantsstore.cpp
                   ROUTES accesscontroljson.cpp accesscontrolroutes.cpp dependantsroutes.cpp effectiveaccessroutes.cpp objectpermissionsroutes.cpp)

@@ -1,29 +1,29 @@
 #pragma once
 
-#include "features/accesscontrol/accesscontrolroutes.h"
-#include "features/accesscontrol/dependantsroutes.h"
-#include "features/accesscontrol/effectiveaccessroutes.h"
-#include "features/accesscontrol/objectpermissionsroutes.h"
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/folders/foldersfeature.h"
-#include "features/serviceaccounts/serviceaccountsfeature.h"
+#include "features/api/accesscontrol/accesscontrolroutes.h"
+#include "features/api/accesscontrol/dependantsroutes.h"
+#include "features/api/accesscontrol/effectiveaccessroutes.h"
+#include "features/api/accesscontrol/objectpermissionsroutes.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/dashboards/folders/foldersfeature.h"
+#include "features/identity/serviceaccounts/serviceaccountsfeature.h"
 
 namespace mdash {
 
-struct AccessControlWorker
+struct AccessControlWorker final : WorkerPart
 {
-    using Needs = Uses<PermissionsWorker, FoldersWorker, DashboardsWorker, TeamsWorker, ServiceAccountsWorker, PeopleWorker>;
-    AccessControlWorker(WorkerBase &worker, Needs needs)
-        : routes(needs.get<PermissionsWorker>().service, needs.get<FoldersWorker>().service, needs.get<DashboardsWorker>().service,
-                 needs.get<TeamsWorker>().service, needs.get<ServiceAccountsWorker>().service),
-          objectRoutes(needs.get<FoldersWorker>().service, needs.get<DashboardsWorker>().service, needs.get<PermissionsWorker>().service,
+    using Dependencies = Uses<PermissionsWorker, FoldersWorker, DashboardsWorker, TeamsWorker, ServiceAccountsWorker, PeopleWorker>;
+    AccessControlWorker(WorkerBase &worker, Dependencies deps)
+        : routes(deps.get<PermissionsWorker>().service, deps.get<FoldersWorker>().service, deps.get<DashboardsWorker>().service,
+                 deps.get<TeamsWorker>().service, deps.get<ServiceAccountsWorker>().service),
+          objectRoutes(deps.get<FoldersWorker>().service, deps.get<DashboardsWorker>().service, deps.get<PermissionsWorker>().service,
                        worker.node.subUrl()),
-          effectiveRoutes(needs.get<PermissionsWorker>().service, needs.get<FoldersWorker>().service, needs.get<DashboardsWorker>().service,
-                          needs.get<TeamsWorker>().service, needs.get<PeopleWorker>()),
-          dependantsRoutes(worker.database, needs.get<TeamsWorker>().service, needs.get<FoldersWorker>().service,
-                           needs.get<DashboardsWorker>().service)
+          effectiveRoutes(deps.get<PermissionsWorker>().service, deps.get<FoldersWorker>().service, deps.get<DashboardsWorker>().service,
+                          deps.get<TeamsWorker>().service, deps.get<PeopleWorker>()),
+          dependantsRoutes(worker.database, deps.get<TeamsWorker>().service, deps.get<FoldersWorker>().service,
+                           deps.get<DashboardsWorker>().service)
     {}
-    void declare(Router &router)
+    void declare(Router &router) override
     {
         routes.declare(router);
         objectRoutes.declare(router);

@@ -1,6 +1,6 @@
-#include "features/accesscontrol/accesscontroljson.h"
+#include "features/api/accesscontrol/accesscontroljson.h"
 
-#include "features/people/avatar.h"
+#include "features/identity/people/avatar.h"
 #include "platform/http/response.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/permissions/securedobject.h"
-#include "features/teams/team.h"
+#include "features/identity/permissions/securedobject.h"
+#include "features/identity/teams/team.h"
 
 #include <string>
 #include <vector>

@@ -1,11 +1,11 @@
-#include "features/accesscontrol/accesscontrolroutes.h"
+#include "features/api/accesscontrol/accesscontrolroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/accesscontrol/accesscontroljson.h"
-#include "features/dashboards/dashboardsservice.h"
-#include "features/folders/foldersservice.h"
-#include "features/serviceaccounts/serviceaccountsservice.h"
-#include "features/teams/teamsservice.h"
+#include "features/api/accesscontrol/accesscontroljson.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/identity/serviceaccounts/serviceaccountsservice.h"
+#include "features/identity/teams/teamsservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -22,13 +22,19 @@ namespace {
 
 tl::unexpected<Error> cannotSet(const Grantee &grantee, const QString &permission, const QString &expected)
 {
-    const QString what = grantee.userId.isSet() ? u"user"_s : grantee.teamId.isSet() ? u"team"_s : u"builtin role"_s;
-    return fail(ErrorCode::InvalidInput, u"failed to set %1 permission: expected %2 or nothing, got \"%3\""_s.arg(what, expected, permission));
+    const UserText what = grantee.userId.isSet()   ? userText("access.user", u"user"_s)
+                          : grantee.teamId.isSet() ? userText("access.team", u"team"_s)
+                                                   : userText("access.builtinRole", u"builtin role"_s);
+    return fail(ErrorCode::InvalidInput,
+                userText("access.invalidPermission", u"failed to set %1 permission: expected %2 or nothing, got \"%3\""_s, what, expected,
+                         permission));
 }
 
 tl::unexpected<Error> unknownRole(const QString &role)
 {
-    return fail(ErrorCode::InvalidInput, u"failed to set builtin role permission: expected the role Viewer, Editor or Admin, got \"%1\""_s.arg(role));
+    return fail(ErrorCode::InvalidInput,
+                userText("access.invalidBuiltinRole",
+                         u"failed to set builtin role permission: expected the role Viewer, Editor or Admin, got \"%1\""_s, role));
 }
 
 bool isTeam(const Request &request)
@@ -94,7 +100,7 @@ Result<Response> AccessControlRoutes::describe(const Request &request, const Pri
 {
     const AccessResource *resource = findAccessResource(request.param("resource").toStdString());
     if (!resource)
-        return fail(ErrorCode::NotFound, u"Not found"_s);
+        return fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s));
     return Response::json(descriptionJson(*resource));
 }
 
@@ -109,7 +115,7 @@ Result<SecuredObject> AccessControlRoutes::administrated(const Request &request,
             .map([](const ServiceAccount &account) { return SecuredObject::serviceAccount(account.id); });
     }
     if (resource != "dashboards"_L1)
-        return fail(ErrorCode::NotFound, u"Not found"_s);
+        return fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s));
     return m_dashboards.get(caller, uid).and_then([&](const DashboardView &view) {
         return m_dashboards.require(caller, view, Right::Admin, u"dashboards.permissions:write"_s).map([&] {
             return DashboardsService::secured(view);
@@ -149,7 +155,8 @@ Result<void> AccessControlRoutes::give(const Request &request, const Principal &
         if (!right || (isAccount && *right == Right::View))
             return cannotSet(wish.grantee, wish.permission, isAccount ? u"Edit, Admin"_s : u"View, Edit, Admin"_s);
         if (isAccount && wish.grantee.role != OrgRole::None)
-            return fail(ErrorCode::InvalidInput, u"a permission on a service account needs a userId or a teamId"_s);
+            return fail(ErrorCode::InvalidInput,
+                        userText("access.serviceAccountNeedsSubject", u"a permission on a service account needs a userId or a teamId"_s));
         grants.emplace_back(wish.grantee, *right);
     }
     return m_permissions.grant(caller.orgId, *object, grants);
@@ -163,7 +170,7 @@ Result<void> AccessControlRoutes::giveInTeam(const Request &request, const Princ
     TeamsStore::MemberChanges changes;
     for (const auto &[grantee, permission] : wishes) {
         if (!grantee.userId.isSet())
-            return fail(ErrorCode::InvalidInput, u"a permission on a team needs a userId"_s);
+            return fail(ErrorCode::InvalidInput, userText("access.teamNeedsUser", u"a permission on a team needs a userId"_s));
         if (permission == "Admin"_L1)
             changes.emplace_back(grantee.userId, TeamPermission::Administrator);
         else if (permission == "Member"_L1)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/permissions/permissionsservice.h"
+#include "features/identity/permissions/permissionsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,18 +1,19 @@
-#include "features/accesscontrol/dependantsroutes.h"
+#include "features/api/accesscontrol/dependantsroutes.h"
 
 #include "api/administration.h"
 #include "api/describedjson.h"
-#include "features/dashboards/dashboardsservice.h"
-#include "features/folders/foldersservice.h"
-#include "features/organisations/organisationsroutes.h"
-#include "features/teams/teamsservice.h"
+#include "base/try.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/identity/organisations/organisationsroutes.h"
+#include "features/identity/teams/teamsservice.h"
 
 using namespace Qt::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// Others than administrators learn how many there are, since they may not see all of them. Every role sees playlists.
+/// Non-administrators get only the counts, because they may not be allowed to see every dependant. Playlists are visible to every role.
 Result<Response> dependantsShownTo(const Principal &caller, Result<DependantsReport> report)
 {
     if (!report)
@@ -49,32 +50,27 @@ Result<Response> DependantsRoutes::ofOrganisation(const Request &request, const 
 
 Result<Response> DependantsRoutes::ofMember(const Request &request, const Principal &caller)
 {
-    const auto orgId = organisationOf(request, caller);
-    const auto userId = request.idParam("userId");
-    if (!orgId || !userId)
-        return tl::unexpected(!orgId ? orgId.error() : userId.error());
-    return dependantsShownTo(caller, m_store.ofMember(*orgId, UserId{*userId}));
+    const auto orgId = TRY(organisationOf(request, caller));
+    const auto userId = TRY(request.idParam("userId"));
+    return dependantsShownTo(caller, m_store.ofMember(orgId, UserId{userId}));
 }
 
 Result<Response> DependantsRoutes::ofTeam(const Request &request, const Principal &caller)
 {
-    return m_teams.find(caller, request.param("id")).and_then([&](const Team &team) {
-        return dependantsShownTo(caller, m_store.ofTeam(caller.orgId, team.id));
-    });
+    const Team team = TRY(m_teams.find(caller, request.param("id")));
+    return dependantsShownTo(caller, m_store.ofTeam(caller.orgId, team.id));
 }
 
 Result<Response> DependantsRoutes::ofFolder(const Request &request, const Principal &caller)
 {
-    return m_folders.get(caller, request.param("uid")).and_then([&](const FolderView &view) {
-        return dependantsShownTo(caller, m_store.ofFolder(caller.orgId, view.folder.uid));
-    });
+    const auto view = TRY(m_folders.get(caller, request.param("uid")));
+    return dependantsShownTo(caller, m_store.ofFolder(caller.orgId, view.folder.uid));
 }
 
 Result<Response> DependantsRoutes::ofDashboard(const Request &request, const Principal &caller)
 {
-    return m_dashboards.get(caller, request.param("uid")).and_then([&](const DashboardView &view) {
-        return dependantsShownTo(caller, m_store.ofDashboard(caller.orgId, view.record.entry.uid));
-    });
+    const auto view = TRY(m_dashboards.get(caller, request.param("uid")));
+    return dependantsShownTo(caller, m_store.ofDashboard(caller.orgId, view.record.entry.uid));
 }
 
 Result<Response> DependantsRoutes::rosters(const Request &, const Principal &caller)
@@ -82,12 +78,11 @@ Result<Response> DependantsRoutes::rosters(const Request &, const Principal &cal
     return m_store.rosters(caller.orgId).map([](const std::vector<TeamRoster> &teams) { return Response::json(jsonOf(teams)); });
 }
 
-/// Only members and administrators find a team, and both see whatever it was granted.
+/// Only members and administrators can find a team, and both may see all of its grants.
 Result<Response> DependantsRoutes::grantsOfTeam(const Request &request, const Principal &caller)
 {
-    return m_teams.find(caller, request.param("id"))
-        .and_then([&](const Team &team) { return m_store.grantsOf(caller.orgId, team.id); })
-        .map([](const std::vector<TeamGrant> &grants) { return Response::json(jsonOf(grants)); });
+    const Team team = TRY(m_teams.find(caller, request.param("id")));
+    return m_store.grantsOf(caller.orgId, team.id).map([](const std::vector<TeamGrant> &grants) { return Response::json(jsonOf(grants)); });
 }
 
 } // namespace mdash

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/accesscontrol/dependantsstore.h"
+#include "features/api/accesscontrol/dependantsstore.h"
 #include "platform/http/router.h"
 
 namespace mdash {
@@ -9,8 +9,8 @@ class DashboardsService;
 class FoldersService;
 class TeamsService;
 
-/// `…/usage` of organisations, members, teams, folders and dashboards, for those who may delete them; and the members and
-/// grants of teams. One per worker.
+/// The `…/usage` routes of organisations, members, teams, folders and dashboards, for callers who may delete them. Also lists the members
+/// and grants of teams. One per worker.
 class DependantsRoutes
 {
 public:

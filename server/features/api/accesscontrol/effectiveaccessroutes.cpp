@@ -1,7 +1,8 @@
-#include "features/accesscontrol/effectiveaccessroutes.h"
+#include "features/api/accesscontrol/effectiveaccessroutes.h"
 
 #include "api/access.h"
 #include "api/describedjson.h"
+#include "base/try.h"
 
 #include <algorithm>
 
@@ -24,15 +25,15 @@ AccessReason accessReasonOf(const ObjectGrant &grant, const std::vector<FolderEn
     reason.role = grant.grantee.role == OrgRole::None ? QString() : roleName(grant.grantee.role);
     reason.team = grant.teamName;
     reason.isDefault = grant.id == 0;
-    const auto holder = std::ranges::find(folders, FolderId{grant.holderId}, &FolderEntry::id);
-    if (grant.isInherited && holder != folders.end()) {
-        reason.folderUid = holder->uid;
-        reason.folderTitle = holder->title;
+    const auto owner = std::ranges::find(folders, FolderId{grant.holderId}, &FolderEntry::id);
+    if (grant.isInherited && owner != folders.end()) {
+        reason.folderUid = owner->uid;
+        reason.folderTitle = owner->title;
     }
     return reason;
 }
 
-/// Strongest first.
+/// Sorted by permission, highest first.
 std::vector<AccessReason> accessReasonsOf(const std::vector<ObjectGrant> &grants, const std::vector<FolderEntry> &folders,
                                           const std::function<bool(const Grantee &)> &counts)
 {
@@ -67,7 +68,7 @@ Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const Re
         });
     }
     if (resource != "dashboards"_L1)
-        return fail(ErrorCode::NotFound, u"Not found"_s);
+        return fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s));
     return m_dashboards.get(caller, uid).map([](const DashboardView &view) {
         return Subject{DashboardsService::secured(view), view.folders};
     });
@@ -75,70 +76,57 @@ Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::subjectOf(const Re
 
 Result<EffectiveAccessRoutes::Subject> EffectiveAccessRoutes::administrated(const Request &request, const Principal &caller)
 {
-    return subjectOf(request, caller).and_then([&](const Subject &subject) {
-        const QString action = request.param("resource") + u".permissions:read"_s;
-        return m_permissions.require(caller, subject.secured, Right::Admin, action).map([&] { return subject; });
-    });
+    const Subject subject = TRY(subjectOf(request, caller));
+    const QString action = request.param("resource") + u".permissions:read"_s;
+    return m_permissions.require(caller, subject.secured, Right::Admin, action).map([&] { return subject; });
 }
 
 Result<Response> EffectiveAccessRoutes::explainTeam(const Request &request, const Principal &caller)
 {
-    const auto subject = administrated(request, caller);
-    if (!subject)
-        return tl::unexpected(subject.error());
-    const auto team = m_teams.find(caller, request.param("teamId"));
-    const auto grants = m_permissions.grantsOn(caller.orgId, subject->secured);
-    if (!team || !grants)
-        return tl::unexpected(!team ? team.error() : grants.error());
-    GrantedAccess told;
-    told.reasons = accessReasonsOf(*grants, subject->folders, [&](const Grantee &grantee) { return grantee.teamId == team->id; });
-    told.permission = told.reasons.empty() ? QString() : told.reasons.front().permission;
-    return Response::json(jsonOf(told));
+    const auto subject = TRY(administrated(request, caller));
+    const auto team = TRY(m_teams.find(caller, request.param("teamId")));
+    const auto grants = TRY(m_permissions.grantsOn(caller.orgId, subject.secured));
+    GrantedAccess notified;
+    notified.reasons = accessReasonsOf(grants, subject.folders, [&](const Grantee &grantee) { return grantee.teamId == team.id; });
+    notified.permission = notified.reasons.empty() ? QString() : notified.reasons.front().permission;
+    return Response::json(jsonOf(notified));
 }
 
 Result<Response> EffectiveAccessRoutes::explain(const Request &request, const Principal &caller)
 {
-    const auto subject = administrated(request, caller);
-    const auto id = request.idParam("userId");
-    if (!subject || !id)
-        return tl::unexpected(!subject ? subject.error() : id.error());
-    const auto user = m_people.users.find(UserId{*id});
-    const auto role = m_people.members.roleOf(caller.orgId, UserId{*id});
+    const auto subject = TRY(administrated(request, caller));
+    const auto id = TRY(request.idParam("userId"));
+    const auto user = TRY(m_people.users.find(UserId{id}));
+    const auto role = TRY(m_people.members.roleOf(caller.orgId, UserId{id}));
     if (!user || !role)
-        return tl::unexpected(!user ? user.error() : role.error());
-    if (!*user || !*role)
-        return fail(ErrorCode::NotFound, u"User not found"_s);
+        return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
     Principal asUser;
-    asUser.userId = UserId{*id};
+    asUser.userId = UserId{id};
     asUser.orgId = caller.orgId;
-    asUser.role = **role;
-    asUser.isServerAdmin = (*user)->isAdmin;
-    return explanation(*subject, **user, asUser);
+    asUser.role = *role;
+    asUser.isServerAdmin = user->isAdmin;
+    return explanation(subject, *user, asUser);
 }
 
-/// The verdict is that of the calls which judge the user's own requests.
+/// Uses the same calls that authorise the user's own requests.
 Result<Response> EffectiveAccessRoutes::explanation(const Subject &subject, const User &user, const Principal &asUser)
 {
-    const auto right = m_permissions.rightOn(asUser, subject.secured);
-    const auto queries = m_permissions.hasAction(asUser, "datasources:query");
-    if (!right || !queries)
-        return tl::unexpected(!right ? right.error() : queries.error());
-    auto grants = m_permissions.grantsOn(asUser.orgId, subject.secured);
-    const auto teams = m_teams.teamsOf(asUser.orgId, user.id);
-    if (!grants || !teams)
-        return tl::unexpected(!grants ? grants.error() : teams.error());
-    grants->push_back({0, {UserId{}, TeamId{}, OrgRole::Admin}, Right::Admin});
+    const auto permission = TRY(m_permissions.rightOn(asUser, subject.secured));
+    const auto queries = TRY(m_permissions.hasAction(asUser, "datasources:query"));
+    auto grants = TRY(m_permissions.grantsOn(asUser.orgId, subject.secured));
+    const auto teams = TRY(m_teams.teamsOf(asUser.orgId, user.id));
+    grants.push_back({0, {UserId{}, TeamId{}, OrgRole::Admin}, Right::Admin});
 
-    AccessExplanation told{user.login,
-                           roleName(asUser.role),
-                           user.isDisabled,
-                           user.isAdmin,
-                           *queries && !user.isDisabled,
-                           rightName(user.isDisabled ? Right::None : *right),
-                           {}};
-    told.reasons =
-        accessReasonsOf(*grants, subject.folders, [&](const Grantee &grantee) { return isAmongGrantees(asUser, *teams, grantee); });
-    return Response::json(jsonOf(told));
+    AccessExplanation notified{user.login,
+                               roleName(asUser.role),
+                               user.isDisabled,
+                               user.isAdmin,
+                               queries && !user.isDisabled,
+                               rightName(user.isDisabled ? Right::None : permission),
+                               {}};
+    notified.reasons =
+        accessReasonsOf(grants, subject.folders, [&](const Grantee &grantee) { return isAmongGrantees(asUser, teams, grantee); });
+    return Response::json(jsonOf(notified));
 }
 
 Result<Response> EffectiveAccessRoutes::ofViewers(const Request &, const Principal &caller)
@@ -150,12 +138,9 @@ Result<Response> EffectiveAccessRoutes::ofViewers(const Request &, const Princip
 
 Result<Response> EffectiveAccessRoutes::setOfViewers(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    return readBody<OrganisationAccess>(document->root()).and_then([&](const OrganisationAccess &wanted) {
-        return m_permissions.setViewersMayQuery(caller.orgId, wanted.viewersMayQuery).map([&] { return Response::json(jsonOf(wanted)); });
-    });
+    const auto document = TRY(request.json());
+    const OrganisationAccess wanted = TRY(readBody<OrganisationAccess>(document.root()));
+    return m_permissions.setViewersMayQuery(caller.orgId, wanted.viewersMayQuery).map([&] { return Response::json(jsonOf(wanted)); });
 }
 
 } // namespace mdash

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "features/dashboards/dashboardsservice.h"
-#include "features/folders/foldersservice.h"
-#include "features/people/peoplefeature.h"
-#include "features/teams/teamsservice.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/identity/people/peoplefeature.h"
+#include "features/identity/teams/teamsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// What somebody may do with a folder or dashboard, and why; and whether viewers may query. One per worker.
+/// Explains the effective permissions on a folder or dashboard, and whether viewers may query. One per worker.
 class EffectiveAccessRoutes
 {
 public:
@@ -23,10 +23,10 @@ private:
     struct Subject
     {
         SecuredObject secured;
-        std::vector<FolderEntry> folders; // that hold it
+        std::vector<FolderEntry> folders; // its ancestors
     };
     Result<Subject> subjectOf(const Request &request, const Principal &caller);
-    /// Fails unless the caller may read its permissions.
+    /// Fails unless the caller may read the object's permissions.
     Result<Subject> administrated(const Request &request, const Principal &caller);
     Result<Response> explainTeam(const Request &request, const Principal &caller);
     Result<Response> explain(const Request &request, const Principal &caller);

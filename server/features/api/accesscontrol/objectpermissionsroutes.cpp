@@ -1,8 +1,8 @@
-#include "features/accesscontrol/objectpermissionsroutes.h"
+#include "features/api/accesscontrol/objectpermissionsroutes.h"
 
 #include "api/bodyreader.h"
 #include "base/timestamp.h"
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -23,14 +23,15 @@ Result<Grants> readItems(const JsonValue &root)
         const Grantee grantee{UserId{item.integer("userId")}, TeamId{item.integer("teamId")}, parseRole(role).value_or(OrgRole::None)};
         const auto right = rightOfNumber(item.integer("permission"));
         if (!role.isEmpty() && grantee.role == OrgRole::None)
-            item.refuse("role", u"Viewer, Editor or Admin"_s);
+            item.refuse("role", userText("expected.basicRole", u"Viewer, Editor or Admin"_s));
         if (!right || *right == Right::None)
             item.refuse("permission", u"1 (view), 2 (edit) or 4 (administrate)"_s);
         const bool isInherited = item.boolean("inherited");
         if (const auto readable = item.done(); !readable)
             return tl::unexpected(readable.error());
         if (grantee.userId.isSet() + grantee.teamId.isSet() + (grantee.role != OrgRole::None) != 1)
-            return fail(ErrorCode::Conflict, u"items[%1] names a user, a team or a role: expected exactly one of them"_s.arg(index - 1));
+            return fail(ErrorCode::Conflict,
+                        userText("access.ambiguousSubject", u"items[%1]: expected exactly one of user, team and role"_s, index - 1));
         if (!isInherited && grantee.role != OrgRole::Admin) // an administrator's right cannot be changed
             grants.emplace_back(grantee, *right);
     }

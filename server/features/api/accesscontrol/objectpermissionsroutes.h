@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/dashboards/dashboardsservice.h"
-#include "features/folders/foldersservice.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/folders/foldersservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

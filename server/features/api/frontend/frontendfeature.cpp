@@ -1,4 +1,4 @@
-#include "features/frontend/frontendfeature.h"
+#include "features/api/frontend/frontendfeature.h"
 
 #include "languages/language.h"
 #include "panels/capabilities.h"
@@ -37,19 +37,19 @@ FrontendFacts factsOf(const NodeBase &node, const QueryBackends &backends)
 Result<void> FrontendNode::check(const Settings &settings)
 {
     if (const QString language = settings.text(u"users"_s, u"default_language"_s); !Language::nearest(language))
-        qWarning().noquote() << "[users] default_language =" << language << "has no effect on texts: expected one of"
+        qWarning().noquote() << "[users] default_language =" << language << "is not a supported language: expected one of"
                              << Language::tags().join(u", "_s);
     const QString home = settings.text(u"users"_s, u"home_page"_s);
     if (home.isEmpty() || (home.startsWith(u'/') && !home.startsWith("//"_L1) && !home.contains(u'\\') && home != "/"_L1))
         return {};
-    return fail(ErrorCode::InvalidInput, u"[users] home_page = %1: expected a path of this server such as /d/start"_s.arg(home));
+    return fail(ErrorCode::InvalidInput, u"[users] home_page = %1: expected a path on this server such as /d/start"_s.arg(home));
 }
 
-FrontendWorker::FrontendWorker(WorkerBase &worker, Needs needs)
-    : sessionRoutes(needs.get<PermissionsWorker>().service, needs.get<PreferencesWorker>().service, needs.get<DashboardsWorker>().service,
+FrontendWorker::FrontendWorker(WorkerBase &worker, Dependencies deps)
+    : sessionRoutes(deps.get<PermissionsWorker>().service, deps.get<PreferencesWorker>().service, deps.get<DashboardsWorker>().service,
                     *worker.node.settings),
-      settingsRoutes(needs.get<DataSourcesWorker>().service, needs.get<LicenceWorker>().service,
-                     factsOf(worker.node, needs.get<QueriesWorker>().backends)),
+      settingsRoutes(deps.get<DataSourcesWorker>().service, deps.get<LicenceWorker>().service,
+                     factsOf(worker.node, deps.get<QueriesWorker>().backends)),
       pluginsRoutes(compatibilityVersion),
       pagesRoutes(webFiles(), worker.node.subUrl().toStdString(),
                   worker.node.settings->text(u"users"_s, u"home_page"_s).mid(1).toStdString(),

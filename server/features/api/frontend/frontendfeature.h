@@ -1,29 +1,29 @@
 #pragma once
 
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/frontend/frontendsessionroutes.h"
-#include "features/frontend/frontendsettingsroutes.h"
-#include "features/frontend/pluginsroutes.h"
-#include "features/frontend/webpagesroutes.h"
-#include "features/licence/licencefeature.h"
-#include "features/selfmetrics/selfmetricsfeature.h"
+#include "features/api/frontend/frontendsessionroutes.h"
+#include "features/api/frontend/frontendsettingsroutes.h"
+#include "features/api/frontend/pluginsroutes.h"
+#include "features/api/frontend/webpagesroutes.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/operations/licence/licencefeature.h"
+#include "features/operations/selfmetrics/selfmetricsfeature.h"
 
 namespace mdash {
 
-struct FrontendNode
+struct FrontendNode final : NodePart, ChecksSettings
 {
     explicit FrontendNode(NodeBase &) {}
-    /// Fails for a home page that is none of this server.
+    /// Fails if the home page is not on this server.
     [[nodiscard]] static Result<void> check(const Settings &settings);
-    void declare(DirectRoutes &routes) { declareWebFiles(routes, webFiles()); }
+    void declare(DirectRoutes &routes) override { declareWebFiles(routes, webFiles()); }
 };
 
-struct FrontendWorker
+struct FrontendWorker final : WorkerPart
 {
-    using Needs = Uses<PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker,
-                       SelfMetricsWorker>; // the last one adds a kind of data source
-    FrontendWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<PermissionsWorker, PreferencesWorker, DashboardsWorker, DataSourcesWorker, LicenceWorker, QueriesWorker,
+                              SelfMetricsWorker>; // SelfMetricsWorker adds a data source type
+    FrontendWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
 
     FrontendSessionRoutes sessionRoutes;
     FrontendSettingsRoutes settingsRoutes;

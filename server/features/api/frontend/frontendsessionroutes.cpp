@@ -1,6 +1,7 @@
-#include "features/frontend/frontendsessionroutes.h"
+#include "features/api/frontend/frontendsessionroutes.h"
 
 #include "api/describedjson.h"
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -39,16 +40,14 @@ Result<SessionPreferences> FrontendSessionRoutes::preferencesOf(const Principal 
 
 Result<Response> FrontendSessionRoutes::session(const Request &, const Principal &caller)
 {
-    const auto actions = m_permissions.actionsOf(caller);
-    if (!actions)
-        return tl::unexpected(actions.error());
+    const auto actions = TRY(m_permissions.actionsOf(caller));
     return preferencesOf(caller).map([&](SessionPreferences preferences) {
-        FrontendSession answer{.orgId = caller.orgId.value, .preferences = std::move(preferences)};
+        FrontendSession result{.orgId = caller.orgId.value, .preferences = std::move(preferences)};
         if (caller.userId.isSet())
-            answer.user = SessionUser{caller.userId.value, caller.login, caller.name, caller.email};
-        for (const Action *action : *actions)
-            answer.actions.emplace_back(action->name);
-        return Response::json(jsonOf(answer));
+            result.user = SessionUser{caller.userId.value, caller.login, caller.name, caller.email};
+        for (const Action *action : actions)
+            result.actions.emplace_back(action->name);
+        return Response::json(jsonOf(result));
     });
 }
 

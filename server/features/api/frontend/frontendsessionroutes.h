@@ -1,9 +1,9 @@
 #pragma once
 
 #include "api/frontendsession.h"
-#include "features/dashboards/dashboardsservice.h"
-#include "features/permissions/permissionsservice.h"
-#include "features/preferences/preferencesservice.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/identity/permissions/permissionsservice.h"
+#include "features/identity/preferences/preferencesservice.h"
 #include "platform/config/settings.h"
 #include "platform/http/router.h"
 

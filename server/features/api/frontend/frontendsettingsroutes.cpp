@@ -1,10 +1,10 @@
-#include "features/frontend/frontendsettingsroutes.h"
+#include "features/api/frontend/frontendsettingsroutes.h"
 
 #include "base/duration.h"
-#include "features/datasources/datasourcereader.h"
-#include "features/datasources/datasourcetypes.h"
-#include "features/frontend/panelkinds.h"
-#include "features/rendering/rendererprogram.h"
+#include "features/api/frontend/panelkinds.h"
+#include "features/datasources/datasources/datasourcereader.h"
+#include "features/datasources/datasources/datasourcetypes.h"
+#include "features/views/rendering/rendererprogram.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -51,7 +51,7 @@ void writeBuild(JsonWriter &json, const FrontendFacts &facts)
 void writeLicence(JsonWriter &json, const LicenceStatus &status)
 {
     json.key("licenseInfo").beginObject().member("expiry", status.licence ? status.licence->validUntil : 0);
-    json.member("stateInfo", status.isInstalled ? status.sentence : QString()).member("licenseUrl", "");
+    json.member("stateInfo", status.isInstalled ? status.message : UserText()).member("licenseUrl", "");
     json.member("edition", status.isValid() ? "Licensed" : "Open Source").rawMember("enabledFeatures", "{}").endObject();
 }
 

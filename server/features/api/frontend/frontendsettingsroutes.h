@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/datasources/datasourcesservice.h"
-#include "features/licence/licenceservice.h"
+#include "features/datasources/datasources/datasourcesservice.h"
+#include "features/operations/licence/licenceservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,7 +1,7 @@
-#include "features/frontend/pluginsroutes.h"
+#include "features/api/frontend/pluginsroutes.h"
 
-#include "features/datasources/datasourcetypes.h"
-#include "features/frontend/panelkinds.h"
+#include "features/api/frontend/panelkinds.h"
+#include "features/datasources/datasources/datasourcetypes.h"
 
 #include <algorithm>
 
@@ -73,7 +73,7 @@ Result<Response> PluginsRoutes::one(const Request &request, const Principal &)
     const std::string id = request.param("id").toStdString();
     const auto found = std::ranges::find(plugins(), id, &Plugin::id);
     if (found == plugins().end())
-        return fail(ErrorCode::NotFound, u"Plugin not found, no installed plugin with that id"_s);
+        return fail(ErrorCode::NotFound, userText("plugins.notFound", u"Plugin not found, no installed plugin with that id"_s));
     return Response::json(jsonBody([&](JsonWriter &json) {
         beginPlugin(json, *found, m_version);
         json.member("module", "").member("baseUrl", "public").rawMember("includes", "null").rawMember("jsonData", "{}");

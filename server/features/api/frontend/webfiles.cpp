@@ -1,4 +1,4 @@
-#include "features/frontend/webfiles.h"
+#include "features/api/frontend/webfiles.h"
 
 #include "base/utf8.h"
 #include "platform/http/compression.h"

@@ -1,6 +1,6 @@
-#include "features/frontend/webpagesroutes.h"
+#include "features/api/frontend/webpagesroutes.h"
 
-#include "features/sessions/loginroutes.h"
+#include "features/identity/sessions/loginroutes.h"
 #include "platform/http/dispatcher.h"
 #include "platform/http/proxymismatch.h"
 #include "platform/http/takeuntil.h"
@@ -74,14 +74,14 @@ void WebPagesRoutes::declare(Router &router)
                 }});
     // A file that is not there is no page to sign in for.
     router.add({Method::Get, "/public/*path", Access::everyone(), 1_KiB, [](const Request &, const Principal &) -> Reply {
-                    return Reply(fail(ErrorCode::NotFound, u"Not found"_s));
+                    return Reply(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
                 }});
 }
 
 Result<Response> WebPagesRoutes::page(const Request &request, const Principal &)
 {
     if (isApiPath(request.path))
-        return fail(ErrorCode::NotFound, u"Not found"_s);
+        return fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s));
     if (request.path == "/" && !m_startPage.empty())
         return Response::redirect(m_home + m_startPage);
     if (m_home != "/" && !isKnownPage(request.path) && (request.path + '/').starts_with(m_home))

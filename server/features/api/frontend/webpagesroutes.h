@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/frontend/webfiles.h"
+#include "features/api/frontend/webfiles.h"
 #include "platform/http/router.h"
 
 namespace mdash {

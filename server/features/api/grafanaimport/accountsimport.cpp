@@ -1,11 +1,12 @@
-// Organisations, people and service accounts.
-#include "features/people/membersstore.h"
-#include "features/serviceaccounts/apitokensstore.h"
-#include "features/serviceaccounts/importedtoken.h"
-#include "features/takeover/takeoversteps.h"
-#include "features/takeover/takeoverstore.h"
-#include "features/users/firststart.h"
-#include "features/users/usersservice.h"
+// Imports organisations, users and service accounts.
+#include "base/try.h"
+#include "features/api/grafanaimport/grafanaimportstore.h"
+#include "features/api/grafanaimport/importsteps.h"
+#include "features/identity/people/membersstore.h"
+#include "features/identity/serviceaccounts/apitokensstore.h"
+#include "features/identity/serviceaccounts/importedtoken.h"
+#include "features/identity/users/firststart.h"
+#include "features/identity/users/usersservice.h"
 #include "platform/crypto/grafanacrypto.h"
 
 #include <QDateTime>
@@ -15,184 +16,180 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// The one of that name; for Grafana's first, else ours while nobody has made it his own. Unset if there is none.
-Result<OrgId> organisationToFill(TakeoverRun &run, const TakenOrganisation &org)
+/// Returns the local organisation with the same name. Grafana's first organisation falls back to the local main organisation, if that has
+/// its default name and at most one member. Unset if there is no match.
+Result<OrgId> organisationToFill(GrafanaImportRun &run, const ImportedOrganisation &org)
 {
-    OrganisationsStore store(run.means.database);
+    OrganisationsStore store(run.deps.database);
     const auto named = store.findByName(org.name);
-    if (!named || *named || org.theirId != 1)
+    if (!named || *named || org.sourceId != 1)
         return named.map([](const auto &found) { return found ? found->id : OrgId(); });
     const auto first = store.findByName(mainOrganisationName());
     if (!first || !*first)
         return first.map([](const auto &) { return OrgId(); });
     const OrgId id = (*first)->id;
-    return MembersStore(run.means.database).list(id, {.limit = 1}).map([&](const auto &page) { return page.total <= 1 ? id : OrgId(); });
+    return MembersStore(run.deps.database).list(id, {.limit = 1}).map([&](const auto &page) { return page.total <= 1 ? id : OrgId(); });
 }
 
-/// With some versions of libmariadb, the previous release read the times of a MySQL source as empty, and derived its uids from that.
-Result<void> recogniseUidsWithoutTime(TakeoverRun &run)
+/// With some versions of libmariadb, the previous release read timestamps from MySQL as empty and derived uids from the empty values.
+Result<void> recogniseUidsWithoutTime(GrafanaImportRun &run)
 {
     if (run.source.kind() != DatabaseKind::Mysql)
         return {};
     const auto isImported = [&](const ForeignRow &org, bool withoutTime) {
         run.derivesUidsWithoutTime = withoutTime;
-        return TakeoverStore(run.means.database).organisationOf(run.lastingUidOf(org, u"org"_s)).map([](OrgId id) { return id.isSet(); });
+        return GrafanaImportStore(run.deps.database).organisationOf(run.stableUidOf(org, u"org"_s)).map([](OrgId id) {
+            return id.isSet();
+        });
     };
-    return run.source.all({"org"}).and_then([&](const std::vector<ForeignRow> &organisations) -> Result<void> {
-        if (organisations.empty())
-            return {};
-        return isImported(organisations.front(), false)
-            .and_then([&](bool hasTime) { return hasTime ? Result<bool>(false) : isImported(organisations.front(), true); })
-            .map([&](bool withoutTime) { run.derivesUidsWithoutTime = withoutTime; });
-    });
+    const std::vector<ForeignRow> organisations = TRY(run.source.all({"org"}));
+    if (organisations.empty())
+        return {};
+    return isImported(organisations.front(), false)
+        .and_then([&](bool hasTime) { return hasTime ? Result<bool>(false) : isImported(organisations.front(), true); })
+        .map([&](bool withoutTime) { run.derivesUidsWithoutTime = withoutTime; });
 }
 
-Result<Taken> takeOrganisation(TakeoverRun &run, const ForeignRow &row, TakeoverSubject &subject)
+Result<ImportOutcome> importOrganisation(GrafanaImportRun &run, const ForeignRow &row, GrafanaImportSubject &subject)
 {
-    TakeoverStore store(run.means.database);
-    const QString origin = run.lastingUidOf(row, u"org"_s);
-    TakenOrganisation org{row.integer("id"), subject.name};
+    GrafanaImportStore store(run.deps.database);
+    const QString origin = run.stableUidOf(row, u"org"_s);
+    ImportedOrganisation org{row.integer("id"), subject.name};
     auto id = store.organisationOf(origin);
     org.isFirstImport = id && !id->isSet();
     if (org.isFirstImport)
         id = organisationToFill(run, org);
     if (id && std::ranges::any_of(run.organisations, [&](const auto &each) { return each.second.id == *id; }))
-        id = OrgId(); // a dry run finds the first by the name that it would no longer have
+        id = OrgId(); // a dry run still finds the first organisation by its old name
     if (id && id->isSet())
-        subject.changes.append(u"goes into the organisation %1 here"_s.arg(id->value));
+        subject.changes.append(u"is imported into the organisation %1"_s.arg(id->value));
     if (id && org.isFirstImport && run.options.applies)
         id = store.adoptOrganisation(*id, org.name, origin);
     return id.map([&](OrgId ours) {
-        org.id = ours.isSet() ? ours : OrgId{-org.theirId};
-        run.organisations.emplace(org.theirId, org);
-        return org.isFirstImport ? Taken::Added : Taken::Present;
+        org.id = ours.isSet() ? ours : OrgId{-org.sourceId};
+        run.organisations.emplace(org.sourceId, org);
+        return org.isFirstImport ? ImportOutcome::Added : ImportOutcome::Present;
     });
 }
 
-class AccountsTakeover
+class AccountsImporter
 {
 public:
-    explicit AccountsTakeover(TakeoverRun &run) : m_run(run) {}
-    Result<void> takeAll();
+    explicit AccountsImporter(GrafanaImportRun &run) : m_run(run) {}
+    Result<void> importAll();
 
 private:
     using Roles = std::map<OrgId, OrgRole>;
-    Result<void> noteToken(const ForeignRow &row);
-    Result<Taken> take(const ForeignRow &row, TakeoverSubject &subject);
-    Result<QString> emailOf(const ForeignRow &row, TakeoverSubject &subject);
-    Result<UserId> namesakeOf(const User &user);
-    Result<void> join(UserId id, const Roles &roles, bool isNamesake);
-    Result<UserId> add(const ForeignRow &row, User user, TakeoverSubject &subject);
-    Result<Taken> judgeToken(const ForeignRow &token, OrgId orgId);
+    Result<void> recordToken(const ForeignRow &row);
+    Result<ImportOutcome> take(const ForeignRow &row, GrafanaImportSubject &subject);
+    Result<QString> emailOf(const ForeignRow &row, GrafanaImportSubject &subject);
+    Result<UserId> duplicateOf(const User &user);
+    Result<void> join(UserId id, const Roles &roles, bool hasSameName);
+    Result<UserId> add(const ForeignRow &row, User user, GrafanaImportSubject &subject);
+    Result<ImportOutcome> validateToken(const ForeignRow &token, OrgId orgId);
     Result<void> insertToken(const ForeignRow &token, OrgId orgId, UserId owner);
 
-    TakeoverRun &m_run;
-    TakeoverStore m_store{m_run.means.database};
+    GrafanaImportRun &m_run;
+    GrafanaImportStore m_store{m_run.deps.database};
     const qint64 m_now = QDateTime::currentSecsSinceEpoch();
-    std::map<qint64, Roles> m_roles; // by their user, as the next
+    std::map<qint64, Roles> m_roles; // this and m_tokens: by Grafana's user id
     std::map<qint64, std::vector<ForeignRow>> m_tokens;
-    std::set<QString> m_identifiers; // of those that were added
+    std::set<QString> m_identifiers; // of the accounts added so far
 };
 
-/// Both programs give their first administrator the same placeholder address, which identifies nobody.
-Result<QString> AccountsTakeover::emailOf(const ForeignRow &row, TakeoverSubject &subject)
+/// Grafana and this server give their first administrator the same placeholder e-mail address, so it does not identify a user.
+Result<QString> AccountsImporter::emailOf(const ForeignRow &row, GrafanaImportSubject &subject)
 {
-    const QString email = row.truth("is_service_account") ? QString() : row.text("email");
+    const QString email = row.boolean("is_service_account") ? QString() : row.text("email");
     if (email.compare("admin@localhost"_L1, Qt::CaseInsensitive) != 0)
         return email;
-    return m_store.userCalled(email).and_then([&](UserId owner) {
-        return m_store.userCalled(row.text("login")).map([&](UserId namesake) {
-            if (!owner.isSet() || owner == namesake)
-                return email;
-            subject.changes.append(u"has no e-mail address here, since another user has %1"_s.arg(email));
-            return QString();
-        });
+    UserId owner = TRY(m_store.userNamed(email));
+    return m_store.userNamed(row.text("login")).map([&](UserId duplicate) {
+        if (!owner.isSet() || owner == duplicate)
+            return email;
+        subject.changes.append(u"is imported without an e-mail address, because another user has %1"_s.arg(email));
+        return QString();
     });
 }
 
-/// Who is here under the login of @p user and is taken for him. Fails if his login or address is another's.
-Result<UserId> AccountsTakeover::namesakeOf(const User &user)
+/// Returns the local user who has the login of @p user and counts as the same person. Fails if the login or e-mail address belongs to
+/// someone else.
+Result<UserId> AccountsImporter::duplicateOf(const User &user)
 {
     for (const QString &name : {user.login, user.email}) {
-        const auto id = m_store.userCalled(name);
-        const auto other = id.and_then([&](UserId owner) { return UsersStore(m_run.means.database).find(owner); });
-        if (!other)
-            return tl::unexpected(other.error());
-        const User ours = other->value_or(User());
+        const auto id = TRY(m_store.userNamed(name));
+        const auto other = TRY(UsersStore(m_run.deps.database).find(id));
+        const User ours = other.value_or(User());
         const auto isSame = [](const QString &a, const QString &b) { return a.compare(b, Qt::CaseInsensitive) == 0; };
-        const bool isHim = !user.isServiceAccount && !ours.isServiceAccount && isSame(ours.login, user.login) &&
-                           (isSame(ours.email, user.email) || (ours.isAdmin && user.isAdmin));
-        if (m_identifiers.contains(name.toLower()) || (id->isSet() && !isHim))
-            return leftOutBecause(u"%1 is the login or e-mail address of another user here"_s.arg(name));
-        if (id->isSet())
+        const bool isSameUser = !user.isServiceAccount && !ours.isServiceAccount && isSame(ours.login, user.login) &&
+                                (isSame(ours.email, user.email) || (ours.isAdmin && user.isAdmin));
+        if (m_identifiers.contains(name.toLower()) || (id.isSet() && !isSameUser))
+            return skippedBecause(u"%1 is already the login or e-mail address of another user"_s.arg(name));
+        if (id.isSet())
             return id;
     }
     return UserId();
 }
 
-/// Who came by an earlier import gets no membership again: it may have been ended here.
-Result<void> AccountsTakeover::join(UserId id, const Roles &roles, bool isNamesake)
+/// Does not restore the memberships of a user from an earlier import, because they may have been removed here on purpose.
+Result<void> AccountsImporter::join(UserId id, const Roles &roles, bool hasSameName)
 {
-    MembersStore members(m_run.means.database);
+    MembersStore members(m_run.deps.database);
     for (const auto &each : m_run.organisations) {
-        const TakenOrganisation &org = each.second;
+        const ImportedOrganisation &org = each.second;
         const auto wanted = roles.find(org.id);
         if (wanted == roles.end())
             continue;
-        const auto present = members.roleOf(org.id, id);
-        if (!present)
-            return tl::unexpected(present.error());
-        if (!*present && !isNamesake && !org.isFirstImport)
+        const auto present = TRY(members.roleOf(org.id, id));
+        if (!present && !hasSameName && !org.isFirstImport)
             continue;
-        if (auto added = *present ? Result<void>() : m_run.write([&] { return members.add(org.id, id, wanted->second); }); !added)
-            return added;
+        TRY(present ? Result<void>() : m_run.write([&] { return members.add(org.id, id, wanted->second); }));
         m_run.members.emplace(org.id, id);
     }
     return {};
 }
 
-Result<Taken> AccountsTakeover::judgeToken(const ForeignRow &token, OrgId orgId)
+Result<ImportOutcome> AccountsImporter::validateToken(const ForeignRow &token, OrgId orgId)
 {
-    if (token.truth("is_revoked") || (!token.isNull("expires") && token.integer("expires") <= m_now))
-        return leftOutBecause(u"it is revoked or has expired"_s);
+    if (token.boolean("is_revoked") || (!token.isNull("expires") && token.integer("expires") <= m_now))
+        return skippedBecause(u"it is revoked or has expired"_s);
     if (!isGrafanaHash(token.bytes("key")))
-        return leftOutBecause(u"its hash has an unknown form"_s);
-    return m_store.hasTokenCalled(orgId, token.text("name")).and_then([](bool isTaken) -> Result<Taken> {
-        if (isTaken)
-            return leftOutBecause(u"another token here has its name"_s);
-        return Taken::Added;
-    });
+        return skippedBecause(u"its hash has an unknown format"_s);
+    const bool isTaken = TRY(m_store.hasTokenNamed(orgId, token.text("name")));
+    if (isTaken)
+        return skippedBecause(u"another token already has its name"_s);
+    return ImportOutcome::Added;
 }
 
-Result<void> AccountsTakeover::insertToken(const ForeignRow &token, OrgId orgId, UserId owner)
+Result<void> AccountsImporter::insertToken(const ForeignRow &token, OrgId orgId, UserId owner)
 {
-    const qint64 life = token.isNull("expires") ? 0 : std::max<qint64>(1, token.integer("expires") - QDateTime::currentSecsSinceEpoch());
-    return ApiTokensStore(m_run.means.database)
-        .insert(orgId, owner, token.text("name"), OrgRole::None, importedTokenHash(token.bytes("key")), life)
+    const qint64 lifetime =
+        token.isNull("expires") ? 0 : std::max<qint64>(1, token.integer("expires") - QDateTime::currentSecsSinceEpoch());
+    return ApiTokensStore(m_run.deps.database)
+        .insert(orgId, owner, token.text("name"), OrgRole::None, importedTokenHash(token.bytes("key")), lifetime)
         .map([](TokenId) {});
 }
 
-Result<UserId> AccountsTakeover::add(const ForeignRow &row, User user, TakeoverSubject &subject)
+Result<UserId> AccountsImporter::add(const ForeignRow &row, User user, GrafanaImportSubject &subject)
 {
     const Roles &roles = m_roles[row.integer("id")];
-    const TakenOrganisation *active = m_run.organisation(row.integer("org_id"));
+    const ImportedOrganisation *active = m_run.organisation(row.integer("org_id"));
     user.orgId = active && roles.contains(active->id) ? active->id : roles.empty() ? OrgId() : roles.begin()->first;
     if (user.isServiceAccount && roles.size() != 1)
-        return leftOutBecause(u"expected it in one organisation, got %1"_s.arg(roles.size()));
+        return skippedBecause(u"expected it to belong to one organisation, got %1"_s.arg(roles.size()));
     const bool hasPassword = !user.isServiceAccount && isGrafanaHash(row.bytes("password"));
     if (!hasPassword && !user.isServiceAccount)
-        subject.changes.append(u"has no password there, as users of LDAP and OAuth: set one, or have it reset by e-mail"_s);
+        subject.changes.append(u"has no password in Grafana (LDAP or OAuth user): set one, or have the user reset it by e-mail"_s);
     std::vector<ForeignRow> tokens;
     for (const ForeignRow &token : user.isServiceAccount ? m_tokens[row.integer("id")] : std::vector<ForeignRow>()) {
-        const auto verdict = judgeToken(token, user.orgId);
-        if (const auto settled = m_run.settle({subject.organisation, u"token"_s, token.text("name")}, verdict); !settled)
-            return tl::unexpected(settled.error());
-        if (verdict)
+        const auto result = validateToken(token, user.orgId);
+        TRY(m_run.recordOutcome({subject.organisation, u"token"_s, token.text("name")}, result));
+        if (result)
             tokens.push_back(token);
     }
     if (!m_run.options.applies)
         return UserId{-row.integer("id")};
-    return m_run.means.database.transact([&](Transaction &) {
+    return m_run.deps.database.transact([&](Transaction &) {
         auto id =
             m_store.insertAccount(user, hasPassword ? importedPasswordHash(row.bytes("password"), row.bytes("salt")) : QString(), roles);
         for (const ForeignRow &token : tokens)
@@ -201,35 +198,33 @@ Result<UserId> AccountsTakeover::add(const ForeignRow &row, User user, TakeoverS
     });
 }
 
-Result<Taken> AccountsTakeover::take(const ForeignRow &row, TakeoverSubject &subject)
+Result<ImportOutcome> AccountsImporter::take(const ForeignRow &row, GrafanaImportSubject &subject)
 {
-    constexpr qsizetype longestName = 190;
-    const bool isAccount = row.truth("is_service_account");
-    const auto profile = emailOf(row, subject).and_then([&](const QString &email) {
-        return UsersService::checkedProfile({row.text("login"), email, row.text("name").left(longestName)});
-    });
-    if (!profile)
-        return tl::unexpected(profile.error());
+    constexpr qsizetype maxNameLength = 190;
+    const bool isAccount = row.boolean("is_service_account");
+    const QString email = TRY(emailOf(row, subject));
+    const auto profile = TRY(UsersService::checkedProfile({row.text("login"), email, row.text("name").left(maxNameLength)}));
     const User user{.id = {},
-                    .uid = m_run.lastingUidOf(row, u"user"_s),
-                    .login = profile->login,
-                    .email = profile->email,
-                    .name = profile->name,
-                    .isAdmin = !isAccount && row.truth("is_admin"),
-                    .isDisabled = row.truth("is_disabled"),
+                    .uid = m_run.stableUidOf(row, u"user"_s),
+                    .login = profile.login,
+                    .email = profile.email,
+                    .name = profile.name,
+                    .isAdmin = !isAccount && row.boolean("is_admin"),
+                    .isDisabled = row.boolean("is_disabled"),
                     .isServiceAccount = isAccount};
     const Roles &roles = m_roles[row.integer("id")];
     auto id = m_store.userWithUid(user.uid);
     const bool isImported = id && id->isSet();
     if (id && !isImported)
-        id = namesakeOf(user);
+        id = duplicateOf(user);
     if (!id)
         return tl::unexpected(id.error());
     if (id->isSet()) {
         if (!isImported)
-            m_run.report.notes.push_back({{}, subject.kind, subject.name, false, u"is here already, and keeps password and roles"_s});
+            m_run.report.notes.push_back(
+                {{}, subject.kind, subject.name, false, u"already exists, and keeps the current password and roles"_s});
         m_run.users[row.integer("id")] = *id;
-        return join(*id, roles, !isImported).map([] { return Taken::Present; });
+        return join(*id, roles, !isImported).map([] { return ImportOutcome::Present; });
     }
     return add(row, user, subject).map([&](UserId added) {
         m_run.users[row.integer("id")] = added;
@@ -237,55 +232,54 @@ Result<Taken> AccountsTakeover::take(const ForeignRow &row, TakeoverSubject &sub
             m_run.members.emplace(role.first, added);
         m_identifiers.insert({user.login.toLower(), user.email.toLower()});
         m_identifiers.erase(QString());
-        return Taken::Added;
+        return ImportOutcome::Added;
     });
 }
 
-Result<void> AccountsTakeover::noteToken(const ForeignRow &row)
+Result<void> AccountsImporter::recordToken(const ForeignRow &row)
 {
-    const TakenOrganisation *org = m_run.organisation(row.integer("org_id"));
+    const ImportedOrganisation *org = m_run.organisation(row.integer("org_id"));
     if (org && row.integer("service_account_id") <= 0)
-        return m_run.settle({org->name, u"token"_s, row.text("name")},
-                            leftOutBecause(u"it is an API key without a service account: migrate it to one in Grafana first"_s));
+        return m_run.recordOutcome({org->name, u"token"_s, row.text("name")},
+                                   skippedBecause(u"it is an API key without a service account: migrate it to one in Grafana first"_s));
     m_tokens[row.integer("service_account_id")].push_back(row);
     return {};
 }
 
-Result<void> AccountsTakeover::takeAll()
+Result<void> AccountsImporter::importAll()
 {
     const auto noteRole = [&](const ForeignRow &row) {
-        if (const TakenOrganisation *org = m_run.organisation(row.integer("org_id")))
+        if (const ImportedOrganisation *org = m_run.organisation(row.integer("org_id")))
             m_roles[row.integer("user_id")][org->id] = parseRole(row.text("role")).value_or(OrgRole::None);
         return Result<void>();
     };
-    const auto takeOne = [&](const ForeignRow &row) {
-        const bool isAccount = row.truth("is_service_account");
-        const TakenOrganisation *org = isAccount ? m_run.organisation(row.integer("org_id")) : nullptr;
-        TakeoverSubject subject{org ? org->name : QString(), isAccount ? u"service account"_s : u"user"_s, row.text("login")};
+    const auto importOne = [&](const ForeignRow &row) {
+        const bool isAccount = row.boolean("is_service_account");
+        const ImportedOrganisation *org = isAccount ? m_run.organisation(row.integer("org_id")) : nullptr;
+        GrafanaImportSubject subject{org ? org->name : QString(), isAccount ? u"service account"_s : u"user"_s, row.text("login")};
         const auto outcome = take(row, subject);
-        return m_run.settle(subject, outcome);
+        return m_run.recordOutcome(subject, outcome);
     };
-    return m_run.source.forEach({"org_user"}, noteRole)
-        .and_then([&] { return m_run.source.forEach({"api_key"}, [&](const ForeignRow &row) { return noteToken(row); }); })
-        .and_then([&] { return m_run.source.forEach({"user"}, takeOne); });
+    TRY(m_run.source.forEach({"org_user"}, noteRole));
+    TRY(m_run.source.forEach({"api_key"}, [&](const ForeignRow &row) { return recordToken(row); }));
+    return m_run.source.forEach({"user"}, importOne);
 }
 
 } // namespace
 
-Result<void> takeOverOrganisations(TakeoverRun &run)
+Result<void> importOrganisations(GrafanaImportRun &run)
 {
-    if (auto recognised = recogniseUidsWithoutTime(run); !recognised)
-        return recognised;
+    TRY(recogniseUidsWithoutTime(run));
     return run.source.forEach({"org"}, [&](const ForeignRow &row) {
-        TakeoverSubject subject{{}, u"organisation"_s, row.text("name")};
-        const auto outcome = takeOrganisation(run, row, subject);
-        return run.settle(subject, outcome);
+        GrafanaImportSubject subject{{}, u"organisation"_s, row.text("name")};
+        const auto outcome = importOrganisation(run, row, subject);
+        return run.recordOutcome(subject, outcome);
     });
 }
 
-Result<void> takeOverAccounts(TakeoverRun &run)
+Result<void> importAccounts(GrafanaImportRun &run)
 {
-    return AccountsTakeover(run).takeAll();
+    return AccountsImporter(run).importAll();
 }
 
 } // namespace mdash

@@ -1,11 +1,12 @@
-// Makes the files that an import of alerts reads of the rows of alert_configuration and alert_rule.
+// Converts rows of alert_configuration and alert_rule to input files for the alert import.
 #include "api/alertimport.h"
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "features/alerting/import/alertimportservice.h"
 #include "features/alerting/rules/alertrulesstore.h"
-#include "features/takeover/managedalerting.h"
-#include "features/takeover/takeoversteps.h"
+#include "features/api/grafanaimport/importsteps.h"
+#include "features/api/grafanaimport/managedalerting.h"
 
 #include <span>
 
@@ -14,25 +15,25 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString takenRuleKind = u"alert rule"_s, takenNotificationsKind = u"notifications"_s;
+const QString importedRuleKind = u"alert rule"_s, importedNotificationsKind = u"notifications"_s;
 
-std::string openedIntegrationJson(TakeoverRun &run, const TakenOrganisation &org, const JsonValue &integration)
+std::string decryptedIntegrationJson(GrafanaImportRun &run, const ImportedOrganisation &org, const JsonValue &integration)
 {
     std::string secure;
     JsonWriter json(secure);
     json.beginObject();
     for (const JsonMember &each : integration["secureSettings"].members()) {
-        const auto secret = run.secrets.open(each.value.string());
-        json.member(each.key, secret ? std::string_view(secret->reveal()) : "[REDACTED]"); // which keeps one that is stored here
+        const auto secret = run.secrets.decrypt(each.value.string());
+        json.member(each.key, secret ? std::string_view(secret->reveal()) : "[REDACTED]"); // keeps a stored secret
         if (!secret)
             run.report.notes.push_back({org.name, u"contact point"_s, integration["name"].text(), false,
-                                        u"enter its secret %1 here: %2"_s.arg(fromUtf8(each.key), secret.error().detail)});
+                                        u"re-enter its secret %1: %2"_s.arg(fromUtf8(each.key), secret.error().detail)});
     }
     json.endObject();
     return withMembersOfObject(integration.json(), {{"secureSettings", secure}});
 }
 
-/// @p object with each object in its list @p name replaced by what @p change makes of it.
+/// Returns @p object with @p change applied to each object in its array @p name.
 std::string withEachObjectChanged(const JsonValue &object, const std::string &name,
                                   const std::function<std::string(const JsonValue &)> &change)
 {
@@ -45,30 +46,30 @@ std::string withEachObjectChanged(const JsonValue &object, const std::string &na
     return withMembersOfObject(object.json(), {{name, list}});
 }
 
-std::optional<AlertImportFile> notificationsFileOf(TakeoverRun &run, const TakenOrganisation &org, const std::string &stored)
+std::optional<AlertImportFile> notificationsFileOf(GrafanaImportRun &run, const ImportedOrganisation &org, const std::string &stored)
 {
     const auto document = JsonDocument::parse(stored);
     if (!document || !document->root()["alertmanager_config"].isObject()) {
         if (!stored.empty())
-            run.report.notes.push_back({org.name, takenNotificationsKind, {}, true, u"alert_configuration cannot be read"_s});
+            run.report.notes.push_back({org.name, importedNotificationsKind, {}, true, u"alert_configuration cannot be read"_s});
         return std::nullopt;
     }
     for (const JsonMember &each : document->root().members()) {
         static const std::set<std::string_view> imported{"alertmanager_config", "template_files", "managed_templates", "managed_routes"};
         if (!imported.contains(each.key) && each.value.size() > 0)
-            run.report.notes.push_back({org.name, takenNotificationsKind, fromUtf8(each.key), true, u"no import takes this part"_s});
+            run.report.notes.push_back({org.name, importedNotificationsKind, fromUtf8(each.key), true, u"this part cannot be imported"_s});
     }
     const std::string config = withEachObjectChanged(document->root()["alertmanager_config"], "receivers", [&](const JsonValue &receiver) {
         return withEachObjectChanged(receiver, "grafana_managed_receiver_configs",
-                                     [&](const JsonValue &integration) { return openedIntegrationJson(run, org, integration); });
+                                     [&](const JsonValue &integration) { return decryptedIntegrationJson(run, org, integration); });
     });
-    const auto opened = JsonDocument::parse(withMembersOfObject(stored, {{"alertmanager_config", config}}));
-    if (!opened) {
-        run.report.notes.push_back({org.name, takenNotificationsKind, {}, true, opened.error().detail});
+    const auto decrypted = JsonDocument::parse(withMembersOfObject(stored, {{"alertmanager_config", config}}));
+    if (!decrypted) {
+        run.report.notes.push_back({org.name, importedNotificationsKind, {}, true, decrypted.error().detail});
         return std::nullopt;
     }
     QStringList templates;
-    AlertImportFile file{{}, withManagedParts(opened->root(), templates), {}};
+    AlertImportFile file{{}, withManagedParts(decrypted->root(), templates), {}};
     for (const QString &name : templates)
         run.report.notes.push_back({org.name, u"template"_s, name, true, u"it belongs to an imported Alertmanager configuration"_s});
     return file;
@@ -90,13 +91,13 @@ std::string ruleColumnOf(const ForeignRow &row, const char *column)
     return withTopLevelMembers(text.empty() || text == "null" ? "{}" : text, {{std::string(policyTreeLabel), tree}}).value_or(text);
 }
 
-/// The columns that hold JSON, as the provisioning API names and shapes them.
+/// Writes the JSON columns with the field names and structure of the provisioning API.
 Result<void> writeRuleColumns(JsonWriter &json, const ForeignRow &row)
 {
     for (const char *column : {"data", "labels", "annotations", "notification_settings", "record"}) {
         const auto document = JsonDocument::parse(ruleColumnOf(row, column));
         if (!document)
-            return leftOutBecause(u"its column %1 cannot be read: %2"_s.arg(QLatin1StringView(column), document.error().detail));
+            return skippedBecause(u"cannot read its column %1: %2"_s.arg(QLatin1StringView(column), document.error().detail));
         const JsonValue value = document->root();
         const std::string_view name = column;
         if (name == "record" && value.isObject()) {
@@ -111,7 +112,7 @@ Result<void> writeRuleColumns(JsonWriter &json, const ForeignRow &row)
     return {};
 }
 
-/// A group with this one rule.
+/// Returns a rule group that contains only this rule.
 Result<AlertImportFile> ruleFileOf(const ForeignRow &row, bool isPaused)
 {
     const auto duration = [&](const char *column) { return formatDuration(Millis(row.integer(column) / 1'000'000)); };
@@ -132,13 +133,13 @@ Result<AlertImportFile> ruleFileOf(const ForeignRow &row, bool isPaused)
     });
 }
 
-class AlertingTakeover
+class AlertingImporter
 {
 public:
-    AlertingTakeover(TakeoverRun &run, const TakenOrganisation &org, const std::string &configuration)
+    AlertingImporter(GrafanaImportRun &run, const ImportedOrganisation &org, const std::string &configuration)
         : m_run(run), m_org(org), m_notifications(notificationsFileOf(run, org, configuration))
     {}
-    Result<void> takeAll();
+    Result<void> importAll();
 
 private:
     struct Rule
@@ -148,56 +149,54 @@ private:
     };
     Result<Rule> ruleOf(const ForeignRow &row);
     Result<void> import(std::vector<AlertImportFile> rules, bool arePresent);
-    [[nodiscard]] bool isBesideThePoint(const AlertImportNote &note) const;
-    void noteFindings(const AlertImportFileReport &file, const QString &kind);
+    [[nodiscard]] bool isIrrelevant(const AlertImportNote &note) const;
+    void recordWarnings(const AlertImportFileReport &file, const QString &kind);
 
-    TakeoverRun &m_run;
-    const TakenOrganisation &m_org;
+    GrafanaImportRun &m_run;
+    const ImportedOrganisation &m_org;
     const std::optional<AlertImportFile> m_notifications;
     bool m_hasReportedNotifications = false;
 };
 
-Result<AlertingTakeover::Rule> AlertingTakeover::ruleOf(const ForeignRow &row)
+Result<AlertingImporter::Rule> AlertingImporter::ruleOf(const ForeignRow &row)
 {
-    const auto present = AlertRulesStore(m_run.means.database).find(m_org.id, row.text("uid"));
-    if (!present)
-        return tl::unexpected(present.error());
+    const auto present = TRY(AlertRulesStore(m_run.deps.database).find(m_org.id, row.text("uid")));
     const QString folderUid = row.text("namespace_uid");
     const auto folder = m_run.usableFolder(m_org, folderUid.isEmpty() ? u"without a uid"_s : folderUid);
-    if (!folder && !(*present && (*present)->folderUid == folderUid))
+    if (!folder && !(present && present->folderUid == folderUid))
         return tl::unexpected(folder.error());
-    if (const QString tree = policyTreeOf(row); !tree.isEmpty() && !*present)
+    if (const QString tree = policyTreeOf(row); !tree.isEmpty() && !present)
         m_run.report.notes.push_back(
-            {m_org.name, takenRuleKind, row.text("title"), false,
-             u"uses the policy tree \"%1\": here its label %2 selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});
-    const bool mayRun = m_run.options.activatesRules || (*present && !(*present)->isPaused);
-    return ruleFileOf(row, row.truth("is_paused") || !mayRun).map([&](AlertImportFile file) {
-        return Rule{std::move(file), present->has_value()};
+            {m_org.name, importedRuleKind, row.text("title"), false,
+             u"uses the policy tree \"%1\": the label %2 now selects that policy"_s.arg(tree, fromUtf8(policyTreeLabel))});
+    const bool mayRun = m_run.options.activatesRules || (present && !present->isPaused);
+    return ruleFileOf(row, row.boolean("is_paused") || !mayRun).map([&](AlertImportFile file) {
+        return Rule{std::move(file), present.has_value()};
     });
 }
 
-/// A dry run has made no data source, and of secrets that are missing we have said why.
-bool AlertingTakeover::isBesideThePoint(const AlertImportNote &note) const
+/// Whether to omit a note. A dry run creates no data sources, and missing secrets have already been reported.
+bool AlertingImporter::isIrrelevant(const AlertImportNote &note) const
 {
-    return note.text.startsWith("the export hides"_L1) ||
-           (note.text.startsWith("there is no data source"_L1) && m_run.sourceUids.contains({m_org.id, note.text.section(u'"', 1, 1)}));
+    return note.text.id() == "import.secretRedacted"_L1 ||
+           (note.text.id() == "import.dataSourceNotFound"_L1 && m_run.sourceUids.contains({m_org.id, note.text.section(u'"', 1, 1)}));
 }
 
-void AlertingTakeover::noteFindings(const AlertImportFileReport &file, const QString &kind)
+void AlertingImporter::recordWarnings(const AlertImportFileReport &file, const QString &kind)
 {
-    constexpr QLatin1StringView leftOut("not taken over: ");
+    constexpr QLatin1StringView skipped("not imported: ");
     if (!file.error.isEmpty())
         m_run.report.notes.push_back({m_org.name, kind, file.name, true, file.error});
     for (const AlertImportNote &note : file.notes) {
-        const bool isLeftOut = note.text.startsWith(leftOut);
-        if (!isBesideThePoint(note))
+        const bool isSkipped = note.text.startsWith(skipped);
+        if (!isIrrelevant(note))
             m_run.report.notes.push_back(
-                {m_org.name, kind, file.name.isEmpty() ? note.place : file.name, isLeftOut, note.text.mid(isLeftOut ? leftOut.size() : 0)});
+                {m_org.name, kind, file.name.isEmpty() ? note.place : file.name, isSkipped, note.text.mid(isSkipped ? skipped.size() : 0)});
     }
 }
 
-/// The notifications go with each batch, since its rules name contact points.
-Result<void> AlertingTakeover::import(std::vector<AlertImportFile> rules, bool arePresent)
+/// Each batch includes the notification configuration, because its rules refer to contact points.
+Result<void> AlertingImporter::import(std::vector<AlertImportFile> rules, bool arePresent)
 {
     const qint64 ruleCount = std::ssize(rules);
     if (ruleCount == 0 && (!m_notifications || m_hasReportedNotifications))
@@ -205,38 +204,37 @@ Result<void> AlertingTakeover::import(std::vector<AlertImportFile> rules, bool a
     AlertImportRequest request{std::move(rules), {}, {}, !m_run.options.applies};
     if (m_notifications)
         request.files.push_back(*m_notifications);
-    const auto imported = m_run.means.alerting.import(m_org.caller(), request);
+    const auto imported = m_run.deps.alerting.import(m_org.caller(), request);
     if (!imported)
-        return m_run.settle({m_org.name, u"alerting"_s, {}}, tl::unexpected(imported.error()));
+        return m_run.recordOutcome({m_org.name, u"alerting"_s, {}}, tl::unexpected(imported.error()));
     for (const AlertImportFileReport &file : std::span(imported->files).first(static_cast<std::size_t>(ruleCount)))
-        noteFindings(file, takenRuleKind);
-    if (const qint64 taken = imported->rules + imported->recordingRules; arePresent && ruleCount > 0) {
-        m_run.countOf(takenRuleKind).present += ruleCount;
+        recordWarnings(file, importedRuleKind);
+    if (const qint64 outcome = imported->rules + imported->recordingRules; arePresent && ruleCount > 0) {
+        m_run.countOf(importedRuleKind).present += ruleCount;
     } else if (ruleCount > 0) {
-        m_run.countOf(takenRuleKind).added += taken;
-        m_run.countOf(takenRuleKind).leftOut += ruleCount - taken;
+        m_run.countOf(importedRuleKind).added += outcome;
+        m_run.countOf(importedRuleKind).skipped += ruleCount - outcome;
     }
     if (m_notifications && !std::exchange(m_hasReportedNotifications, true)) {
-        noteFindings(imported->files.back(), takenNotificationsKind);
+        recordWarnings(imported->files.back(), importedNotificationsKind);
         m_run.report.contactPoints += imported->contactPoints;
         m_run.report.policies += imported->policies;
-        m_run.report.muteTimings += imported->timings;
+        m_run.report.muteTimings += imported->muteTimings;
         m_run.report.templates += imported->templates;
     }
     return {};
 }
 
-Result<void> AlertingTakeover::takeAll()
+Result<void> AlertingImporter::importAll()
 {
-    constexpr std::size_t batchSize = 4'000; // below the files that one import takes
-    auto rows = m_run.source.all({"alert_rule", {{"org_id", m_org.theirId}}});
-    if (!rows)
-        return tl::unexpected(rows.error());
-    std::ranges::stable_sort(*rows, {}, [](const ForeignRow &row) { return row.integer("rule_group_idx"); });
-    std::map<bool, std::vector<AlertImportFile>> batches; // by whether its rules are here already
-    for (const ForeignRow &row : *rows) {
+    constexpr std::size_t batchSize = 4'000; // below the file limit of one import
+    auto rows = TRY(m_run.source.all({"alert_rule", {{"org_id", m_org.sourceId}}}));
+    std::ranges::stable_sort(rows, {}, [](const ForeignRow &row) { return row.integer("rule_group_idx"); });
+    std::map<bool, std::vector<AlertImportFile>> batches; // key: whether the rules already exist
+    for (const ForeignRow &row : rows) {
         auto rule = ruleOf(row);
-        auto done = rule ? Result<void>() : m_run.settle({m_org.name, takenRuleKind, row.text("title")}, tl::unexpected(rule.error()));
+        auto done =
+            rule ? Result<void>() : m_run.recordOutcome({m_org.name, importedRuleKind, row.text("title")}, tl::unexpected(rule.error()));
         if (rule && batches[rule->isPresent].size() == batchSize)
             done = import(std::exchange(batches[rule->isPresent], {}), rule->isPresent);
         if (!done)
@@ -244,28 +242,25 @@ Result<void> AlertingTakeover::takeAll()
         if (rule)
             batches[rule->isPresent].push_back(std::move(rule->file));
     }
-    return import(std::move(batches[false]), false).and_then([&] { return import(std::move(batches[true]), true); });
+    TRY(import(std::move(batches[false]), false));
+    return import(std::move(batches[true]), true);
 }
 
 } // namespace
 
-Result<void> takeOverAlerting(TakeoverRun &run)
+Result<void> importAlerting(GrafanaImportRun &run)
 {
-    auto configurations = alertConfigurationsIn(run.source);
-    if (!configurations)
-        return tl::unexpected(configurations.error());
-    for (const auto &[theirId, org] : run.organisations) {
-        if (auto done = AlertingTakeover(run, org, (*configurations)[theirId]).takeAll(); !done)
-            return done;
-    }
-    const auto rules = std::ranges::find(run.report.counts, takenRuleKind, &TakeoverCount::kind);
+    auto configurations = TRY(alertConfigurationsIn(run.source));
+    for (const auto &[sourceId, org] : run.organisations)
+        TRY(AlertingImporter(run, org, configurations[sourceId]).importAll());
+    const auto rules = std::ranges::find(run.report.counts, importedRuleKind, &GrafanaImportCount::kind);
     if (!run.options.activatesRules && rules != run.report.counts.end() && rules->added > 0) {
         run.report.notes.push_back(
             {{},
              u"alert rules"_s,
              {},
              false,
-             u"are paused, so that nobody is told twice: when Grafana has stopped, import again with --activate-rules"_s});
+             u"are paused to avoid duplicate notifications: after you stop Grafana, import again with --activate-rules"_s});
     }
     return {};
 }

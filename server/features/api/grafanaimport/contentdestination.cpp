@@ -1,15 +1,16 @@
-#include "features/takeover/contentplace.h"
+#include "features/api/grafanaimport/contentdestination.h"
 
-#include "features/content/foldersstore.h"
-#include "features/permissions/permissionsstore.h"
+#include "base/try.h"
+#include "features/dashboards/content/foldersstore.h"
+#include "features/identity/permissions/permissionsstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// Nothing if he is not in the organisation here.
-std::optional<Grantee> ourGranteeFor(const TakeoverRun &run, OrgId orgId, const Grantee &theirs)
+/// Maps a Grafana grantee to a local one. Empty if it is not in the target organisation.
+std::optional<Grantee> localGranteeFor(const GrafanaImportRun &run, OrgId orgId, const Grantee &theirs)
 {
     if (theirs.role != OrgRole::None)
         return theirs;
@@ -20,79 +21,78 @@ std::optional<Grantee> ourGranteeFor(const TakeoverRun &run, OrgId orgId, const 
     return std::nullopt;
 }
 
-/// Editors here have every right of viewers, which they have not there.
-void keepEditorsOut(ContentPlace &place, TakeoverSubject &subject)
+/// Limits the Viewer role's permission. Editors inherit all permissions of viewers here, but not in Grafana.
+void denyEditors(ContentDestination &destination, GrafanaImportSubject &subject)
 {
-    const Grantee viewers = everybodyWithRole(OrgRole::Viewer), editors = everybodyWithRole(OrgRole::Editor);
-    const Right most = std::max(rightAmong(place.own, editors), rightAmong(place.withInherited, editors));
-    if (rightAmong(place.own, viewers) <= most)
+    const Grantee viewers = granteesWithRole(OrgRole::Viewer), editors = granteesWithRole(OrgRole::Editor);
+    const Right limit = std::max(permissionAmong(destination.own, editors), permissionAmong(destination.withInherited, editors));
+    if (permissionAmong(destination.own, viewers) <= limit)
         return;
-    place.own.erase(viewers);
-    raiseRight(place.own, viewers, most);
-    subject.changes.append(u"the role Viewer has no more right than Editor: editors would share it here"_s);
+    destination.own.erase(viewers);
+    raisePermission(destination.own, viewers, limit);
+    subject.changes.append(u"the Viewer role is limited to the Editor role's permission, because editors inherit the permissions of "
+                           "viewers"_s);
 }
 
 } // namespace
 
-Result<void> ContentPlace::grantOn(Database &database, OrgId orgId, SecuredObject::Kind kind, qint64 id) const
+Result<void> ContentDestination::grantOn(Database &database, OrgId orgId, SecuredObject::Kind kind, qint64 id) const
 {
     Grants rows = own;
     if (folderUid.isEmpty()) {
         for (const auto &[role, standard] : {std::pair(OrgRole::Viewer, Right::View), std::pair(OrgRole::Editor, Right::Edit)}) {
-            if (const auto row = rows.try_emplace(everybodyWithRole(role), Right::None).first; row->second == standard)
+            if (const auto row = rows.try_emplace(granteesWithRole(role), Right::None).first; row->second == standard)
                 rows.erase(row);
         }
     }
-    for (const auto &[grantee, right] : rows) {
-        if (auto done = PermissionsStore(database).insert(orgId, kind, id, grantee, right); !done)
-            return done;
-    }
+    for (const auto &[grantee, permission] : rows)
+        TRY(PermissionsStore(database).insert(orgId, kind, id, grantee, permission));
     return {};
 }
 
-Result<ContentPlace> placeOfContent(const TakeoverRun &run, const TakenOrganisation &org, const SourceContent &content,
-                                    TakeoverSubject &subject)
+Result<ContentDestination> destinationOfContent(const GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
+                                                GrafanaImportSubject &subject)
 {
-    ContentPlace place;
-    if (content.folderUid.isEmpty() || run.folders.contains({org.theirId, content.folderUid}))
-        place.folderUid = content.folderUid;
+    ContentDestination destination;
+    if (content.folderUid.isEmpty() || run.folders.contains({org.sourceId, content.folderUid}))
+        destination.folderUid = content.folderUid;
     else
-        subject.changes.append(u"its folder %1 is gone: it lies at the root, closed to all but its own grantees"_s.arg(content.folderUid));
-    const auto folder = run.usableFolder(org, place.folderUid);
-    if (!folder)
-        return tl::unexpected(folder.error());
-    if (const TakenFolder *parent = *folder)
-        place.withInherited = parent->grants;
-    for (const auto &[theirs, right] : run.grants.on(content)) {
-        if (const auto ours = ourGranteeFor(run, org.id, theirs))
-            raiseRight(place.own, *ours, right);
+        subject.changes.append(
+            u"its folder %1 no longer exists: it is placed at the top level and keeps only its own permissions"_s.arg(content.folderUid));
+    const auto folder = TRY(run.usableFolder(org, destination.folderUid));
+    if (const ImportedFolder *parent = folder)
+        destination.withInherited = parent->grants;
+    for (const auto &[theirs, permission] : run.grants.on(content)) {
+        if (const auto ours = localGranteeFor(run, org.id, theirs))
+            raisePermission(destination.own, *ours, permission);
         else
-            subject.changes.append(u"is closed to the %1 with the id %2 there, who is not in the organisation here"_s.arg(
-                theirs.userId.isSet() ? u"user"_s : u"team"_s, QString::number(theirs.userId.value + theirs.teamId.value)));
+            subject.changes.append(
+                u"the permission of the %1 with the Grafana id %2 is dropped, because it is not in the organisation"_s.arg(
+                    theirs.userId.isSet() ? u"user"_s : u"team"_s, QString::number(theirs.userId.value + theirs.teamId.value)));
     }
-    keepEditorsOut(place, subject);
-    for (const auto &[grantee, right] : place.own)
-        raiseRight(place.withInherited, grantee, right);
-    return place;
+    denyEditors(destination, subject);
+    for (const auto &[grantee, permission] : destination.own)
+        raisePermission(destination.withInherited, grantee, permission);
+    return destination;
 }
 
-SourceContent contentOfTheirRow(const TakeoverRun &run, const ForeignRow &row)
+SourceContent contentOfSourceRow(const GrafanaImportRun &run, const ForeignRow &row)
 {
     const QString uid = row.text("uid");
     return {.orgId = row.integer("org_id"),
-            .isFolder = row.truth("is_folder"),
-            .uid = uid.isEmpty() ? run.lastingUidOf(row, u"dashboard"_s) : uid,
+            .isFolder = row.boolean("is_folder"),
+            .uid = uid.isEmpty() ? run.stableUidOf(row, u"dashboard"_s) : uid,
             .folderUid = run.folderUidOfRow(row),
             .title = row.text("title"),
             .json = row.utf8("data"),
             .id = row.integer("id"),
-            .hasAcl = row.truth("has_acl"),
-            .problem = row.isNull("deleted") ? QString() : u"it is deleted there"_s};
+            .hasAcl = row.boolean("has_acl"),
+            .problem = row.isNull("deleted") ? QString() : u"it is deleted in Grafana"_s};
 }
 
-Result<bool> hasFolderCalled(const TakeoverRun &run, OrgId orgId, const QString &parentUid, const QString &title)
+Result<bool> hasFolderNamed(const GrafanaImportRun &run, OrgId orgId, const QString &parentUid, const QString &title)
 {
-    return FoldersStore(run.means.database).findByTitle(orgId, parentUid, title).map([&](const std::optional<FolderEntry> &found) {
+    return FoldersStore(run.deps.database).findByTitle(orgId, parentUid, title).map([&](const std::optional<FolderEntry> &found) {
         return found || run.folderTitles.contains({orgId, parentUid, title});
     });
 }

@@ -1,25 +1,25 @@
 #pragma once
 
-#include "features/takeover/takeoverrun.h"
+#include "features/api/grafanaimport/grafanaimportrun.h"
 
 namespace mdash {
 
-/// Where a folder or dashboard goes, and who gets which right on it: nobody more than he has there.
-struct ContentPlace
+/// The target folder and the permissions of an imported folder or dashboard. Nobody gets more permissions than in Grafana.
+struct ContentDestination
 {
     QString folderUid{};
     Grants own{}, withInherited{};
 
-    /// Call in the transaction that makes the object, so that it is never seen with the defaults.
+    /// Call in the transaction that creates the object, so that it is never visible with the default permissions.
     [[nodiscard]] Result<void> grantOn(Database &database, OrgId orgId, SecuredObject::Kind kind, qint64 id) const;
 };
 
-/// What has lost its folder there goes to the root, with its own grants alone. Fails if nothing may be put into its folder.
-[[nodiscard]] Result<ContentPlace> placeOfContent(const TakeoverRun &run, const TakenOrganisation &org, const SourceContent &content,
-                                                  TakeoverSubject &subject);
-/// Of a row of the table `dashboard`.
-[[nodiscard]] SourceContent contentOfTheirRow(const TakeoverRun &run, const ForeignRow &row);
-/// Whether a folder in @p parentUid has that title, or would have after a dry run.
-[[nodiscard]] Result<bool> hasFolderCalled(const TakeoverRun &run, OrgId orgId, const QString &parentUid, const QString &title);
+/// Content whose folder is missing in Grafana goes to the root, with only its own grants. Fails if its folder cannot be imported into.
+[[nodiscard]] Result<ContentDestination> destinationOfContent(const GrafanaImportRun &run, const ImportedOrganisation &org,
+                                                              const SourceContent &content, GrafanaImportSubject &subject);
+/// Reads a row of Grafana's table `dashboard`.
+[[nodiscard]] SourceContent contentOfSourceRow(const GrafanaImportRun &run, const ForeignRow &row);
+/// Whether a folder in @p parentUid has that title. A dry run also counts the folders that it would create.
+[[nodiscard]] Result<bool> hasFolderNamed(const GrafanaImportRun &run, OrgId orgId, const QString &parentUid, const QString &title);
 
 } // namespace mdash

@@ -1,13 +1,14 @@
-// Dashboards, and the library panels that they show.
+// Imports dashboards and library panels.
 #include "api/describedjson.h"
+#include "base/try.h"
 #include "features/alerting/rules/alertrulesstore.h"
-#include "features/content/slug.h"
-#include "features/dashboards/dashboarderrors.h"
-#include "features/dashboards/dashboardsservice.h"
-#include "features/library/libraryservice.h"
-#include "features/takeover/contentplace.h"
-#include "features/takeover/takeoversteps.h"
-#include "features/takeover/unifiedstorage.h"
+#include "features/api/grafanaimport/contentdestination.h"
+#include "features/api/grafanaimport/importsteps.h"
+#include "features/api/grafanaimport/unifiedstorage.h"
+#include "features/dashboards/content/slug.h"
+#include "features/dashboards/dashboards/dashboarderrors.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/library/libraryservice.h"
 #include "panels/upgrade/dashboardforms.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -15,124 +16,118 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// A save makes rules of `alert` blocks. Grafana leaves those in a dashboard when it has long made rules of them, or tells by them still.
+/// Saving a dashboard creates rules from its `alert` blocks. They are paused, because Grafana either migrated these blocks long ago and
+/// left them in the dashboard, or still sends notifications for them.
 Result<void> pauseRulesOfPanels(Database &database, Transaction &transaction, const Principal &caller, const QString &dashboardUid)
 {
     AlertRulesStore store(database);
-    const auto change = store.nextChange(transaction, caller.orgId);
-    auto rules = change.and_then([&](qint64) { return store.list(caller.orgId, {.dashboardUid = dashboardUid, .isOfPanel = true}); });
-    if (!rules)
-        return tl::unexpected(rules.error());
-    for (AlertRule &rule : *rules) {
+    const auto change = TRY(store.nextChange(transaction, caller.orgId));
+    auto rules = TRY(store.list(caller.orgId, {.dashboardUid = dashboardUid, .isOfPanel = true}));
+    for (AlertRule &rule : rules) {
         rule.isPaused = true;
-        if (const auto paused = store.update(rule, *change, caller.login); !paused)
-            return tl::unexpected(paused.error());
+        TRY(store.update(rule, change, caller.login));
     }
     return {};
 }
 
-Result<void> saveTakenDashboard(TakeoverRun &run, const TakenOrganisation &org, const ContentPlace &place, std::string json, bool hasAlerts)
+Result<void> saveImportedDashboard(GrafanaImportRun &run, const ImportedOrganisation &org, const ContentDestination &destination,
+                                   std::string json, bool hasAlerts)
 {
-    Database &database = run.means.database;
+    Database &database = run.deps.database;
     const Principal caller = org.caller();
-    SaveDashboard command{.model = std::move(json), .folderUid = place.folderUid, .folderId = {}, .message = {}};
-    command.overwrite = command.isProvisioning = true; // titles may be equal, and quotas do not count
+    SaveDashboard command{.model = std::move(json), .folderUid = destination.folderUid, .folderId = {}, .message = {}};
+    command.overwrite = command.isProvisioning = true; // allows duplicate titles and ignores quotas
     command.beforeCommit = [&](Transaction &transaction, const DashboardEntry &entry) -> Result<void> {
         if (entry.version > 1)
-            return leftOutBecause(u"a dashboard with its uid was made here meanwhile"_s);
-        return place.grantOn(database, org.id, SecuredObject::Kind::Dashboard, entry.id.value).and_then([&] {
-            return hasAlerts ? pauseRulesOfPanels(database, transaction, caller, entry.uid) : Result<void>();
-        });
+            return skippedBecause(u"a dashboard with the same uid was created during the import"_s);
+        TRY(destination.grantOn(database, org.id, SecuredObject::Kind::Dashboard, entry.id.value));
+        return hasAlerts ? pauseRulesOfPanels(database, transaction, caller, entry.uid) : Result<void>();
     };
-    return run.means.dashboards.save(caller, command).map([](const SavedDashboard &) {});
+    return run.deps.dashboards.save(caller, command).map([](const SavedDashboard &) {});
 }
 
-Result<void> addTakenDashboard(TakeoverRun &run, const TakenOrganisation &org, const SourceContent &content, const ContentPlace &place,
-                               TakeoverSubject &subject)
+Result<void> addImportedDashboard(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
+                                  const ContentDestination &destination, GrafanaImportSubject &subject)
 {
     QString title = content.title.trimmed();
     if (title.isEmpty())
         return dashboardTitleEmpty();
     if (const auto problem = problemWithUid(content.uid))
-        return leftOutBecause(*problem);
+        return skippedBecause(*problem);
     const auto document = JsonDocument::parse(content.json);
     if (!document || !document->root().isObject())
-        return leftOutBecause(u"its JSON cannot be read: "_s + (document ? u"expected an object"_s : document.error().detail));
-    const auto flat = flatDashboard(document->root(), content.json);
-    const auto isFolders = flat.and_then([&](const std::string &) { return hasFolderCalled(run, org.id, place.folderUid, title); });
-    if (!isFolders)
-        return tl::unexpected(isFolders.error());
-    if (*isFolders)
-        title = renamedForTakeover(subject, content.uid);
+        return skippedBecause(u"its JSON cannot be parsed: "_s + (document ? UserText(u"expected an object"_s) : document.error().detail));
+    const auto flat = TRY(flatDashboard(document->root(), content.json));
+    const auto isFolders = TRY(hasFolderNamed(run, org.id, destination.folderUid, title));
+    if (isFolders)
+        title = renamedForImport(subject, content.uid);
     const bool hasAlerts = hasPanelAlerts(dashboardFormOf(document->root()).spec);
     if (hasAlerts)
         subject.changes.append(u"the legacy alerts in its panels become paused rules"_s);
     return run.write([&] {
         const auto json =
-            withMembersOfObject(*flat, {{"id", "null"}, {"uid", jsonOf(content.uid)}, {"title", jsonOf(title)}, {"version", "0"}});
-        return saveTakenDashboard(run, org, place, json, hasAlerts);
+            withMembersOfObject(flat, {{"id", "null"}, {"uid", jsonOf(content.uid)}, {"title", jsonOf(title)}, {"version", "0"}});
+        return saveImportedDashboard(run, org, destination, json, hasAlerts);
     });
 }
 
-Result<Taken> takeDashboard(TakeoverRun &run, const TakenOrganisation &org, const SourceContent &content, TakeoverSubject &subject)
+Result<ImportOutcome> importDashboard(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
+                                      GrafanaImportSubject &subject)
 {
-    const auto present = DashboardsStore(run.means.database).findToSave(org.id, content.uid);
+    const auto present = DashboardsStore(run.deps.database).findToSave(org.id, content.uid);
     if (!present || *present)
-        return present.map([](const auto &) { return Taken::Present; });
+        return present.map([](const auto &) { return ImportOutcome::Present; });
     if (!content.problem.isEmpty())
-        return leftOutBecause(content.problem);
-    return placeOfContent(run, org, content, subject)
-        .and_then([&](const ContentPlace &place) { return addTakenDashboard(run, org, content, place, subject); })
-        .map([] { return Taken::Added; });
+        return skippedBecause(content.problem);
+    const ContentDestination destination = TRY(destinationOfContent(run, org, content, subject));
+    return addImportedDashboard(run, org, content, destination, subject).map([] { return ImportOutcome::Added; });
 }
 
-Result<Taken> takeLibraryElement(TakeoverRun &run, const ForeignRow &row, const TakenOrganisation &org, TakeoverSubject &subject)
+Result<ImportOutcome> importLibraryElement(GrafanaImportRun &run, const ForeignRow &row, const ImportedOrganisation &org,
+                                           GrafanaImportSubject &subject)
 {
-    LibraryStore store(run.means.database);
+    LibraryStore store(run.deps.database);
     const auto present = store.count(org.id, {.uid = row.text("uid")});
     if (!present || *present > 0)
-        return present.map([](qint64) { return Taken::Present; });
-    const auto folder = run.usableFolder(org, run.folderUidOfRow(row));
-    const auto model = folder.and_then([&](const TakenFolder *) { return JsonDocument::parse(row.utf8("model")); });
-    if (!model)
-        return tl::unexpected(model.error());
-    const TakenFolder *holder = *folder;
-    LibraryElement element{.kind = row.integer("kind"), .folder = {.id = holder ? holder->id.value : 0}};
-    return applyLibraryDraft({.uid = row.text("uid"), .name = subject.name, .model = model->root()}, element)
-        .and_then(
-            [&] { return store.count(org.id, {.name = element.name, .kind = element.kind, .folderIds = std::set{element.folder.id}}); })
-        .and_then([&](qint64 namesakes) {
-            if (namesakes > 0)
-                element.name = renamedForTakeover(subject, element.uid);
-            return run.write([&] { return store.insert(org.id, element, {}); });
-        })
-        .map([] { return Taken::Added; });
+        return present.map([](qint64) { return ImportOutcome::Present; });
+    const auto folder = TRY(run.usableFolder(org, run.folderUidOfRow(row)));
+    const auto model = TRY(JsonDocument::parse(row.utf8("model")));
+    const ImportedFolder *member = folder;
+    LibraryElement element{.kind = row.integer("kind"), .folder = {.id = member ? member->id.value : 0}};
+    TRY(applyLibraryDraft({.uid = row.text("uid"), .name = subject.name, .model = model.root()}, element));
+    const qint64 duplicates =
+        TRY(store.count(org.id, {.name = element.name, .kind = element.kind, .folderIds = std::set{element.folder.id}}));
+    if (duplicates > 0)
+        element.name = renamedForImport(subject, element.uid);
+    TRY(run.write([&] { return store.insert(org.id, element, {}); }));
+    return ImportOutcome::Added;
 }
 
 } // namespace
 
-Result<void> takeOverLibrary(TakeoverRun &run)
+Result<void> importLibrary(GrafanaImportRun &run)
 {
-    return run.takeEach({.table = "library_element", .pageSize = 100}, u"library panel"_s,
-                        std::bind_front(takeLibraryElement, std::ref(run)));
+    return run.importEach({.table = "library_element", .pageSize = 100}, u"library panel"_s,
+                          std::bind_front(importLibraryElement, std::ref(run)));
 }
 
-Result<void> takeOverDashboards(TakeoverRun &run)
+Result<void> importDashboards(GrafanaImportRun &run)
 {
-    std::set<std::pair<qint64, QString>> seen; // Grafana may write both storages
+    std::set<std::pair<qint64, QString>> seen; // Grafana may write to both legacy and unified storage
     const auto take = [&](const SourceContent &content) -> Result<void> {
-        const TakenOrganisation *org = run.organisation(content.orgId);
+        const ImportedOrganisation *org = run.organisation(content.orgId);
         if (!org || !seen.emplace(content.orgId, content.uid).second)
             return {};
-        TakeoverSubject subject{org->name, u"dashboard"_s, content.title};
-        const auto outcome = takeDashboard(run, *org, content, subject);
-        return run.settle(subject, outcome);
+        GrafanaImportSubject subject{org->name, u"dashboard"_s, content.title};
+        const auto outcome = importDashboard(run, *org, content, subject);
+        return run.recordOutcome(subject, outcome);
     };
-    // No condition on is_folder: its index would have each page sort all rows.
-    const auto takeRow = [&](const ForeignRow &row) { return row.truth("is_folder") ? Result<void>() : take(contentOfTheirRow(run, row)); };
-    return (run.isUnified ? Result<void>() : run.source.forEach({.table = "dashboard", .pageSize = 25}, takeRow)).and_then([&] {
-        return forEachUnifiedContent(run.source, false, take);
-    });
+    // The query does not filter on is_folder: with that index, each page would sort all rows.
+    const auto importRow = [&](const ForeignRow &row) {
+        return row.boolean("is_folder") ? Result<void>() : take(contentOfSourceRow(run, row));
+    };
+    TRY((run.isUnified ? Result<void>() : run.source.forEach({.table = "dashboard", .pageSize = 25}, importRow)));
+    return forEachUnifiedContent(run.source, false, take);
 }
 
 } // namespace mdash

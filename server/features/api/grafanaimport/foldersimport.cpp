@@ -1,21 +1,22 @@
-#include "features/folders/folderrules.h"
-#include "features/folders/foldersservice.h"
-#include "features/takeover/contentplace.h"
-#include "features/takeover/takeoversteps.h"
-#include "features/takeover/unifiedstorage.h"
+#include "base/try.h"
+#include "features/api/grafanaimport/contentdestination.h"
+#include "features/api/grafanaimport/importsteps.h"
+#include "features/api/grafanaimport/unifiedstorage.h"
+#include "features/dashboards/folders/folderrules.h"
+#include "features/dashboards/folders/foldersservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-using TheirFolders = std::map<std::pair<qint64, QString>, SourceContent>; // by organisation and uid
+using SourceFolders = std::map<std::pair<qint64, QString>, SourceContent>; // by organisation and uid
 
-/// Each folder is a row of `dashboard`; since they nest, one of `folder` has its parent.
-Result<void> readTheirFolderTables(TakeoverRun &run, TheirFolders &folders)
+/// Each folder has a row in `dashboard`. In Grafana versions with nested folders, a row in `folder` holds its parent.
+Result<void> readSourceFolderTables(GrafanaImportRun &run, SourceFolders &folders)
 {
     const auto ofDashboard = [&](const ForeignRow &row) {
-        SourceContent content = contentOfTheirRow(run, row);
+        SourceContent content = contentOfSourceRow(run, row);
         content.folderUid = folderUidOf(row.text("folder_uid"));
         run.folderUids[content.id] = content.uid;
         folders.try_emplace({content.orgId, content.uid}, content);
@@ -28,113 +29,112 @@ Result<void> readTheirFolderTables(TakeoverRun &run, TheirFolders &folders)
         }
         return Result<void>();
     };
-    return run.source.forEach({"dashboard", {{"is_folder", true}}}, ofDashboard).and_then([&] {
-        return run.source.forEach({"folder"}, ofFolder);
-    });
+    TRY(run.source.forEach({"dashboard", {{"is_folder", true}}}, ofDashboard));
+    return run.source.forEach({"folder"}, ofFolder);
 }
 
-/// Whether somebody who may not see @p theirs sees the folder of its uid here.
-Result<bool> isSeenByMoreHere(TakeoverRun &run, OrgId orgId, std::vector<FolderEntry> path, const Grants &theirs)
+/// Whether the local folder with the same uid is visible to someone who has no grant in @p theirs.
+Result<bool> hasWiderAccessHere(GrafanaImportRun &run, OrgId orgId, std::vector<FolderEntry> path, const Grants &theirs)
 {
     const FolderId id = path.back().id;
     path.pop_back();
-    return run.means.permissions.grantsOn(orgId, SecuredObject::folder(id, idsOf(path))).map([&](const std::vector<ObjectGrant> &ours) {
-        return !theirs.contains(everybodyWithRole(OrgRole::Viewer)) &&
+    return run.deps.permissions.grantsOn(orgId, SecuredObject::folder(id, idsOf(path))).map([&](const std::vector<ObjectGrant> &ours) {
+        return !theirs.contains(granteesWithRole(OrgRole::Viewer)) &&
                std::ranges::any_of(ours, [&](const ObjectGrant &grant) { return !theirs.contains(grant.grantee); });
     });
 }
 
-Result<FolderId> addTakenFolder(TakeoverRun &run, const TakenOrganisation &org, const SourceContent &content, const ContentPlace &place,
-                                TakeoverSubject &subject)
+Result<FolderId> addImportedFolder(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
+                                   const ContentDestination &destination, GrafanaImportSubject &subject)
 {
-    Database &database = run.means.database;
+    Database &database = run.deps.database;
     auto title = checkFolderUid(content.uid).and_then([&] { return checkedFolderTitle(content.title); });
-    const auto isFolders = title.and_then([&](const QString &own) { return hasFolderCalled(run, org.id, place.folderUid, own); });
-    const auto dashboard = isFolders.and_then([&](bool) { return DashboardsStore(database).findByTitle(org.id, place.folderUid, *title); });
-    if (!dashboard)
-        return tl::unexpected(dashboard.error());
-    if (*isFolders || *dashboard)
-        title = renamedForTakeover(subject, content.uid);
-    run.folderTitles.emplace(org.id, place.folderUid, *title);
+    if (!title)
+        return tl::unexpected(title.error());
+    const auto isFolders = TRY(hasFolderNamed(run, org.id, destination.folderUid, *title));
+    const auto dashboard = TRY(DashboardsStore(database).findByTitle(org.id, destination.folderUid, *title));
+    if (isFolders || dashboard)
+        title = renamedForImport(subject, content.uid);
+    run.folderTitles.emplace(org.id, destination.folderUid, *title);
     if (!run.options.applies)
         return FolderId{-1};
     const auto grant = [&] {
-        return FoldersStore(database).find(org.id, content.uid).and_then([&](const std::optional<FolderEntry> &made) {
-            return made ? place.grantOn(database, org.id, SecuredObject::Kind::Folder, made->id.value) : folderNotFound();
+        return FoldersStore(database).find(org.id, content.uid).and_then([&](const std::optional<FolderEntry> &created) {
+            return created ? destination.grantOn(database, org.id, SecuredObject::Kind::Folder, created->id.value) : folderNotFound();
         });
     };
-    return run.means.folders.create(org.caller(), {content.uid, *title, content.description, place.folderUid}, grant)
-        .map([](const FolderView &made) { return made.folder.id; });
+    return run.deps.folders.create(org.caller(), {content.uid, *title, content.description, destination.folderUid}, grant)
+        .map([](const FolderView &created) { return created.folder.id; });
 }
 
-Result<Taken> takeFolder(TakeoverRun &run, const TakenOrganisation &org, const SourceContent &content, TakeoverSubject &subject,
-                         TakenFolder &taken)
+Result<ImportOutcome> importFolder(GrafanaImportRun &run, const ImportedOrganisation &org, const SourceContent &content,
+                                   GrafanaImportSubject &subject, ImportedFolder &imported)
 {
     if (!content.problem.isEmpty())
-        return leftOutBecause(content.problem);
-    const auto place = placeOfContent(run, org, content, subject);
-    const auto path = FoldersStore(run.means.database).path(org.id, content.uid);
-    if (!path)
-        return tl::unexpected(path.error());
-    if (!place) {
-        taken.problem = place.error().detail;
-        return path->empty() ? tl::unexpected(place.error()) : Result<Taken>(Taken::Present);
+        return skippedBecause(content.problem);
+    const auto destination = destinationOfContent(run, org, content, subject);
+    const auto path = TRY(FoldersStore(run.deps.database).path(org.id, content.uid));
+    if (!destination) {
+        imported.problem = destination.error().detail;
+        return path.empty() ? tl::unexpected(destination.error()) : Result<ImportOutcome>(ImportOutcome::Present);
     }
-    taken.grants = place->withInherited;
-    if (path->empty()) {
-        return addTakenFolder(run, org, content, *place, subject).map([&](FolderId id) {
-            taken.id = id;
-            return Taken::Added;
+    imported.grants = destination->withInherited;
+    if (path.empty()) {
+        return addImportedFolder(run, org, content, *destination, subject).map([&](FolderId id) {
+            imported.id = id;
+            return ImportOutcome::Added;
         });
     }
-    taken.id = path->back().id;
-    return isSeenByMoreHere(run, org.id, *path, taken.grants).map([&](bool isWider) {
+    imported.id = path.back().id;
+    return hasWiderAccessHere(run, org.id, path, imported.grants).map([&](bool isWider) {
         if (isWider)
-            taken.problem = u"the folder \"%1\" (%2) is open to more people here than there"_s.arg(path->back().title, content.uid);
-        return Taken::Present;
+            imported.problem =
+                u"the existing folder \"%1\" (%2) is accessible to more users than in Grafana"_s.arg(path.back().title, content.uid);
+        return ImportOutcome::Present;
     });
 }
 
-/// Takes the folder at @p start after those that hold it. A circle of parents is cut where it closes.
-Result<void> takeFolderWithParents(TakeoverRun &run, const TakenOrganisation &org, TheirFolders &waiting, TheirFolders::iterator start)
+/// Imports the folder at @p start after its ancestors. A cycle of parents is broken where it closes.
+Result<void> importFolderWithParents(GrafanaImportRun &run, const ImportedOrganisation &org, SourceFolders &waiting,
+                                     SourceFolders::iterator start)
 {
     std::vector<SourceContent> chain;
-    for (auto each = start; each != waiting.end(); each = waiting.find({org.theirId, chain.back().folderUid}))
+    for (auto each = start; each != waiting.end(); each = waiting.find({org.sourceId, chain.back().folderUid}))
         chain.push_back(std::move(waiting.extract(each).mapped()));
     for (auto content = chain.rbegin(); content != chain.rend(); ++content) {
-        TakeoverSubject subject{org.name, u"folder"_s, content->title};
-        TakenFolder taken;
-        const auto outcome = takeFolder(run, org, *content, subject, taken);
-        if (!outcome && taken.problem.isEmpty())
-            taken.problem = u"the folder \"%1\" is left out"_s.arg(content->title);
-        run.folders[{org.theirId, content->uid}] = std::move(taken);
-        if (auto settled = run.settle(subject, outcome); !settled)
-            return settled;
+        GrafanaImportSubject subject{org.name, u"folder"_s, content->title};
+        ImportedFolder imported;
+        const auto outcome = importFolder(run, org, *content, subject, imported);
+        if (!outcome && imported.problem.isEmpty())
+            imported.problem = u"the folder \"%1\" was skipped"_s.arg(content->title);
+        run.folders[{org.sourceId, content->uid}] = std::move(imported);
+        TRY(run.recordOutcome(subject, outcome));
     }
     return {};
 }
 
 } // namespace
 
-Result<void> takeOverFolders(TakeoverRun &run)
+Result<void> importFolders(GrafanaImportRun &run)
 {
     if (run.grants.isAmbiguous()) {
         run.report.notes.push_back({{},
                                     u"permissions"_s,
                                     {},
                                     false,
-                                    u"Grafana has run with [rbac] on and off: folders and dashboards get only what both ways allow"_s});
+                                    u"Grafana has run with [rbac] both on and off: folders and dashboards get only the permissions "
+                                    "that both modes grant"_s});
     }
-    TheirFolders waiting;
-    auto done = (run.isUnified ? Result<void>() : readTheirFolderTables(run, waiting)).and_then([&] {
+    SourceFolders waiting;
+    auto done = (run.isUnified ? Result<void>() : readSourceFolderTables(run, waiting)).and_then([&] {
         return forEachUnifiedContent(run.source, true, [&](const SourceContent &content) {
             waiting.try_emplace({content.orgId, content.uid}, content);
             return Result<void>();
         });
     });
     while (done && !waiting.empty()) {
-        if (const TakenOrganisation *org = run.organisation(waiting.begin()->first.first))
-            done = takeFolderWithParents(run, *org, waiting, waiting.begin());
+        if (const ImportedOrganisation *org = run.organisation(waiting.begin()->first.first))
+            done = importFolderWithParents(run, *org, waiting, waiting.begin());
         else
             waiting.erase(waiting.begin());
     }

@@ -1,7 +1,8 @@
-#include "features/takeover/takeover.h"
+#include "features/api/grafanaimport/grafanaimport.h"
 
-#include "features/takeover/takeoversteps.h"
-#include "features/takeover/unifiedstorage.h"
+#include "base/try.h"
+#include "features/api/grafanaimport/importsteps.h"
+#include "features/api/grafanaimport/unifiedstorage.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -13,41 +14,39 @@ Result<void> requireGrafanaTables(const ForeignDatabase &source)
     for (const char *table : {"migration_log", "org", "user", "org_user", "data_source"}) {
         if (!source.has(table))
             return fail(ErrorCode::InvalidInput,
-                        u"--from: expected a database of Grafana, got one without the table %1"_s.arg(QLatin1StringView(table)));
+                        u"--from: not a Grafana database: the table %1 is missing"_s.arg(QLatin1StringView(table)));
     }
     return {};
 }
 
-Result<void> noteTablesNotTakenOver(TakeoverRun &run)
+Result<void> recordSkippedTables(GrafanaImportRun &run)
 {
     constexpr std::pair<const char *, const char *> tables[] = {
         {"annotation", "annotations"},        {"playlist", "playlists"},       {"dashboard_snapshot", "snapshots"},
         {"dashboard_public", "public links"}, {"short_url", "short links"},    {"star", "stars"},
-        {"preferences", "preferences"},       {"correlation", "correlations"}, {"alert_notification", "channels of legacy alerting"}};
+        {"preferences", "preferences"},       {"correlation", "correlations"}, {"alert_notification", "legacy notification channels"}};
     for (const auto &[table, words] : tables) {
-        const auto rows = run.source.count(table);
-        if (!rows)
-            return tl::unexpected(rows.error());
-        if (*rows > 0)
-            run.report.notes.push_back({{}, QString::fromLatin1(words), {}, true, u"no import takes them; there are %1"_s.arg(*rows)});
+        const auto rows = TRY(run.source.count(table));
+        if (rows > 0)
+            run.report.notes.push_back({{}, QString::fromLatin1(words), {}, true, u"cannot be imported (%1 found)"_s.arg(rows)});
     }
     return {};
 }
 
 } // namespace
 
-Result<void> takeOver(ForeignDatabase &source, const Secret &key, const TakeoverMeans &means, const TakeoverOptions &options,
-                      TakeoverReport &report)
+Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, const GrafanaImportDependencies &deps,
+                                   const GrafanaImportOptions &options, GrafanaImportReport &report)
 {
-    TakeoverRun run{source, means, options, report, SourceSecrets(options.leavesSecrets ? std::nullopt : std::optional(key))};
+    GrafanaImportRun run{source, deps, options, report, SourceSecrets(options.skipsSecrets ? std::nullopt : std::optional(key))};
     auto done = requireGrafanaTables(source)
                     .and_then([&] { return run.secrets.read(source); })
                     .and_then([&] { return run.grants.read(source); })
                     .and_then([&] { return hasMovedToUnifiedStorage(source); })
                     .map([&](bool hasMoved) { run.isUnified = hasMoved; });
     report.applied = done && options.applies;
-    for (const auto step : {takeOverOrganisations, takeOverAccounts, takeOverTeams, takeOverDataSources, takeOverFolders, takeOverLibrary,
-                            takeOverDashboards, takeOverAlerting, noteTablesNotTakenOver})
+    for (const auto step : {importOrganisations, importAccounts, importTeams, importDataSources, importFolders, importLibrary,
+                            importDashboards, importAlerting, recordSkippedTables})
         done = done.and_then([&] { return step(run); });
     report.isComplete = done.has_value();
     return done;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/takeover/takeoverreport.h"
+#include "features/api/grafanaimport/grafanaimportreport.h"
 #include "platform/storage/foreigndatabase.h"
 
 namespace mdash {
@@ -12,8 +12,8 @@ class DataSourcesService;
 class FoldersService;
 class PermissionsService;
 
-/// What a takeover uses of its worker.
-struct TakeoverMeans
+/// The worker's services that an import uses.
+struct GrafanaImportDependencies
 {
     Database &database;
     FoldersService &folders;
@@ -23,9 +23,10 @@ struct TakeoverMeans
     AlertImportService &alerting;
 };
 
-/// Adds what Grafana's database @p source has and ours has not, each object in a transaction of its own. What is wrong with one is in
-/// @p report. Fails before anything is written if @p source is not Grafana's or @p key not its secret_key, and when a database does.
-Result<void> takeOver(ForeignDatabase &source, const Secret &key, const TakeoverMeans &means, const TakeoverOptions &options,
-                      TakeoverReport &report);
+/// Imports the objects of the Grafana database @p source that do not exist here, each in its own transaction. Problems with single objects
+/// go into @p report. Fails before any write if @p source is not a Grafana database or @p key is not its secret_key. Also fails on a
+/// database error.
+Result<void> importGrafanaDatabase(ForeignDatabase &source, const Secret &key, const GrafanaImportDependencies &deps,
+                                   const GrafanaImportOptions &options, GrafanaImportReport &report);
 
 } // namespace mdash

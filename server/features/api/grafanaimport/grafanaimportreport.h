@@ -6,38 +6,38 @@
 
 namespace mdash {
 
-struct TakeoverOptions
+struct GrafanaImportOptions
 {
-    bool applies = false; // else nothing is written
+    bool applies = false; // false: dry run
     bool activatesRules = false;
-    bool leavesSecrets = false;
+    bool skipsSecrets = false;
 };
 
-struct TakeoverCount
+struct GrafanaImportCount
 {
     QString kind;
-    qint64 added = 0, present = 0, leftOut = 0;
+    qint64 added = 0, present = 0, skipped = 0;
 };
 
-/// Something that was not taken over, or not as it was.
-struct TakeoverNote
+/// An object that was skipped, or imported with changes.
+struct GrafanaImportNote
 {
-    QString organisation; // its name there; empty for what belongs to none
+    QString organisation; // name in Grafana; empty for objects outside any organisation
     QString kind, name;
-    bool isLeftOut = false;
+    bool isSkipped = false;
     QString reason;
 };
 
-struct TakeoverReport
+struct GrafanaImportReport
 {
-    bool applied = false; // writing has begun
+    bool applied = false; // writing has started
     bool isComplete = false;
-    std::vector<TakeoverCount> counts;
-    qint64 contactPoints = 0, policies = 0, muteTimings = 0, templates = 0; // that are here as there, also if they were before
-    std::vector<TakeoverNote> notes;
+    std::vector<GrafanaImportCount> counts;
+    qint64 contactPoints = 0, policies = 0, muteTimings = 0, templates = 0; // equal to Grafana's, including existing ones
+    std::vector<GrafanaImportNote> notes;
 };
 
-[[nodiscard]] QString takeoverReportText(const TakeoverReport &report);
-[[nodiscard]] QString takeoverReportJson(const TakeoverReport &report);
+[[nodiscard]] QString grafanaImportReportText(const GrafanaImportReport &report);
+[[nodiscard]] QString grafanaImportReportJson(const GrafanaImportReport &report);
 
 } // namespace mdash

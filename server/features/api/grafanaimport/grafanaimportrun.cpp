@@ -1,40 +1,40 @@
-#include "features/takeover/takeoverrun.h"
+#include "features/api/grafanaimport/grafanaimportrun.h"
 
-#include "features/content/slug.h"
-#include "features/folders/folderrules.h"
-#include "features/provisioning/provisionedkind.h"
+#include "features/dashboards/content/slug.h"
+#include "features/dashboards/folders/folderrules.h"
+#include "features/operations/provisioning/provisionedkind.h"
 #include "platform/crypto/digest.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Principal TakenOrganisation::caller() const
+Principal ImportedOrganisation::caller() const
 {
     Principal principal = provisioner(id);
     principal.login = u"import-database"_s;
     return principal;
 }
 
-const TakenOrganisation *TakeoverRun::organisation(qint64 theirId) const
+const ImportedOrganisation *GrafanaImportRun::organisation(qint64 sourceId) const
 {
-    const auto found = organisations.find(theirId);
+    const auto found = organisations.find(sourceId);
     return found == organisations.end() ? nullptr : &found->second;
 }
 
-Result<const TakenFolder *> TakeoverRun::usableFolder(const TakenOrganisation &org, const QString &uid) const
+Result<const ImportedFolder *> GrafanaImportRun::usableFolder(const ImportedOrganisation &org, const QString &uid) const
 {
     if (uid.isEmpty())
         return nullptr;
-    const auto found = folders.find({org.theirId, uid});
+    const auto found = folders.find({org.sourceId, uid});
     if (found == folders.end())
-        return leftOutBecause(u"its folder %1 does not exist"_s.arg(uid));
+        return skippedBecause(u"its folder %1 does not exist"_s.arg(uid));
     if (!found->second.problem.isEmpty())
-        return leftOutBecause(found->second.problem);
+        return skippedBecause(found->second.problem);
     return &found->second;
 }
 
-QString TakeoverRun::folderUidOfRow(const ForeignRow &row) const
+QString GrafanaImportRun::folderUidOfRow(const ForeignRow &row) const
 {
     const qint64 id = row.integer("folder_id");
     if (const auto found = folderUids.find(id); found != folderUids.end())
@@ -43,42 +43,50 @@ QString TakeoverRun::folderUidOfRow(const ForeignRow &row) const
     return uid.isEmpty() && id > 0 ? u"#%1"_s.arg(id) : uid;
 }
 
-TakeoverCount &TakeoverRun::countOf(const QString &kind)
+GrafanaImportCount &GrafanaImportRun::countOf(const QString &kind)
 {
-    const auto found = std::ranges::find(report.counts, kind, &TakeoverCount::kind);
-    return found == report.counts.end() ? report.counts.emplace_back(TakeoverCount{kind}) : *found;
+    const auto found = std::ranges::find(report.counts, kind, &GrafanaImportCount::kind);
+    return found == report.counts.end() ? report.counts.emplace_back(GrafanaImportCount{kind}) : *found;
 }
 
-Result<void> TakeoverRun::settle(const TakeoverSubject &subject, const Result<Taken> &outcome)
+Result<void> GrafanaImportRun::recordOutcome(const GrafanaImportSubject &subject, const Result<ImportOutcome> &outcome)
 {
     if (!outcome && (outcome.error().code == ErrorCode::Unavailable || outcome.error().code == ErrorCode::Internal))
         return fail(outcome.error().code, u"%1 \"%2\": %3"_s.arg(subject.kind, subject.name, outcome.error().detail));
-    TakeoverCount &count = countOf(subject.kind);
-    ++(!outcome ? count.leftOut : *outcome == Taken::Added ? count.added : count.present);
-    const QStringList reasons = !outcome ? QStringList(outcome.error().detail) : *outcome == Taken::Added ? subject.changes : QStringList();
+    GrafanaImportCount &count = countOf(subject.kind);
+    QStringList reasons;
+    if (!outcome) {
+        ++count.skipped;
+        reasons.append(outcome.error().detail);
+    } else if (*outcome == ImportOutcome::Added) {
+        ++count.added;
+        reasons = subject.changes;
+    } else {
+        ++count.present;
+    }
     for (const QString &reason : reasons)
         report.notes.push_back({subject.organisation, subject.kind, subject.name, !outcome, reason});
     return {};
 }
 
-Result<void> TakeoverRun::takeEach(const ForeignRows &rows, const QString &kind, const TakeRow &take)
+Result<void> GrafanaImportRun::importEach(const ForeignRows &rows, const QString &kind, const ImportRow &take)
 {
     return source.forEach(rows, [&](const ForeignRow &row) -> Result<void> {
-        const TakenOrganisation *org = organisation(row.integer("org_id"));
+        const ImportedOrganisation *org = organisation(row.integer("org_id"));
         if (!org)
             return {};
-        TakeoverSubject subject{org->name, kind, row.text("name")};
+        GrafanaImportSubject subject{org->name, kind, row.text("name")};
         const auto outcome = take(row, *org, subject);
-        return settle(subject, outcome);
+        return recordOutcome(subject, outcome);
     });
 }
 
-tl::unexpected<Error> leftOutBecause(const QString &reason)
+tl::unexpected<Error> skippedBecause(const QString &reason)
 {
     return fail(ErrorCode::InvalidInput, reason);
 }
 
-QString TakeoverRun::lastingUidOf(const ForeignRow &row, const QString &table) const
+QString GrafanaImportRun::stableUidOf(const ForeignRow &row, const QString &table) const
 {
     if (const QString uid = row.text("uid"); !uid.isEmpty() && !problemWithUid(uid))
         return uid;
@@ -86,11 +94,11 @@ QString TakeoverRun::lastingUidOf(const ForeignRow &row, const QString &table) c
     return u'g' + QString::fromLatin1(sha256Hex(QStringList{table, row.text("id"), created}.join(u' ').toUtf8()).first(20));
 }
 
-QString renamedForTakeover(TakeoverSubject &subject, const QString &uid)
+QString renamedForImport(GrafanaImportSubject &subject, const QString &uid)
 {
-    constexpr qsizetype longest = 140; // with a uid it fits every column of names
-    const QString name = u"%1 (%2)"_s.arg(subject.name.trimmed().left(longest), uid);
-    subject.changes.append(u"is called \"%1\" here, since its name is taken"_s.arg(name));
+    constexpr qsizetype maxLength = 140; // with a uid appended, this fits every name column
+    const QString name = u"%1 (%2)"_s.arg(subject.name.trimmed().left(maxLength), uid);
+    subject.changes.append(u"renamed to \"%1\", because its name is already in use"_s.arg(name));
     return name;
 }
 

@@ -1,89 +1,89 @@
 #pragma once
 
-#include "features/takeover/sourcegrants.h"
-#include "features/takeover/sourcesecrets.h"
-#include "features/takeover/takeover.h"
+#include "features/api/grafanaimport/grafanaimport.h"
+#include "features/api/grafanaimport/sourcegrants.h"
+#include "features/api/grafanaimport/sourcesecrets.h"
 #include "model/principal.h"
 
 #include <set>
 
 namespace mdash {
 
-// What a dry run would make has the negative of its id there as its id: it is unique, and no read finds anything of it.
+// An object that a dry run would create uses its negated Grafana id. That id is unique and matches no row.
 
-struct TakenOrganisation
+struct ImportedOrganisation
 {
-    qint64 theirId = 0;
+    qint64 sourceId = 0;
     QString name; // there
     OrgId id{};
     bool isFirstImport = false;
 
-    /// Who writes in it.
+    /// The principal that the import writes as.
     [[nodiscard]] Principal caller() const;
 };
 
-struct TakenFolder
+struct ImportedFolder
 {
     FolderId id{};
-    Grants grants{}; // as they are there, with the inherited ones, for our users and teams
-    QString problem{}; // why nothing may be put into it
+    Grants grants{}; // Grafana's grants, including inherited ones, mapped to local users and teams
+    QString problem{}; // why nothing can be imported into it
 };
 
-/// The object that is being taken over.
-struct TakeoverSubject
+/// The object being imported.
+struct GrafanaImportSubject
 {
     QString organisation, kind, name;
-    QStringList changes{}; // reported if it is added
+    QStringList changes{}; // reported if the object is added
 };
 
-enum class Taken { Added, Present };
+enum class ImportOutcome { Added, Present };
 
-/// One import, and what it knows so far.
-struct TakeoverRun
+/// The state of one import.
+struct GrafanaImportRun
 {
     ForeignDatabase &source;
-    const TakeoverMeans &means;
-    const TakeoverOptions &options;
-    TakeoverReport &report;
+    const GrafanaImportDependencies &deps;
+    const GrafanaImportOptions &options;
+    GrafanaImportReport &report;
     SourceSecrets secrets;
     SourceGrants grants{};
-    bool isUnified = false; // the tables of folders and dashboards are no longer written there
-    bool derivesUidsWithoutTime = false; // as an earlier import from this source did
+    bool isUnified = false; // Grafana no longer writes the legacy folder and dashboard tables
+    bool derivesUidsWithoutTime = false; // to match an earlier import from this source
 
-    // By their ids there.
-    std::map<qint64, TakenOrganisation> organisations{};
+    // Keyed by Grafana's ids.
+    std::map<qint64, ImportedOrganisation> organisations{};
     std::map<qint64, UserId> users{};
     std::map<qint64, TeamId> teams{};
     std::map<qint64, QString> folderUids{};
-    std::map<std::pair<qint64, QString>, TakenFolder> folders{}; // organisation, uid
+    std::map<std::pair<qint64, QString>, ImportedFolder> folders{}; // organisation, uid
 
     std::set<std::pair<OrgId, UserId>> members{};
     std::set<std::pair<OrgId, QString>> sourceUids{};
-    std::set<std::tuple<OrgId, QString, QString>> folderTitles{}; // given by this run: parent's uid, title
+    std::set<std::tuple<OrgId, QString, QString>> folderTitles{}; // assigned by this run: parent's uid, title
 
-    /// Null if it is not taken over.
-    [[nodiscard]] const TakenOrganisation *organisation(qint64 theirId) const;
-    /// Null for the root. Fails if nothing may be put into it.
-    [[nodiscard]] Result<const TakenFolder *> usableFolder(const TakenOrganisation &org, const QString &uid) const;
-    /// The uid of the folder of a row of `dashboard` or `library_element`.
+    /// Null if the organisation is not imported.
+    [[nodiscard]] const ImportedOrganisation *organisation(qint64 sourceId) const;
+    /// Null for the root. Fails if nothing can be imported into the folder.
+    [[nodiscard]] Result<const ImportedFolder *> usableFolder(const ImportedOrganisation &org, const QString &uid) const;
+    /// The folder uid of a row of `dashboard` or `library_element`.
     [[nodiscard]] QString folderUidOfRow(const ForeignRow &row) const;
-    /// The uid of @p row of @p table. Where its release has none, one that each import of that row derives alike.
-    [[nodiscard]] QString lastingUidOf(const ForeignRow &row, const QString &table) const;
+    /// The uid of @p row in @p table. If the Grafana version has no uids there, derives one that is the same in every import.
+    [[nodiscard]] QString stableUidOf(const ForeignRow &row, const QString &table) const;
 
     /// Does nothing in a dry run.
     Result<void> write(const std::function<Result<void>()> &work) const { return options.applies ? work() : Result<void>(); }
-    /// Counts and reports. A failure leaves @p subject out; only that of a database is passed on.
-    Result<void> settle(const TakeoverSubject &subject, const Result<Taken> &outcome);
-    [[nodiscard]] TakeoverCount &countOf(const QString &kind);
+    /// Counts and reports the outcome. On failure, @p subject is skipped. Only database errors are returned.
+    Result<void> recordOutcome(const GrafanaImportSubject &subject, const Result<ImportOutcome> &outcome);
+    [[nodiscard]] GrafanaImportCount &countOf(const QString &kind);
 
-    using TakeRow = std::function<Result<Taken>(const ForeignRow &, const TakenOrganisation &, TakeoverSubject &)>;
-    /// Takes and settles each row whose organisation is taken over; it is known by its column `name`.
-    Result<void> takeEach(const ForeignRows &rows, const QString &kind, const TakeRow &take);
+    using ImportRow = std::function<Result<ImportOutcome>(const ForeignRow &, const ImportedOrganisation &, GrafanaImportSubject &)>;
+    /// Imports each row of an imported organisation and records the outcome. The report identifies a row by its column `name`.
+    Result<void> importEach(const ForeignRows &rows, const QString &kind, const ImportRow &take);
 };
 
-/// Why an object is left out.
-[[nodiscard]] tl::unexpected<Error> leftOutBecause(const QString &reason);
-/// Another name for @p subject, whose own is taken here; the change is noted.
-[[nodiscard]] QString renamedForTakeover(TakeoverSubject &subject, const QString &uid);
+/// An error that skips the object with this reason.
+[[nodiscard]] tl::unexpected<Error> skippedBecause(const QString &reason);
+/// Returns a new name for @p subject, whose name is already in use, and notes the change.
+[[nodiscard]] QString renamedForImport(GrafanaImportSubject &subject, const QString &uid);
 
 } // namespace mdash

@@ -1,44 +1,45 @@
-#include "features/takeover/takeoverstore.h"
+#include "features/api/grafanaimport/grafanaimportstore.h"
 
-#include "features/people/organisationsstore.h"
+#include "base/try.h"
+#include "features/identity/people/organisationsstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<qint64> TakeoverStore::firstId(const QString &sql, const SqlValues &values)
+Result<qint64> GrafanaImportStore::firstId(const QString &sql, const SqlValues &values)
 {
     return m_database.selectOne(sql, values, [](const Row &row) { return row.integer(0); }).map([](const std::optional<qint64> &id) {
         return id.value_or(0);
     });
 }
 
-Result<OrgId> TakeoverStore::organisationOf(const QString &origin)
+Result<OrgId> GrafanaImportStore::organisationOf(const QString &origin)
 {
     return firstId(u"SELECT org_id FROM org_origin WHERE origin = ?"_s, {origin}).map([](qint64 id) { return OrgId{id}; });
 }
 
-Result<UserId> TakeoverStore::userWithUid(const QString &uid)
+Result<UserId> GrafanaImportStore::userWithUid(const QString &uid)
 {
     return firstId(u"SELECT id FROM user_account WHERE uid = ?"_s, {uid}).map([](qint64 id) { return UserId{id}; });
 }
 
-Result<UserId> TakeoverStore::userCalled(const QString &name)
+Result<UserId> GrafanaImportStore::userNamed(const QString &name)
 {
     return firstId(u"SELECT user_id FROM user_identifier WHERE name = ?"_s, {name.toLower()}).map([](qint64 id) { return UserId{id}; });
 }
 
-Result<bool> TakeoverStore::hasTeamCalled(OrgId orgId, const QString &name)
+Result<bool> GrafanaImportStore::hasTeamNamed(OrgId orgId, const QString &name)
 {
     return firstId(u"SELECT id FROM team WHERE org_id = ? AND name = ?"_s, {orgId, name}).map(anyRow);
 }
 
-Result<bool> TakeoverStore::hasTokenCalled(OrgId orgId, const QString &name)
+Result<bool> GrafanaImportStore::hasTokenNamed(OrgId orgId, const QString &name)
 {
     return firstId(u"SELECT id FROM api_token WHERE org_id = ? AND name = ?"_s, {orgId, name}).map(anyRow);
 }
 
-Result<OrgId> TakeoverStore::adoptOrganisation(OrgId orgId, const QString &name, const QString &origin)
+Result<OrgId> GrafanaImportStore::adoptOrganisation(OrgId orgId, const QString &name, const QString &origin)
 {
     return m_database.transact([&](Transaction &) {
         const auto renamed = [&] {
@@ -48,28 +49,26 @@ Result<OrgId> TakeoverStore::adoptOrganisation(OrgId orgId, const QString &name,
         };
         return (orgId.isSet() ? renamed() : OrganisationsStore(m_database).insertRow(name)).and_then([&](OrgId id) {
             return m_database.execute(u"INSERT INTO org_origin (origin, org_id) VALUES (?, ?)"_s, {origin, id})
-                .and_then([&](qint64) { return NamesStore(m_database, nullptr).noteChange(); })
+                .and_then([&](qint64) { return NamesStore(m_database, nullptr).recordChange(); })
                 .map([&] { return id; });
         });
     });
 }
 
-Result<UserId> TakeoverStore::insertAccount(const User &user, const QString &passwordHash, const std::map<OrgId, OrgRole> &roles)
+Result<UserId> GrafanaImportStore::insertAccount(const User &user, const QString &passwordHash, const std::map<OrgId, OrgRole> &roles)
 {
-    const auto id = UsersStore(m_database).insertRows({{user.login, user.email, user.name}, {}, {}, OrgRole::None, user.isAdmin});
-    if (!id)
-        return id;
+    const auto id = TRY(UsersStore(m_database).insertRows({{user.login, user.email, user.name}, {}, {}, OrgRole::None, user.isAdmin}));
     auto done = m_database.execute(
         u"UPDATE user_account SET uid = ?, password_hash = NULLIF(?, ''), org_id = ?, is_disabled = ?, is_service_account = ? WHERE id = ?"_s,
-        {user.uid, passwordHash, user.orgId, user.isDisabled, user.isServiceAccount, *id});
+        {user.uid, passwordHash, user.orgId, user.isDisabled, user.isServiceAccount, id});
     for (auto each = roles.begin(); done && each != roles.end(); ++each) {
         done = m_database.execute(u"INSERT INTO org_user (org_id, user_id, role, created_at, updated_at) VALUES (?, ?, ?, DBNOW, DBNOW)"_s,
-                                  {each->first, *id, roleName(each->second)});
+                                  {each->first, id, roleName(each->second)});
     }
-    return done.map([&](qint64) { return *id; });
+    return done.map([&](qint64) { return id; });
 }
 
-Result<TeamId> TakeoverStore::insertTeam(const Team &team, const std::map<UserId, TeamPermission> &members)
+Result<TeamId> GrafanaImportStore::insertTeam(const Team &team, const std::map<UserId, TeamPermission> &members)
 {
     return m_database.transact([&](Transaction &) {
         const auto id =
@@ -81,7 +80,7 @@ Result<TeamId> TakeoverStore::insertTeam(const Team &team, const std::map<UserId
                 u"INSERT INTO team_member (org_id, team_id, user_id, permission, created_at) VALUES (?, ?, ?, ?, DBNOW)"_s,
                 {team.orgId, *id, each->first, static_cast<int>(each->second)});
         }
-        return done.and_then([&](qint64) { return NamesStore(m_database, nullptr).noteChange(); }).map([&] { return TeamId{*id}; });
+        return done.and_then([&](qint64) { return NamesStore(m_database, nullptr).recordChange(); }).map([&] { return TeamId{*id}; });
     });
 }
 

@@ -1,27 +1,27 @@
 #pragma once
 
-#include "features/people/usersstore.h"
-#include "features/teams/team.h"
+#include "features/identity/people/usersstore.h"
+#include "features/identity/teams/team.h"
 
 namespace mdash {
 
-/// Rows of org_origin; and people and teams that come with a uid and all their memberships, which their own stores cannot make at once.
-class TakeoverStore
+/// Accesses org_origin. Also inserts users and teams with a given uid and all their memberships at once, which their own stores cannot do.
+class GrafanaImportStore
 {
 public:
-    explicit TakeoverStore(Database &database) : m_database(database) {}
+    explicit GrafanaImportStore(Database &database) : m_database(database) {}
 
-    // The id of what is not there is 0.
+    // These return the id 0 if there is no match.
     [[nodiscard]] Result<OrgId> organisationOf(const QString &origin);
     [[nodiscard]] Result<UserId> userWithUid(const QString &uid);
-    /// The person or service account whose login or e-mail address @p name is.
-    [[nodiscard]] Result<UserId> userCalled(const QString &name);
-    [[nodiscard]] Result<bool> hasTeamCalled(OrgId orgId, const QString &name);
-    [[nodiscard]] Result<bool> hasTokenCalled(OrgId orgId, const QString &name);
+    /// The user or service account whose login or e-mail address is @p name.
+    [[nodiscard]] Result<UserId> userNamed(const QString &name);
+    [[nodiscard]] Result<bool> hasTeamNamed(OrgId orgId, const QString &name);
+    [[nodiscard]] Result<bool> hasTokenNamed(OrgId orgId, const QString &name);
 
-    /// Gives the organisation @p orgId its name and origin; makes it if that is not set.
+    /// Sets the name and origin of the organisation @p orgId. Creates an organisation if @p orgId is unset.
     Result<OrgId> adoptOrganisation(OrgId orgId, const QString &name, const QString &origin);
-    /// Within the caller's transaction. An empty @p passwordHash is none.
+    /// Runs in the caller's transaction. An empty @p passwordHash means no password.
     Result<UserId> insertAccount(const User &user, const QString &passwordHash, const std::map<OrgId, OrgRole> &roles);
     Result<TeamId> insertTeam(const Team &team, const std::map<UserId, TeamPermission> &members);
 

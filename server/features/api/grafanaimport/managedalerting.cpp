@@ -1,11 +1,11 @@
-#include "features/takeover/managedalerting.h"
+#include "features/api/grafanaimport/managedalerting.h"
 
 #include <map>
 
 namespace mdash {
 namespace {
 
-std::string allTemplateFiles(const JsonValue &stored, QStringList &leftOut)
+std::string allTemplateFiles(const JsonValue &stored, QStringList &skipped)
 {
     std::map<std::string_view, std::string_view> files;
     for (const auto &[name, text] : stored["template_files"].members())
@@ -14,7 +14,7 @@ std::string allTemplateFiles(const JsonValue &stored, QStringList &leftOut)
         if (const std::string_view kind = each.value["kind"].string(); kind.empty() || kind == "grafana")
             files[each.value["name"].string(each.key)] = each.value["content"].string();
         else
-            leftOut.append(each.value["name"].text());
+            skipped.append(each.value["name"].text());
     }
     std::string object;
     JsonWriter json(object);
@@ -25,16 +25,16 @@ std::string allTemplateFiles(const JsonValue &stored, QStringList &leftOut)
     return object;
 }
 
-/// A tree does not inherit the timings of the default policy: it has Alertmanager's defaults.
+/// A tree does not inherit the timing options of the default policy. It uses Alertmanager's defaults.
 std::string policyOfTree(std::string_view name, const JsonValue &tree)
 {
     std::string matchers;
     JsonWriter(matchers).beginArray().beginArray().value(policyTreeLabel).value("=").value(name).endArray().endArray();
     std::vector<std::pair<std::string, std::string>> fields{{"object_matchers", matchers}};
-    for (const auto &[timing, usual] :
+    for (const auto &[muteTiming, defaultValue] :
          {std::pair{"group_wait", R"("30s")"}, {"group_interval", R"("5m")"}, {"repeat_interval", R"("4h")"}}) {
-        if (tree[timing].isNull())
-            fields.emplace_back(timing, usual);
+        if (tree[muteTiming].isNull())
+            fields.emplace_back(muteTiming, defaultValue);
     }
     return withMembersOfObject(tree.json(), fields);
 }
@@ -56,11 +56,11 @@ std::string routeWithTrees(const JsonValue &route, const JsonValue &trees)
 
 } // namespace
 
-std::string withManagedParts(const JsonValue &stored, QStringList &leftOut)
+std::string withManagedParts(const JsonValue &stored, QStringList &skipped)
 {
     std::vector<std::pair<std::string, std::string>> parts;
     if (stored["managed_templates"].size() > 0)
-        parts.emplace_back("template_files", allTemplateFiles(stored, leftOut));
+        parts.emplace_back("template_files", allTemplateFiles(stored, skipped));
     if (const JsonValue config = stored["alertmanager_config"]; stored["managed_routes"].size() > 0 && config["route"].isObject())
         parts.emplace_back("alertmanager_config",
                            withMembersOfObject(config.json(), {{"route", routeWithTrees(config["route"], stored["managed_routes"])}}));

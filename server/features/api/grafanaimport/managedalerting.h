@@ -6,13 +6,13 @@
 
 namespace mdash {
 
-// Grafana 13 stores templates and further policy trees beside `alertmanager_config`. Here there is one tree: each further tree becomes a
-// policy at its top, which matches the label that the import gives to the tree's rules.
+// Grafana 13 stores templates and additional policy trees outside `alertmanager_config`. This server has a single tree, so each additional
+// tree becomes a top-level policy. It matches this label, which the import adds to the tree's rules.
 
 constexpr std::string_view policyTreeLabel = "policy_tree";
 
-/// @p stored, an alert_configuration, with `managed_templates` among its `template_files` and `managed_routes` in its `route`.
-/// The names of templates that are not of Grafana's own kind are appended to @p leftOut.
-[[nodiscard]] std::string withManagedParts(const JsonValue &stored, QStringList &leftOut);
+/// Returns the alert_configuration @p stored with `managed_templates` merged into `template_files` and `managed_routes` merged into
+/// `route`. Appends the names of templates that are not of the Grafana kind to @p skipped.
+[[nodiscard]] std::string withManagedParts(const JsonValue &stored, QStringList &skipped);
 
 } // namespace mdash

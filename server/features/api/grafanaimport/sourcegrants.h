@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/permissions/securedobject.h"
+#include "features/identity/permissions/securedobject.h"
 #include "platform/storage/foreigndatabase.h"
 
 #include <map>
@@ -9,30 +9,30 @@ namespace mdash {
 
 using Grants = std::map<Grantee, Right>;
 
-/// A folder or dashboard of Grafana, from either of its storages.
+/// A Grafana folder or dashboard, from legacy or unified storage.
 struct SourceContent
 {
     qint64 orgId = 0;
     bool isFolder = false;
     QString uid{}, folderUid{}, title{}, description{};
-    std::string json{}; // of a dashboard, in any form
-    qint64 id = 0; // in the table `dashboard`, as the next
+    std::string json{}; // dashboard JSON in any schema
+    qint64 id = 0; // this and hasAcl come from the table `dashboard`
     bool hasAcl = false;
-    QString problem{}; // why it is left out
+    QString problem{}; // why it is skipped
 };
 
-/// Who may do what there, with Grafana's ids of users and teams. Since its release 9 that stands in managed roles; dashboard_acl counts
-/// where it is older, or role-based access was switched off.
+/// The permissions in Grafana, with Grafana's user and team ids. Since Grafana 9 they are stored in managed roles. dashboard_acl applies in
+/// older versions, or if role-based access control was disabled.
 class SourceGrants
 {
 public:
     Result<void> read(ForeignDatabase &source);
 
-    /// Without those that it inherits.
+    /// Excludes inherited grants.
     [[nodiscard]] Grants on(const SourceContent &content) const;
-    /// Whether Grafana Enterprise keeps viewers from querying that data source.
+    /// Whether Grafana Enterprise prevents viewers from querying that data source.
     [[nodiscard]] bool restrictsDataSource(qint64 orgId, const QString &uid) const;
-    /// Both ways have been in use, and the database does not say which is: on() gives what both allow.
+    /// True if both roles and ACLs have been used and the database does not show which is active. on() then returns what both allow.
     [[nodiscard]] bool isAmbiguous() const { return m_hasRoles && m_hasAcl; }
 
 private:
@@ -45,12 +45,12 @@ private:
     bool m_hasRoles = false, m_hasAcl = false;
 };
 
-[[nodiscard]] inline Grantee everybodyWithRole(OrgRole role)
+[[nodiscard]] inline Grantee granteesWithRole(OrgRole role)
 {
     return {{}, {}, role};
 }
-[[nodiscard]] Right rightAmong(const Grants &grants, const Grantee &grantee);
-/// Gives @p grantee at least @p right.
-void raiseRight(Grants &grants, const Grantee &grantee, Right right);
+[[nodiscard]] Right permissionAmong(const Grants &grants, const Grantee &grantee);
+/// Gives @p grantee at least @p permission.
+void raisePermission(Grants &grants, const Grantee &grantee, Right permission);
 
 } // namespace mdash

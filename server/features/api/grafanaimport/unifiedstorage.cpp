@@ -1,7 +1,8 @@
-#include "features/takeover/unifiedstorage.h"
+#include "features/api/grafanaimport/unifiedstorage.h"
 
 #include "base/json.h"
-#include "features/folders/folderrules.h"
+#include "base/try.h"
+#include "features/dashboards/folders/folderrules.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -23,9 +24,9 @@ SourceContent contentOfResource(const ForeignRow &row, qint64 orgId, bool isFold
     content.title = spec["title"].text();
     content.description = spec["description"].text();
     if (!metadata["deletionTimestamp"].isNull())
-        content.problem = u"it is deleted there"_s;
+        content.problem = u"it is deleted in Grafana"_s;
     else if (metadata["annotations"]["grafana.app/blob"].exists())
-        content.problem = u"Grafana keeps its panels outside this table: export and import it"_s;
+        content.problem = u"Grafana stores its panels outside this table: export the dashboard and import it"_s;
     return content;
 }
 
@@ -40,19 +41,14 @@ Result<bool> hasMovedToUnifiedStorage(ForeignDatabase &source)
 Result<void> forEachUnifiedContent(ForeignDatabase &source, bool areFolders, const std::function<Result<void>(SourceContent)> &take)
 {
     const QString kind = areFolders ? u"folder"_s : u"dashboard"_s;
-    const auto organisations = source.all({"org"});
-    if (!organisations)
-        return tl::unexpected(organisations.error());
-    for (const ForeignRow &org : *organisations) { // with all four columns a page is a range of the table's index
+    const auto organisations = TRY(source.all({"org"}));
+    for (const ForeignRow &org : organisations) { // filtering on all four columns makes each page an index range scan
         const QString name = org.integer("id") == 1 ? u"default"_s : u"org-"_s + org.text("id");
         const ForeignRows rows{"resource",
                                {{"namespace", name}, {"group", QString(kind + ".grafana.app"_L1)}, {"resource", QString(kind + u's')}},
                                "name",
                                25};
-        if (auto done =
-                source.forEach(rows, [&](const ForeignRow &row) { return take(contentOfResource(row, org.integer("id"), areFolders)); });
-            !done)
-            return done;
+        TRY(source.forEach(rows, [&](const ForeignRow &row) { return take(contentOfResource(row, org.integer("id"), areFolders)); }));
     }
     return {};
 }

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "features/takeover/sourcegrants.h"
+#include "features/api/grafanaimport/sourcegrants.h"
 
 namespace mdash {
 
-/// Whether Grafana has moved its folders and dashboards into the table `resource`. The old tables then stay as they were that day.
+/// Whether Grafana has migrated its folders and dashboards to the table `resource`. The legacy tables are not updated after that.
 [[nodiscard]] Result<bool> hasMovedToUnifiedStorage(ForeignDatabase &source);
 
-/// Calls @p take with each folder, or each dashboard, of that table.
+/// Calls @p take for each folder, or each dashboard, in the table `resource`.
 Result<void> forEachUnifiedContent(ForeignDatabase &source, bool areFolders, const std::function<Result<void>(SourceContent)> &take);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/openapi/apidescription.h"
+#include "features/api/openapi/apidescription.h"
 
 #include "base/json.h"
 
@@ -37,7 +37,7 @@ public:
                 readOperation(description);
             }
         }
-        description.schemas.erase("integer"); // which only TypeScript lacks
+        description.schemas.erase("integer"); // only TypeScript needs this alias
         if (!m_problem.isEmpty())
             return fail(ErrorCode::Internal, m_problem);
         return description;
@@ -139,7 +139,9 @@ private:
             paths << take();
         if (methods.isEmpty() || paths.isEmpty() || !next().startsWith(u'\''))
             return require("methods, paths and a summary");
-        ApiOperation operation{m_group, unquoted(take()).toStdString(), {}, {}, {}};
+        ApiOperation operation{m_group, unquoted(take()).toStdString(), {}, {}, {}, {}};
+        if (skip("needs"))
+            operation.permission = unquoted(take()).toStdString();
         if (skip("query")) {
             const auto named = description.schemas.find(next().toStdString());
             const std::string written = schema(0).toStdString();
@@ -148,7 +150,7 @@ private:
         while (skip("body"))
             readContent(operation.bodies);
         while (skip("->"))
-            readContent(operation.answers[next().toInt() > 0 || next() == "default"_L1 ? take().toStdString() : "200"]);
+            readContent(operation.results[next().toInt() > 0 || next() == "default"_L1 ? take().toStdString() : "200"]);
         for (const QString &method : methods) {
             for (const QString &path : paths)
                 description.operations[method.toStdString() + ' ' + routeShapeOf(path.toStdString())] = operation;

@@ -8,7 +8,7 @@
 
 namespace mdash {
 
-/// What api.txt says of a route. Schemas are JSON Schema as text.
+/// The description of a route in api.txt. Schemas are JSON Schema text.
 struct ApiOperation
 {
     struct Content
@@ -17,22 +17,23 @@ struct ApiOperation
     };
 
     std::string group, summary;
+    std::string permission; // empty unless the handler requires more than the router checks
     std::string query; // schema of an object
     std::vector<Content> bodies;
-    std::map<std::string, std::vector<Content>> answers; // by status
+    std::map<std::string, std::vector<Content>> results; // by status
 };
 
-/// Types and routes in the notation that api.txt explains.
+/// Types and routes, in the notation explained in api.txt.
 struct ApiDescription
 {
     std::map<std::string, std::string> schemas;
     std::map<std::string, ApiOperation> operations; // by "GET " + routeShapeOf()
 
-    /// Fails with Internal that quotes where the text is wrong.
+    /// Fails with Internal, quoting the invalid part of the text.
     [[nodiscard]] static Result<ApiDescription> parse(const QString &text);
 };
 
-/// @p pattern without the names of its parameters.
+/// Returns @p pattern without its parameter names.
 [[nodiscard]] std::string routeShapeOf(const std::string &pattern);
 
 } // namespace mdash

@@ -1,8 +1,8 @@
-#include "features/openapi/openapidocument.h"
+#include "features/api/openapi/openapidocument.h"
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
-#include "features/administration/routelist.h"
+#include "features/operations/administration/routelist.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/http/resourcestatus.h"
@@ -20,6 +20,11 @@ const QRegularExpression &routeParameterForm()
     return form;
 }
 
+std::string openApiPathOf(const std::string &pattern)
+{
+    return fromUtf8(pattern).replace(routeParameterForm(), u"{\\2}"_s).toStdString();
+}
+
 /// "getFoldersByUid" for GET /api/folders/:uid.
 QString operationIdOf(const Route &route)
 {
@@ -27,8 +32,8 @@ QString operationIdOf(const Route &route)
     QString id = fromUtf8(methodName(route.method)).toLower();
     for (const QString &word : fromUtf8(route.pattern).replace(routeParameterForm(), u"by/\\2"_s).split(gap, Qt::SkipEmptyParts))
         id += word.left(1).toUpper() + word.mid(1);
-    const bool hasTwin = route.pattern.ends_with("/_activate") || route.pattern.starts_with("/public-"); // but for punctuation
-    return hasTwin ? QString(id + u'_') : id;
+    const bool hasDuplicate = route.pattern.ends_with("/_activate") || route.pattern.starts_with("/public-"); // same id as another route
+    return hasDuplicate ? QString(id + u'_') : id;
 }
 
 void writeApiContents(JsonWriter &json, const std::vector<ApiOperation::Content> &contents)
@@ -46,7 +51,7 @@ void writeApiParameters(JsonWriter &json, const QString &pattern, const std::str
         const QRegularExpressionMatch parameter = found.next();
         json.beginObject().member("name", parameter.captured(2)).member("in", "path").member("required", true);
         if (parameter.captured(1) == "*"_L1)
-            json.member("description", "The rest of the path, with its slashes").member("x-rest", true);
+            json.member("description", "The rest of the path, including slashes").member("x-rest", true);
         json.rawMember("schema", R"({"type":"string"})").endObject();
     }
     if (const auto schema = JsonDocument::parse(query)) {
@@ -59,8 +64,12 @@ void writeApiParameters(JsonWriter &json, const QString &pattern, const std::str
 void writeApiOperation(JsonWriter &json, const Route &route, const QString &pattern, const ApiOperation &operation)
 {
     json.key(lowered(methodName(route.method))).beginObject().member("operationId", operationIdOf(route));
-    json.key("tags").beginArray().value(operation.group).endArray().member("summary", operation.summary);
-    json.member("x-permission", whoMay(route.access));
+    json.key("tags").beginArray().value(operation.group).endArray();
+    if (route.standardPattern.empty())
+        json.member("summary", operation.summary);
+    else
+        json.member("summary", "Older alias of " + openApiPathOf(route.standardPattern)).member("deprecated", true);
+    json.member("x-permission", operation.permission.empty() ? requiredAccess(route.access) : fromUtf8(operation.permission));
     if (route.access.kind == Access::Kind::Public)
         json.rawMember("security", "[]");
     writeApiParameters(json, pattern, operation.query);
@@ -69,12 +78,12 @@ void writeApiOperation(JsonWriter &json, const Route &route, const QString &patt
         json.endObject();
     }
     json.key("responses").beginObject();
-    for (const auto &[status, contents] : operation.answers) {
-        const char *meaning = status < "3" ? "Success" : status < "4" ? "Elsewhere" : status < "6" ? "Failure" : "Any other answer";
+    for (const auto &[status, contents] : operation.results) {
+        const char *meaning = status < "3" ? "Success" : status < "4" ? "Elsewhere" : status < "6" ? "Failure" : "Any other response";
         writeApiContents(json.key(status).beginObject().member("description", meaning), contents);
         json.endObject();
     }
-    if (!operation.answers.contains("default")) {
+    if (!operation.results.contains("default")) {
         const std::string error = isResourcePath(route.pattern) ? "Status" : "Error";
         writeApiContents(json.key("default").beginObject().member("description", "Failure"),
                          {{"application/json", R"({"$ref":"#/components/schemas/)" + error + "\"}"}});
@@ -83,12 +92,18 @@ void writeApiOperation(JsonWriter &json, const Route &route, const QString &patt
     json.endObject().endObject();
 }
 
-/// Without those that only catch what no other route takes, and with those that are answered before the router is asked.
+/// Excludes catch-all routes. Includes the routes that are served without the router.
 std::map<std::string, std::vector<Route>> documentedRoutesByShape(const Router &router)
 {
     std::map<std::string, std::vector<Route>> byShape;
-    for (std::size_t i = 0; i < router.size(); ++i)
-        byShape[routeShapeOf(router.at(i).pattern)].push_back(router.at(i));
+    for (std::size_t i = 0; i < router.size(); ++i) {
+        Route route = router.at(i);
+        byShape[routeShapeOf(route.pattern)].push_back(route);
+        if (!route.standardPattern.empty()) {
+            route.pattern = std::exchange(route.standardPattern, {});
+            byShape[routeShapeOf(route.pattern)].push_back(route);
+        }
+    }
     for (const char *page : {"/", "/:", "/public/:"})
         byShape.erase(page);
     std::erase_if(byShape["/apis/:"], [](const Route &route) { return route.method != Method::Get; });
@@ -102,7 +117,7 @@ std::map<std::string, std::vector<Route>> documentedRoutesByShape(const Router &
 
 std::string openApiDocument(const Router &router, const ApiDescription &description, const QString &subUrl)
 {
-    const ApiOperation undescribed{"Other", {}, {}, {}, {{"default", {{"*/*", "{}"}}}}};
+    const ApiOperation undescribed{"Other", {}, {}, {}, {}, {{"default", {{"*/*", "{}"}}}}};
     return jsonBody([&](JsonWriter &json) {
         json.beginObject().member("openapi", "3.1.0").key("info").beginObject().member("title", "Metrics Dashboard");
         json.member("version", productVersion).endObject();
@@ -110,9 +125,10 @@ std::string openApiDocument(const Router &router, const ApiDescription &descript
         json.rawMember("security", R"([{"token":[]},{"password":[]}])").key("paths").beginObject();
         for (const auto &[shape, routes] : documentedRoutesByShape(router)) {
             const QString pattern = fromUtf8(routes.at(0).pattern);
-            json.key(QString(pattern).replace(routeParameterForm(), u"{\\2}"_s).toStdString()).beginObject();
+            json.key(openApiPathOf(routes.at(0).pattern)).beginObject();
             for (const Route &route : routes) {
-                const auto found = description.operations.find(std::string(methodName(route.method)) + ' ' + shape);
+                const std::string described = route.standardPattern.empty() ? shape : routeShapeOf(route.standardPattern);
+                const auto found = description.operations.find(std::string(methodName(route.method)) + ' ' + described);
                 writeApiOperation(json, route, pattern, found == description.operations.end() ? undescribed : found->second);
             }
             json.endObject();

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "features/openapi/apidescription.h"
+#include "features/api/openapi/apidescription.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// OpenAPI 3.1 of every route of @p router; those that @p description lacks have no schemas. @p subUrl is what their paths follow.
+/// The OpenAPI 3.1 document for all routes of @p router. Routes missing from @p description have no schemas. @p subUrl is the path prefix.
 [[nodiscard]] std::string openApiDocument(const Router &router, const ApiDescription &description, const QString &subUrl);
 
 } // namespace mdash

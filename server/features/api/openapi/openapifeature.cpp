@@ -1,7 +1,8 @@
-#include "features/openapi/openapifeature.h"
+#include "features/api/openapi/openapifeature.h"
 
 #include "base/textfile.h"
-#include "features/openapi/openapidocument.h"
+#include "base/try.h"
+#include "features/api/openapi/openapidocument.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -9,19 +10,16 @@ namespace mdash {
 
 void OpenApiWorker::declare(Router &router)
 {
-    const auto answer = [this, &router](const Request &, const Principal &) -> Result<Response> {
+    const auto result = [this, &router](const Request &, const Principal &) -> Result<Response> {
         if (!m_document) {
-            const auto types = readTextFile(u":/openapi/described.ts"_s, 1), routes = readTextFile(u":/openapi/api.txt"_s, 1);
-            if (!types || !routes)
-                return tl::unexpected(types ? routes.error() : types.error());
-            const auto description = ApiDescription::parse(QString::fromStdString(*types + *routes));
-            if (!description)
-                return tl::unexpected(description.error());
-            m_document = std::make_shared<const std::string>(openApiDocument(router, *description, m_subUrl));
+            const auto types = TRY(readTextFile(u":/openapi/described.ts"_s, 1));
+            const auto routes = TRY(readTextFile(u":/openapi/api.txt"_s, 1));
+            const auto description = TRY(ApiDescription::parse(QString::fromStdString(types + routes)));
+            m_document = std::make_shared<const std::string>(openApiDocument(router, description, m_subUrl));
         }
         return Response::shared(m_document);
     };
-    router.add({Method::Get, "/api/openapi.json", Access::everyone(), 0, answer, WithoutDatabase::Serves});
+    router.add({Method::Get, "/api/openapi.json", Access::everyone(), 0, result, WithoutDatabase::Serves});
 }
 
 } // namespace mdash

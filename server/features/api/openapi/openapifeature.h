@@ -6,15 +6,15 @@ namespace mdash {
 
 class Router;
 
-struct OpenApiWorker
+struct OpenApiWorker final : WorkerPart
 {
     explicit OpenApiWorker(WorkerBase &worker) : m_subUrl(worker.node.subUrl()) {}
     /// @p router outlives its routes.
-    void declare(Router &router);
+    void declare(Router &router) override;
 
 private:
     const QString m_subUrl;
-    std::shared_ptr<const std::string> m_document; // made when it is first asked for
+    std::shared_ptr<const std::string> m_document; // created on first request
 };
 
 } // namespace mdash

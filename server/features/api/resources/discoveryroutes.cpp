@@ -1,7 +1,7 @@
-#include "features/resources/discoveryroutes.h"
+#include "features/api/resources/discoveryroutes.h"
 
 #include "base/utf8.h"
-#include "features/resources/resource.h"
+#include "features/api/resources/resource.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/http/resourcestatus.h"
@@ -40,7 +40,7 @@ void writeApiResources(JsonWriter &json, const ResourceType &type)
     json.endArray();
 }
 
-/// As much as kubectl needs to leave the validation of an object to the server.
+/// Writes the minimum that makes kubectl leave validation to the server.
 void writeKubectlDocument(JsonWriter &json, const ResourceType &type)
 {
     const ResourceGroup &group = type.group();
@@ -64,7 +64,7 @@ void writeKubectlDocuments(JsonWriter &json)
     json.endObject();
 }
 
-Result<Response> discoveryAnswer(const std::function<void(JsonWriter &)> &writeMembers)
+Result<Response> discoveryResponse(const std::function<void(JsonWriter &)> &writeMembers)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
         writeMembers(json.beginObject());
@@ -72,25 +72,25 @@ Result<Response> discoveryAnswer(const std::function<void(JsonWriter &)> &writeM
     }));
 }
 
-/// Answers for the group, and the version if any, that the address names.
+/// A handler for the group and the optional version in the URL.
 Handler discoveryOf(void (*writeMembers)(JsonWriter &, const ResourceType &))
 {
     return [writeMembers](const Request &request, const Principal &) -> Reply {
         const std::string version = request.param("version").toStdString();
         for (const ResourceGroup &group : resourceGroups()) {
             if (fromUtf8(group.name) == request.param("group") && (version.empty() || std::ranges::count(group.versions, version) > 0))
-                return discoveryAnswer([&](JsonWriter &json) { writeMembers(json, {group.content, version}); });
+                return discoveryResponse([&](JsonWriter &json) { writeMembers(json, {group.content, version}); });
         }
         return Reply(fail(ErrorCode::NotFound, u"Not found"_s));
     };
 }
 
-Reply refuseResourceMethod(const Router &router, const Request &request)
+Reply rejectResourceMethod(const Router &router, const Request &request)
 {
     const auto read = router.match(Method::Get, request.path);
     if (!read || router.at(read->index).pattern.find('*') != std::string::npos)
         return Reply(fail(ErrorCode::NotFound, u"Not found"_s));
-    return Reply(fail(ErrorCode::InvalidInput, u"this address does not take the method "_s + fromUtf8(methodName(request.method)),
+    return Reply(fail(ErrorCode::InvalidInput, u"this path does not support the method "_s + fromUtf8(methodName(request.method)),
                       u"resources.MethodNotAllowed"_s));
 }
 
@@ -98,9 +98,9 @@ Reply refuseResourceMethod(const Router &router, const Request &request)
 
 void declareDiscovery(Router &router)
 {
-    const auto get = [&](const char *path, Handler answer) { router.add({Method::Get, path, Access::signedIn(), 0, std::move(answer)}); };
+    const auto get = [&](const char *path, Handler result) { router.add({Method::Get, path, Access::signedIn(), 0, std::move(result)}); };
     const auto always = [](void (*writeMembers)(JsonWriter &)) -> Handler {
-        return [writeMembers](const Request &, const Principal &) -> Reply { return discoveryAnswer(writeMembers); };
+        return [writeMembers](const Request &, const Principal &) -> Reply { return discoveryResponse(writeMembers); };
     };
     get("/apis", always([](JsonWriter &json) {
             json.member("kind", "APIGroupList").member("apiVersion", "v1").key("groups").beginArray();
@@ -116,20 +116,20 @@ void declareDiscovery(Router &router)
     get("/apis/:group/:version", discoveryOf(writeApiResources));
     get("/openapi/v3", always(writeKubectlDocuments));
     get("/openapi/v3/apis/:group/:version", discoveryOf(writeKubectlDocument));
-    get("/version", always([](JsonWriter &json) { // of Kubernetes, whose conventions hold here
+    get("/version", always([](JsonWriter &json) { // the Kubernetes version whose conventions apply
             json.member("major", "1")
                 .member("minor", "33")
                 .member("gitVersion", "v1.33.0+metrics-dashboard")
                 .member("gitCommit", productCommit);
         }));
     router.add({Method::Get, "/bootdata", Access::everyone(), 0, [](const Request &, const Principal &caller) -> Reply {
-                    return discoveryAnswer([&](JsonWriter &json) {
+                    return discoveryResponse([&](JsonWriter &json) {
                         json.key("settings").beginObject().member("namespace", namespaceOf(caller.orgId)).endObject();
                     });
                 }});
     for (const Method method : {Method::Post, Method::Put, Method::Patch, Method::Delete})
         router.add({method, "/apis/*rest", Access::signedIn(), 1_MiB,
-                    [&router](const Request &request, const Principal &) { return refuseResourceMethod(router, request); }});
+                    [&router](const Request &request, const Principal &) { return rejectResourceMethod(router, request); }});
 }
 
 } // namespace mdash

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// What clients ask before their first object: groups, versions, resources, their namespace. Also answers what else is asked below /apis.
+/// Declares the discovery routes: groups, versions, resources and the caller's namespace. Also handles all other requests below /apis.
 void declareDiscovery(Router &router);
 
 } // namespace mdash

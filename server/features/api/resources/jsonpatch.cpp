@@ -1,5 +1,6 @@
-#include "features/resources/jsonpatch.h"
+#include "features/api/resources/jsonpatch.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
 
 #include <QStringList>
@@ -27,12 +28,12 @@ void writeMergePatched(JsonWriter &json, const JsonValue &target, const JsonValu
         return;
     }
     auto changes = jsonMembersByKey(patch);
-    const auto writeChanged = [&](std::string_view key, const JsonValue &former) {
+    const auto writeChanged = [&](std::string_view key, const JsonValue &previous) {
         const auto change = changes.find(key);
         if (change == changes.end())
             return false;
         if (const JsonValue value = std::exchange(change->second, {}); !value.isNull())
-            writeMergePatched(json.key(key), former, value);
+            writeMergePatched(json.key(key), previous, value);
         return true;
     };
     json.beginObject();
@@ -45,7 +46,7 @@ void writeMergePatched(JsonWriter &json, const JsonValue &target, const JsonValu
     json.endObject();
 }
 
-/// A value that is taken apart only where a pointer leads through it, so the tree is no deeper than the longest pointer.
+/// A value that is expanded only along the paths of JSON pointers, so the tree is no deeper than the longest pointer.
 struct PatchedValue
 {
     std::string key;
@@ -88,9 +89,9 @@ struct PatchedValue
 class JsonPatcher
 {
 public:
-    explicit JsonPatcher(const JsonValue &target) { m_holder.children.push_back({{}, target}); }
+    explicit JsonPatcher(const JsonValue &target) { m_owner.children.push_back({{}, target}); }
 
-    [[nodiscard]] std::string text() const { return m_holder.children.empty() ? "null" : m_holder.children.front().text(); }
+    [[nodiscard]] std::string text() const { return m_owner.children.empty() ? "null" : m_owner.children.front().text(); }
 
     Result<void> apply(const JsonValue &operation)
     {
@@ -99,30 +100,29 @@ public:
         if (op == "remove")
             return remove(path);
         if (op == "copy" || op == "move") {
-            return read(from).and_then([&](const JsonValue &taken) {
-                return (op == "move" ? remove(from) : Result<void>()).and_then([&] { return put(path, taken, true); });
-            });
+            const JsonValue taken = TRY(read(from));
+            TRY((op == "move" ? remove(from) : Result<void>()));
+            return put(path, taken, true);
         }
         if (op != "add" && op != "replace" && op != "test")
             return fail(ErrorCode::InvalidInput,
                         u"op: expected add, remove, replace, move, copy or test, got \"%1\""_s.arg(fromUtf8(op).left(60)));
         if (!value.exists())
-            return fail(ErrorCode::InvalidInput, u"value: expected one, got nothing"_s);
+            return fail(ErrorCode::InvalidInput, u"value: required"_s);
         if (op != "test")
             return put(path, value, op == "add");
-        return read(path).and_then([&](const JsonValue &found) -> Result<void> {
-            if (isEquivalentJson(found, value))
-                return {};
-            return fail(ErrorCode::Unprocessable, u"%1: expected %2, got %3"_s.arg(path.text().left(200), fromUtf8(value.json()).left(60),
-                                                                                   fromUtf8(found.json()).left(60)));
-        });
+        const JsonValue found = TRY(read(path));
+        if (isEquivalentJson(found, value))
+            return {};
+        return fail(ErrorCode::Unprocessable, u"%1: expected %2, got %3"_s.arg(path.text().left(200), fromUtf8(value.json()).left(60),
+                                                                               fromUtf8(found.json()).left(60)));
     }
 
 private:
     struct Place
     {
         std::reference_wrapper<PatchedValue> parent;
-        std::size_t index = 0; // the number of children: a new last one
+        std::size_t index = 0; // equal to the number of children: append
         std::string key;
 
         [[nodiscard]] auto &siblings() const { return parent.get().children; }
@@ -147,7 +147,7 @@ private:
             return fail(ErrorCode::InvalidInput,
                         u"expected a pointer such as /spec/title, got %1"_s.arg(fromUtf8(pointer.json()).left(60)));
         const auto missing = [&] { return fail(ErrorCode::Unprocessable, u"there is no %1"_s.arg(path.left(200))); };
-        Place place{m_holder, 0, {}};
+        Place place{m_owner, 0, {}};
         for (QString &token : path.split(u'/').mid(1)) {
             if (!place.exists())
                 return missing();
@@ -158,7 +158,8 @@ private:
             place = {parent, indexIn(parent, key), key};
         }
         if (m_work > JsonLimits().bytes)
-            return fail(ErrorCode::TooLarge, u"the patch moves more than 32 MiB: expected less, or the whole object by PUT"_s);
+            return fail(ErrorCode::TooLarge,
+                        u"the patch copies or moves more than 32 MiB: send a smaller patch, or the whole object with PUT"_s);
         if (!place.exists() && !(mayBeNew && place.index == place.siblings().size()))
             return missing();
         return place;
@@ -166,10 +167,8 @@ private:
 
     Result<JsonValue> read(const JsonValue &pointer)
     {
-        const auto place = find(pointer, false);
-        if (!place)
-            return tl::unexpected(place.error());
-        const std::string found = place->position()->text();
+        const auto place = TRY(find(pointer, false));
+        const std::string found = place.position()->text();
         m_work += found.size();
         return JsonDocument::parse(found).map([this](const JsonDocument &copy) { return m_copies.emplace_back(copy).root(); });
     }
@@ -189,9 +188,9 @@ private:
         });
     }
 
-    PatchedValue m_holder; // of the root
+    PatchedValue m_owner; // parent of the root
     std::vector<JsonDocument> m_copies;
-    std::size_t m_work = 0; // bytes copied and children passed
+    std::size_t m_work = 0; // bytes copied plus children visited
 };
 
 } // namespace
@@ -218,9 +217,9 @@ std::string withMergePatch(const JsonValue &target, const JsonValue &patch)
 
 Result<std::string> withJsonPatch(const JsonValue &target, const JsonValue &patch)
 {
-    constexpr std::size_t mostOperations = 10'000;
-    if (!patch.isArray() || patch.size() > mostOperations)
-        return fail(ErrorCode::InvalidInput, u"the body: expected a list of at most %1 operations"_s.arg(mostOperations));
+    constexpr std::size_t maxOperations = 10'000;
+    if (!patch.isArray() || patch.size() > maxOperations)
+        return fail(ErrorCode::InvalidInput, u"request body: expected a list of at most %1 operations"_s.arg(maxOperations));
     JsonPatcher patcher(target);
     int number = 0;
     for (const JsonValue &operation : patch.elements()) {

@@ -4,14 +4,14 @@
 
 namespace mdash {
 
-/// Equal but for the order of members and the spelling of numbers.
+/// Compares JSON values, ignoring field order and number formatting.
 [[nodiscard]] bool isEquivalentJson(const JsonValue &a, const JsonValue &b);
 
-/// RFC 7386. Members keep their order.
+/// RFC 7386. Preserves field order.
 [[nodiscard]] std::string withMergePatch(const JsonValue &target, const JsonValue &patch);
 
-/// RFC 6902. Fails with InvalidInput for what is no patch, with Unprocessable that names the operation which does not apply, and with
-/// TooLarge when more than 32 MiB are copied or moved: a few operations that copy the whole would double it each.
+/// RFC 6902. Fails with InvalidInput for a malformed patch, and with Unprocessable, naming the operation, if one cannot be applied. Fails
+/// with TooLarge if more than 32 MiB are copied or moved, because each operation that copies the whole document doubles its size.
 [[nodiscard]] Result<std::string> withJsonPatch(const JsonValue &target, const JsonValue &patch);
 
 } // namespace mdash

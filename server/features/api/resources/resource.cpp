@@ -1,4 +1,4 @@
-#include "features/resources/resource.h"
+#include "features/api/resources/resource.h"
 
 #include "base/utf8.h"
 
@@ -64,7 +64,7 @@ tl::unexpected<Error> resourceExists(ContentKind kind, const QString &name)
     return fail(ErrorCode::Conflict, qualifiedResourceName(kind, name) + u" already exists"_s, u"resources.AlreadyExists"_s, extra);
 }
 
-tl::unexpected<Error> resourceInvalid(const QString &field, const QString &problem)
+tl::unexpected<Error> resourceInvalid(const QString &field, const UserText &problem)
 {
     std::string extra;
     JsonWriter json(extra);
@@ -78,7 +78,8 @@ Result<void> requireUnexpired(qint64 seq, qint64 newest)
     const qint64 oldest = std::max<qint64>(0, newest - 100'000);
     if (seq >= oldest && seq <= newest)
         return {};
-    return fail(ErrorCode::Conflict, u"resourceVersion: expected %1 to %2, got %3; list anew"_s.arg(oldest).arg(newest).arg(seq),
+    return fail(ErrorCode::Conflict,
+                u"resourceVersion: expected %1 to %2, got %3; list the resources again"_s.arg(oldest).arg(newest).arg(seq),
                 u"resources.Expired"_s);
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/json.h"
-#include "features/content/changelogstore.h"
+#include "features/dashboards/content/changelogstore.h"
 
 #include <QMap>
 
@@ -13,14 +13,14 @@ struct ResourceGroup
 {
     ContentKind content;
     std::string name, kind, singular, plural;
-    std::vector<std::string> versions; // the preferred one first
-    std::vector<std::pair<std::string, std::string>> subresources; // with their kinds
+    std::vector<std::string> versions; // the preferred version first
+    std::vector<std::pair<std::string, std::string>> subresources; // name, kind
 };
 
 [[nodiscard]] const std::vector<ResourceGroup> &resourceGroups();
 [[nodiscard]] const ResourceGroup &resourceGroupOf(ContentKind content);
 
-/// A kind in one of its versions.
+/// A kind at one API version.
 struct ResourceType
 {
     ContentKind content = ContentKind::Dashboard;
@@ -37,38 +37,38 @@ inline constexpr QLatin1StringView folderAnnotation("grafana.app/folder"), messa
     managerAnnotation("grafana.app/managedBy"), fileManager("classic-file-provisioning"),
     internalIdLabel("grafana.app/deprecatedInternalID");
 
-/// A dashboard, folder or playlist in one of its states.
+/// One state of a dashboard, folder or playlist.
 struct Resource
 {
-    /// Of two rows that tell of one change, the earlier source here knows more.
+    /// If two rows describe the same change, the source listed earlier has more detail.
     enum class Source { Version, Trash, Present, Tombstone };
 
     Source source = Source::Present;
     qint64 id = 0;
     QString name, folder, title;
     qint64 generation = 0;
-    qint64 seq = 0; // the resourceVersion; minus the generation for versions that were saved without one
+    qint64 seq = 0; // the resourceVersion; the negated generation for versions saved without one
     qint64 createdAt = 0, updatedAt = 0; // database ms
     UserId updatedById;
     QString createdBy, updatedBy; // "user:<uid>" or "service-account:<uid>"; empty if unknown
-    bool isRestricted = false; // deleted, and the defaults of roles did not hold for it
+    bool isRestricted = false; // deleted, and the default role permissions did not apply to it
     QString note; // see ContentColumns
-    std::optional<std::string> data; // of a dashboard only once it is loaded
-    ResourceLabels labels, annotations; // as clients gave them
-    qint64 revision = 0; // of those two
+    std::optional<std::string> data; // for a dashboard, set only after loading
+    ResourceLabels labels, annotations; // as set by clients
+    qint64 revision = 0; // of the labels and annotations
     QString provider, file; // of a provisioned dashboard
     bool allowsChanges = true;
 
     [[nodiscard]] bool isDeleted() const { return source == Source::Trash || source == Source::Tombstone; }
-    /// metadata.uid: unlike the name, never that of another object.
+    /// metadata.uid. Unlike the name, it is never reused for another object.
     [[nodiscard]] QString uid(ContentKind kind) const;
 };
 
 [[nodiscard]] tl::unexpected<Error> resourceNotFound(ContentKind kind, const QString &name);
 [[nodiscard]] tl::unexpected<Error> resourceExists(ContentKind kind, const QString &name);
-/// 422 with @p field as its cause.
-[[nodiscard]] tl::unexpected<Error> resourceInvalid(const QString &field, const QString &problem);
-/// 410 unless the changes after the content number @p seq can be told, @p newest being the organisation's.
+/// A 422 error with @p field as its cause.
+[[nodiscard]] tl::unexpected<Error> resourceInvalid(const QString &field, const UserText &problem);
+/// Fails with 410 if the changes after the content number @p seq are no longer available. @p newest is the organisation's current number.
 [[nodiscard]] Result<void> requireUnexpired(qint64 seq, qint64 newest);
 
 } // namespace mdash

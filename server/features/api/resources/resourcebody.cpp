@@ -1,8 +1,9 @@
-#include "features/resources/resourcebody.h"
+#include "features/api/resources/resourcebody.h"
 
 #include "api/bodyreader.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/dashboards/requestbody.h"
+#include "features/dashboards/dashboards/requestbody.h"
 #include "platform/crypto/random.h"
 #include "platform/http/resourcestatus.h"
 
@@ -15,7 +16,7 @@ namespace {
 
 Result<ResourceLabels> sentResourceLabels(const JsonValue &metadata, std::string_view member)
 {
-    constexpr std::size_t mostBytes = 1u << 20;
+    constexpr std::size_t maxBytes = 1u << 20;
     static const QString word = u"[A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?"_s;
     static const QRegularExpression keyForm(u"\\A([A-Za-z0-9.-]{1,253}/)?%1\\z"_s.arg(word)), valueForm(u"\\A(%1)?\\z"_s.arg(word));
     const QString field = u"metadata."_s + fromUtf8(member), expected = u"at most 63 letters, digits and inner '-', '_', '.'"_s;
@@ -24,12 +25,12 @@ Result<ResourceLabels> sentResourceLabels(const JsonValue &metadata, std::string
     for (const auto &[key, value] : metadata[member].members()) {
         const QString name = fromUtf8(key);
         bytes += key.size() + value.string().size();
-        if (bytes > mostBytes)
+        if (bytes > maxBytes)
             return resourceInvalid(field, u"expected at most 1 MiB, got more"_s);
         if (!keyForm.match(name).hasMatch())
             return resourceInvalid(field, u"expected keys of %1 after an optional domain/, got \"%2\""_s.arg(expected, name.left(80)));
         if (!value.isString() && !value.isNull())
-            return badRequestData(u"%1.%2: expected text, got %3"_s.arg(field, name, shownValue(key, value)));
+            return badRequestData(u"%1.%2: expected a string, got %3"_s.arg(field, name, shownValue(key, value)));
         if (member == "labels" && !valueForm.match(value.text()).hasMatch())
             return resourceInvalid(field, u"%1: expected %2, got %3"_s.arg(name, expected, shownValue(key, value)));
         labels.insert(name, value.text());
@@ -68,15 +69,16 @@ Result<ResourceBody> ResourceBody::read(const ResourceType &type, OrgId orgId, c
     BodyReader meta(metadata, u"metadata"_s);
     body.name = meta.text("name");
     if (!named.isEmpty() && !body.name.isEmpty() && body.name != named)
-        meta.refuse("name", u"\"%1\" as in the address"_s.arg(named));
+        meta.refuse("name", u"\"%1\" as in the URL"_s.arg(named));
     if (const QString space = meta.text("namespace"); !space.isEmpty() && organisationOfNamespace(space) != orgId)
-        meta.refuse("namespace", u"\"%1\" as in the address"_s.arg(fromUtf8(namespaceOf(orgId))));
+        meta.refuse("namespace", u"\"%1\" as in the URL"_s.arg(fromUtf8(namespaceOf(orgId))));
     const QString prefix = meta.text("generateName");
     body.preconditions = {meta.text("uid"), meta.text("resourceVersion")};
     static_cast<void>(meta.object("labels"));
     static_cast<void>(meta.object("annotations"));
-    if (const auto readable = root.done().and_then([&] { return metadata.isObject() ? meta.done() : Result<void>(); }); !readable)
-        return tl::unexpected(readable.error());
+    TRY(root.done());
+    if (metadata.isObject())
+        TRY(meta.done());
 
     if (!named.isEmpty())
         body.name = named;
@@ -84,11 +86,10 @@ Result<ResourceBody> ResourceBody::read(const ResourceType &type, OrgId orgId, c
         return resourceInvalid(u"metadata.name"_s, u"expected a name or a generateName, got neither"_s);
     if (body.name.isEmpty())
         body.name = prefix.left(30) + randomUid().left(10).toLower();
-    const auto labels = sentResourceLabels(metadata, "labels"), annotations = sentResourceLabels(metadata, "annotations");
-    if (!labels || !annotations)
-        return tl::unexpected(labels ? annotations.error() : labels.error());
-    body.labels = *labels;
-    body.annotations = *annotations;
+    const auto labels = TRY(sentResourceLabels(metadata, "labels"));
+    const auto annotations = TRY(sentResourceLabels(metadata, "annotations"));
+    body.labels = labels;
+    body.annotations = annotations;
     takeServerMetadata(body, type.content);
     return body;
 }
@@ -103,7 +104,7 @@ Result<JsonDocument> sentResourceDocument(const Request &request)
     const QString media = sentMediaType(request);
     if (media.endsWith("json"_L1))
         return request.json();
-    if (!media.isEmpty() && !media.endsWith("yaml"_L1)) // clients of Kubernetes may name none
+    if (!media.isEmpty() && !media.endsWith("yaml"_L1)) // Kubernetes clients may omit the media type
         return fail(ErrorCode::UnsupportedMedia, u"Content-Type: expected application/json or application/yaml, got "_s + media.left(80));
     if (auto json = JsonDocument::parse(request.body); json || media.isEmpty())
         return json;

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/resources/resource.h"
+#include "features/api/resources/resource.h"
 #include "platform/http/request.h"
 
 namespace mdash {
 
-/// What an object must be for a write to happen. Empty: anything.
+/// Conditions that an object must meet for a write to proceed. Empty values match anything.
 struct ResourcePreconditions
 {
     QString uid, resourceVersion;
 };
 
-/// An object as a client sent it, without what the server says of it.
+/// An object as sent by a client, without the fields that the server manages.
 struct ResourceBody
 {
     JsonDocument document;
@@ -20,14 +20,14 @@ struct ResourceBody
     ResourcePreconditions preconditions{};
     ResourceLabels labels{}, annotations{};
 
-    /// @p named is the name in the address; empty where the body gives one or has one made.
+    /// @p named is the name in the URL. It is empty if the body provides the name or requests a generated one.
     [[nodiscard]] static Result<ResourceBody> read(const ResourceType &type, OrgId orgId, const QString &named,
                                                    const JsonDocument &document);
 };
 
 /// The Content-Type in lower case, without parameters.
 [[nodiscard]] QString sentMediaType(const Request &request);
-/// The body, which is JSON or YAML.
+/// Parses the body as JSON or YAML.
 [[nodiscard]] Result<JsonDocument> sentResourceDocument(const Request &request);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/resources/resourcejson.h"
+#include "features/api/resources/resourcejson.h"
 
 #include "api/jsonmembers.h"
 #include "base/timestamp.h"
@@ -42,7 +42,7 @@ void writeDashboardResource(JsonWriter &json, const std::string &version, const 
         json.key("spec").beginObject().member("title", resource.title).endObject();
     const std::string storedVersion = storedVersionOf(stored);
     json.key("status").beginObject();
-    const bool isAllClassic = !storedVersion.starts_with("v2") && !version.starts_with("v2"); // whose versions are one
+    const bool isAllClassic = !storedVersion.starts_with("v2") && !version.starts_with("v2"); // classic versions are identical
     if (!spec || (storedVersion != version && !isAllClassic)) {
         json.key("conversion").beginObject().member("failed", !spec).member("storedVersion", storedVersion);
         if (!spec)

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "features/resources/resource.h"
+#include "features/api/resources/resource.h"
 
 namespace mdash {
 
-/// With those that the server adds.
+/// Includes the labels that the server adds.
 [[nodiscard]] ResourceLabels shownResourceLabels(const Resource &resource);
-/// The whole object. Without its data, the spec is empty; a dashboard that cannot be converted says so in its status.
+/// Serialises the whole object. The spec is empty if the data is not loaded. A failed dashboard conversion is reported in the status.
 [[nodiscard]] std::string resourceJson(const ResourceType &type, OrgId orgId, const Resource &resource);
-/// @p spec of a dashboard without id, uid and version, which metadata has.
+/// Returns the dashboard @p spec without id, uid and version, which belong in the metadata.
 [[nodiscard]] std::string specWithoutIdentity(const JsonValue &spec);
 
 } // namespace mdash

@@ -1,12 +1,13 @@
-#include "features/resources/resourcekinds.h"
+#include "features/api/resources/resourcekinds.h"
 
 #include "api/bodyreader.h"
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/dashboards/dashboardsservice.h"
-#include "features/folders/foldersservice.h"
-#include "features/playlists/playlistsservice.h"
-#include "features/resources/resourcejson.h"
+#include "features/api/resources/resourcejson.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/dashboards/playlists/playlistsservice.h"
 #include "platform/http/response.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -14,15 +15,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// /api raises a refresh that is too short; these clients would find a difference at each run.
-Result<std::string> dashboardOfResource(const ResourceType &type, const ResourceBody &body, Millis shortest)
+/// Rejects a refresh interval that is too short. /api raises it instead, but declarative clients would then see a difference on every run.
+Result<std::string> dashboardOfResource(const ResourceType &type, const ResourceBody &body, Millis minimum)
 {
     const bool isV2 = body.spec["timeSettings"].exists();
     const JsonValue refresh = isV2 ? body.spec["timeSettings"]["autoRefresh"] : body.spec["refresh"];
-    if (const Millis interval = parseDuration(refresh.string()).value_or(Millis()); interval > Millis() && interval < shortest)
+    if (const Millis interval = parseDuration(refresh.string()).value_or(Millis()); interval > Millis() && interval < minimum)
         return fail(ErrorCode::InvalidInput,
                     u"spec.%1: expected at least %2, got \"%3\""_s.arg(isV2 ? u"timeSettings.autoRefresh"_s : u"refresh"_s,
-                                                                       fromUtf8(formatDuration(shortest)), refresh.text()));
+                                                                       fromUtf8(formatDuration(minimum)), refresh.text()));
     return jsonBody([&](JsonWriter &json) {
         json.beginObject().member("apiVersion", type.apiVersion()).member("kind", "Dashboard").key("metadata");
         json.beginObject().member("name", body.name).endObject().rawMember("spec", specWithoutIdentity(body.spec)).endObject();
@@ -36,8 +37,7 @@ Result<Playlist> playlistOfResource(const ResourceBody &body, UserId author)
     for (const JsonValue &each : spec.elements("items")) {
         BodyReader item(each, u"spec.items[%1]"_s.arg(playlist.items.size()));
         playlist.items.push_back({item.text("type"), item.text("value")});
-        if (const auto readable = item.done(); !readable)
-            return tl::unexpected(readable.error());
+        TRY(item.done());
     }
     return spec.done().map([&] { return playlist; });
 }
@@ -50,18 +50,15 @@ Result<void> ResourceKinds::save(const Principal &caller, const ResourceType &ty
     BodyReader spec(body.spec, u"spec"_s);
     const QString title = spec.requiredText("title"),
                   description = type.content == ContentKind::Folder ? spec.text("description") : QString();
-    if (auto readable = spec.done(); !readable)
-        return readable;
+    TRY(spec.done());
     if (type.content == ContentKind::Dashboard) {
-        return dashboardOfResource(type, body, minRefreshInterval).and_then([&](std::string model) {
-            return saveDashboard(caller, std::move(model), body, last);
-        });
+        std::string model = TRY(dashboardOfResource(type, body, minRefreshInterval));
+        return saveDashboard(caller, std::move(model), body, last);
     }
     if (type.content == ContentKind::Playlist) {
-        return playlistOfResource(body, caller.userId).and_then([&](const Playlist &wanted) {
-            return (isNew ? playlists.create(caller.orgId, wanted, last) : playlists.update(caller.orgId, wanted, last))
-                .map([](const Playlist &) {});
-        });
+        const Playlist wanted = TRY(playlistOfResource(body, caller.userId));
+        return (isNew ? playlists.create(caller.orgId, wanted, last) : playlists.update(caller.orgId, wanted, last))
+            .map([](const Playlist &) {});
     }
     const FolderChange change{.title = title, .description = description, .overwrite = true, .parentUid = body.folder};
     return (isNew ? folders.create(caller, {body.name, title, description, body.folder}, last)
@@ -75,7 +72,7 @@ Result<void> ResourceKinds::saveDashboard(const Principal &caller, std::string m
     command.model = std::move(model);
     command.folderUid = body.folder;
     command.message = body.message;
-    command.overwrite = true; // titles may be equal, and the last step knows which version is meant
+    command.overwrite = true; // allows duplicate titles; the final step checks the version
     command.beforeCommit = [&](Transaction &, const DashboardEntry &) { return last(); };
     const auto saved = dashboards.save(caller, command);
     if (!saved && saved.error().code == ErrorCode::InvalidInput && !body.folder.isEmpty()) {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "features/resources/resourcebody.h"
+#include "features/api/resources/resourcebody.h"
 #include "model/principal.h"
 
 namespace mdash {
@@ -10,7 +10,7 @@ class DashboardsService;
 class FoldersService;
 class PlaylistsService;
 
-/// Hands writes to the services that /api uses too, with their rules and rights.
+/// Delegates writes to the services behind /api, so the same validation and permissions apply.
 struct ResourceKinds
 {
     DashboardsService &dashboards;
@@ -19,7 +19,7 @@ struct ResourceKinds
     Millis minRefreshInterval;
 
     Result<void> save(const Principal &caller, const ResourceType &type, const ResourceBody &body, bool isNew, const BeforeCommit &last);
-    /// Saves @p model where @p body says.
+    /// Saves @p model at the location given in @p body.
     Result<void> saveDashboard(const Principal &caller, std::string model, const ResourceBody &body, const BeforeCommit &last);
     Result<void> remove(const Principal &caller, ContentKind kind, const QString &name, const BeforeCommit &last);
 };

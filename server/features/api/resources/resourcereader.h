@@ -1,13 +1,13 @@
 #pragma once
 
-#include "features/content/contentcatalogue.h"
-#include "features/permissions/permissionsservice.h"
-#include "features/resources/resourceselector.h"
-#include "features/resources/resourcesstore.h"
+#include "features/api/resources/resourceselector.h"
+#include "features/api/resources/resourcesstore.h"
+#include "features/dashboards/content/contentcatalogue.h"
+#include "features/identity/permissions/permissionsservice.h"
 
 namespace mdash {
 
-/// Which objects a list or a watch is about.
+/// Selects the objects of a list or a watch.
 struct ResourceQuery
 {
     enum class Of { Present, History, Trash };
@@ -19,11 +19,11 @@ struct ResourceQuery
 
     [[nodiscard]] static Result<ResourceQuery> parse(ContentKind kind, const QString &labelSelector, const QString &fieldSelector);
     [[nodiscard]] bool matches(OrgId orgId, const Resource &resource) const;
-    /// After which a list goes on.
+    /// The cursor that continues a list after @p resource.
     [[nodiscard]] QString cursorOf(const Resource &resource) const;
 };
 
-/// Reads resources as far as the caller may. One per worker.
+/// Reads the resources that the caller may see. One per worker.
 class ResourceReader
 {
 public:
@@ -34,15 +34,16 @@ public:
     [[nodiscard]] ResourcesStore store(const Principal &caller, ContentKind kind) { return {m_database, kind, caller.orgId}; }
     [[nodiscard]] Result<qint64> newestVersion(const Principal &caller) { return m_content.sequence(caller.orgId); }
 
-    /// With its data. @p seq other than 0 asks for an old version, which takes the right to edit.
+    /// Loads the data too. A non-zero @p seq selects an old version, which requires the Edit permission.
     [[nodiscard]] Result<Resource> get(const Principal &caller, ContentKind kind, const QString &name, qint64 seq = 0);
-    /// Calls @p take with those after @p cursor, not loaded, until it answers false.
+    /// Calls @p take for each resource after @p cursor until it returns false. The data is not loaded.
     Result<void> forEach(const Principal &caller, const ResourceQuery &query, QString cursor,
                          const std::function<Result<bool>(Resource &)> &take);
-    /// One for each of @p resources.
-    [[nodiscard]] Result<std::vector<Right>> rightsOn(const Principal &caller, ContentKind kind, const std::vector<Resource> &resources);
-    /// Not loaded. Fails with NotFound, and with Forbidden below @p least.
-    [[nodiscard]] Result<Resource> find(const Principal &caller, ContentKind kind, const QString &name, Right least);
+    /// Returns one permission for each of @p resources.
+    [[nodiscard]] Result<std::vector<Right>> permissionsOn(const Principal &caller, ContentKind kind,
+                                                           const std::vector<Resource> &resources);
+    /// Does not load the data. Fails with NotFound, or with Forbidden if the caller's permission is below @p minPermission.
+    [[nodiscard]] Result<Resource> find(const Principal &caller, ContentKind kind, const QString &name, Right minPermission);
 
 private:
     ResourcesStore::Resources batch(const Principal &caller, const ResourceQuery &query, const QString &cursor);

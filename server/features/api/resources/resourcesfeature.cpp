@@ -1,16 +1,17 @@
-#include "features/resources/resourcesfeature.h"
+#include "features/api/resources/resourcesfeature.h"
 
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/folders/foldersfeature.h"
-#include "features/live/livecallersstore.h"
-#include "features/playlists/playlistsfeature.h"
-#include "features/resources/discoveryroutes.h"
-#include "features/resources/resourcesroutes.h"
-#include "features/resources/resourcewatch.h"
-#include "features/resources/subresourcesroutes.h"
-#include "features/search/searchfeature.h"
-#include "features/sessions/sessionsfeature.h"
-#include "features/trash/trashfeature.h"
+#include "base/try.h"
+#include "features/api/resources/discoveryroutes.h"
+#include "features/api/resources/resourcesroutes.h"
+#include "features/api/resources/resourcewatch.h"
+#include "features/api/resources/subresourcesroutes.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/dashboards/folders/foldersfeature.h"
+#include "features/dashboards/playlists/playlistsfeature.h"
+#include "features/dashboards/search/searchfeature.h"
+#include "features/dashboards/trash/trashfeature.h"
+#include "features/identity/sessions/sessionsfeature.h"
+#include "features/operations/live/livecallersstore.h"
 #include "platform/cluster/eventbus.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -50,16 +51,15 @@ void ResourcesNode::tick()
 
 struct ResourcesWorker::Parts
 {
-    Parts(WorkerBase &worker, Needs needs)
-        : callers(worker.database), lifetimes(needs.get<SessionsNode>().lifetimes),
-          reader(worker.database, needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue,
-                 needs.get<PermissionsWorker>().service),
-          writer(worker.database, needs.get<ContentWorker>().tree, reader,
-                 {needs.get<DashboardsWorker>().service, needs.get<FoldersWorker>().service, needs.get<PlaylistsWorker>().service,
+    Parts(WorkerBase &worker, Dependencies deps)
+        : callers(worker.database), lifetimes(deps.get<SessionsNode>().lifetimes),
+          reader(worker.database, deps.get<ContentWorker>().tree, deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service),
+          writer(worker.database, deps.get<ContentWorker>().tree, reader,
+                 {deps.get<DashboardsWorker>().service, deps.get<FoldersWorker>().service, deps.get<PlaylistsWorker>().service,
                   worker.node.settings->duration(u"dashboards"_s, u"min_refresh_interval"_s)},
-                 needs.get<TrashWorker>().list, needs.get<TrashWorker>().service),
-          routes(reader, writer, needs.get<ResourcesNode>().watches),
-          subresources(reader, needs.get<DashboardsWorker>().service, needs.get<FoldersWorker>().service, needs.get<SearchWorker>().service,
+                 deps.get<TrashWorker>().list, deps.get<TrashWorker>().service),
+          routes(reader, writer, deps.get<ResourcesNode>().watches),
+          subresources(reader, deps.get<DashboardsWorker>().service, deps.get<FoldersWorker>().service, deps.get<SearchWorker>().service,
                        worker.node.subUrl())
     {}
 
@@ -71,7 +71,7 @@ struct ResourcesWorker::Parts
     SubresourcesRoutes subresources;
 };
 
-ResourcesWorker::ResourcesWorker(WorkerBase &worker, Needs needs) : m_parts(std::make_unique<Parts>(worker, needs)) {}
+ResourcesWorker::ResourcesWorker(WorkerBase &worker, Dependencies deps) : m_parts(std::make_unique<Parts>(worker, deps)) {}
 
 ResourcesWorker::~ResourcesWorker() = default;
 
@@ -85,13 +85,11 @@ void ResourcesWorker::declare(Router &router)
 Result<bool> ResourcesWorker::advance(ResourceWatch &watch)
 {
     const Principal &caller = watch.request.caller;
-    LiveCallers asked;
-    asked.add(caller);
-    const auto living = m_parts->callers.living(asked, m_parts->lifetimes.absolute, m_parts->lifetimes.idle);
-    if (!living)
-        return tl::unexpected(living.error());
-    if (!living->has(caller) || !living->hasRoleOf(caller))
-        return fail(ErrorCode::Unauthenticated, u"the session, the token or the role has ended"_s);
+    LiveCallers requested;
+    requested.add(caller);
+    const auto live = TRY(m_parts->callers.living(requested, m_parts->lifetimes.absolute, m_parts->lifetimes.idle));
+    if (!live.has(caller) || !live.hasRoleOf(caller))
+        return fail(ErrorCode::Unauthenticated, u"the session, token or role is no longer valid"_s);
     return watch.advance(m_parts->reader);
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/resources/resourcewatches.h"
+#include "features/api/resources/resourcewatches.h"
 #include "platform/cluster/jobs.h"
 #include "platform/feature/workerbase.h"
 
@@ -19,16 +19,15 @@ struct SearchWorker;
 struct SessionsNode;
 struct TrashWorker;
 
-struct ResourcesNode
+struct ResourcesNode final : NodePartWithWorker<ResourcesWorker>, HasJobs
 {
-    using Worker = ResourcesWorker;
     explicit ResourcesNode(NodeBase &node) : m_health(node.health) {}
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
-    void follow(EventBus &bus);
-    void attach(PostTo<Worker> post);
-    void tick();
-    void stop() { watches.attach({}); }
-    void forget() { watches.expireAll(); }
+    void follow(EventBus &bus) override;
+    void attach(PostTo<Worker> post) override;
+    void tick() override;
+    void stop() override { watches.attach({}); }
+    void forget() override { watches.expireAll(); }
 
     ResourceWatches watches;
 
@@ -36,14 +35,14 @@ private:
     const HealthService &m_health;
 };
 
-struct ResourcesWorker
+struct ResourcesWorker final : WorkerPart
 {
-    using Needs = Uses<ResourcesNode, SessionsNode, ContentNode, ContentWorker, PermissionsWorker, FoldersWorker, DashboardsWorker,
-                       SearchWorker, PlaylistsWorker, TrashWorker>;
-    ResourcesWorker(WorkerBase &worker, Needs needs);
-    ~ResourcesWorker();
-    void declare(Router &router);
-    /// Fails with Unauthenticated once the watcher's session, token or role is no more.
+    using Dependencies = Uses<ResourcesNode, SessionsNode, ContentNode, ContentWorker, PermissionsWorker, FoldersWorker, DashboardsWorker,
+                              SearchWorker, PlaylistsWorker, TrashWorker>;
+    ResourcesWorker(WorkerBase &worker, Dependencies deps);
+    ~ResourcesWorker() override;
+    void declare(Router &router) override;
+    /// Fails with Unauthenticated once the watcher's session, token or role no longer exists.
     Result<bool> advance(ResourceWatch &watch);
 
 private:

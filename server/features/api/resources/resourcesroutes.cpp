@@ -1,10 +1,11 @@
-#include "features/resources/resourcesroutes.h"
+#include "features/api/resources/resourcesroutes.h"
 
 #include "api/bodyreader.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/resources/jsonpatch.h"
-#include "features/resources/resourcejson.h"
-#include "features/resources/resourcewatch.h"
+#include "features/api/resources/jsonpatch.h"
+#include "features/api/resources/resourcejson.h"
+#include "features/api/resources/resourcewatch.h"
 #include "platform/crypto/digest.h"
 #include "platform/http/resourcestatus.h"
 
@@ -13,7 +14,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-Result<Response> resourceAnswer(const ResourceCall &call, const Result<Resource> &resource, int status = 200)
+Result<Response> resourceResponse(const ResourceCall &call, const Result<Resource> &resource, int status = 200)
 {
     return resource.map([&](const Resource &one) { return Response::json(resourceJson(call.type, call.caller.orgId, one), status); });
 }
@@ -23,14 +24,14 @@ Result<ResourceBody> resourceBodyOf(const ResourceCall &call, const Result<JsonD
     return document.and_then([&](const JsonDocument &one) { return ResourceBody::read(call.type, call.caller.orgId, call.name, one); });
 }
 
-Result<bool> asksForDryRun(const QStringList &values)
+Result<bool> requestsDryRun(const QStringList &values)
 {
     if (values.count(u"All"_s) != values.size())
         return fail(ErrorCode::InvalidInput, u"dryRun: expected All, got \"%1\""_s.arg(values.join(u',').left(60)));
     return !values.isEmpty();
 }
 
-/// Where a list goes on: the content number of its first page, and a cursor.
+/// Decodes a continue token into the content number of the list's first page and a cursor.
 Result<std::pair<qint64, QString>> continuationOf(const QString &token, qint64 newest)
 {
     if (token.isEmpty())
@@ -39,11 +40,12 @@ Result<std::pair<qint64, QString>> continuationOf(const QString &token, qint64 n
     bool isNumber = false;
     const std::pair place(text.section(u' ', 0, 0).toLongLong(&isNumber), text.section(u' ', 1));
     if (!isNumber || place.second.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"continue: expected metadata.continue of a list, got \"%1\""_s.arg(token.left(60)));
+        return fail(ErrorCode::InvalidInput,
+                    u"continue: expected the value of metadata.continue from a list response, got \"%1\""_s.arg(token.left(60)));
     return requireUnexpired(place.first, newest).map([&] { return place; });
 }
 
-/// Nobody owns single fields here: an applied spec that can stand alone is the whole spec, the rest is merged.
+/// Field ownership is not tracked. An applied spec that is complete replaces the whole spec. Everything else is merged.
 std::string withAppliedObject(const JsonValue &present, const JsonValue &applied)
 {
     const std::string merged = withMergePatch(present, applied);
@@ -63,31 +65,30 @@ Result<qint64> ResourceCall::number(std::string_view key) const
 }
 
 void addResourceRoute(Router &router, ContentKind kind, Method method, const std::string &path, Access access,
-                      std::function<Result<Response>(const ResourceCall &)> answer)
+                      std::function<Result<Response>(const ResourceCall &)> response)
 {
-    const auto serve = [kind, answer = std::move(answer)](const Request &request, const Principal &caller) -> Result<Response> {
+    const auto serve = [kind, response = std::move(response)](const Request &request, const Principal &caller) -> Result<Response> {
         const ResourceType type{kind, request.param("version").toStdString()};
         if (std::ranges::count(type.group().versions, type.version) == 0)
             return fail(ErrorCode::NotFound,
-                        u"version: expected one that /apis lists, got \"%1\""_s.arg(request.param("version").left(60)));
+                        u"version: expected a version listed at /apis, got \"%1\""_s.arg(request.param("version").left(60)));
         if (const QString space = request.param("namespace"); !space.isEmpty() && organisationOfNamespace(space) != caller.orgId)
             return fail(ErrorCode::Forbidden,
                         u"namespace: expected \"%1\", got \"%2\""_s.arg(fromUtf8(namespaceOf(caller.orgId)), space.left(60)));
-        return asksForDryRun(request.queryAll("dryRun")).and_then([&](bool isDryRun) {
-            return answer({{caller, type, isDryRun}, request, request.param("name")});
-        });
+        const bool isDryRun = TRY(requestsDryRun(request.queryAll("dryRun")));
+        return response({{caller, type, isDryRun}, request, request.param("name")});
     };
     const bool hasObject = method != Method::Get && method != Method::Delete;
-    const std::size_t mostBytes = kind == ContentKind::Dashboard ? 16_MiB : 1_MiB;
-    router.add({method, "/apis/" + resourceGroupOf(kind).name + "/:version" + path, std::move(access), hasObject ? mostBytes : 0, serve});
+    const std::size_t maxBytes = kind == ContentKind::Dashboard ? 16_MiB : 1_MiB;
+    router.add({method, "/apis/" + resourceGroupOf(kind).name + "/:version" + path, std::move(access), hasObject ? maxBytes : 0, serve});
 }
 
 void ResourcesRoutes::declare(Router &router)
 {
     for (const ResourceGroup &group : resourceGroups()) {
-        const auto add = [&](Method method, const std::string &path, const std::string &verb, auto answer) {
+        const auto add = [&](Method method, const std::string &path, const std::string &verb, auto result) {
             const std::string action = group.plural + ':' + (group.content == ContentKind::Playlist && verb != "read" ? "write" : verb);
-            addResourceRoute(router, group.content, method, path, Access::to(action), std::bind_front(answer, this));
+            addResourceRoute(router, group.content, method, path, Access::to(action), std::bind_front(result, this));
         };
         const std::string all = "/namespaces/:namespace/" + group.plural, one = all + "/:name";
         for (const std::string &path : {'/' + group.plural, all, one})
@@ -103,26 +104,20 @@ Result<Response> ResourcesRoutes::read(const ResourceCall &call)
 {
     const bool watches = call.request.queryBoolean("watch");
     if (!call.name.isEmpty() && !watches) {
-        return call.number("resourceVersion").and_then([&](qint64 seq) {
-            return resourceAnswer(call, m_reader.get(call.caller, call.type.content, call.name, seq));
-        });
+        const qint64 seq = TRY(call.number("resourceVersion"));
+        return resourceResponse(call, m_reader.get(call.caller, call.type.content, call.name, seq));
     }
-    auto query = ResourceQuery::parse(call.type.content, call.option("labelSelector"), call.option("fieldSelector"));
-    if (!query)
-        return tl::unexpected(query.error());
+    auto query = TRY(ResourceQuery::parse(call.type.content, call.option("labelSelector"), call.option("fieldSelector")));
     if (!call.name.isEmpty())
-        query->name = call.name;
-    return m_reader.newestVersion(call.caller).and_then([&](qint64 newest) {
-        return watches ? watch(call, *query, newest) : list(call, *query, newest);
-    });
+        query.name = call.name;
+    const qint64 newest = TRY(m_reader.newestVersion(call.caller));
+    return watches ? watch(call, query, newest) : list(call, query, newest);
 }
 
 Result<Response> ResourcesRoutes::list(const ResourceCall &call, const ResourceQuery &query, qint64 newest)
 {
-    const auto limit = call.number("limit");
-    const auto place = continuationOf(call.option("continue"), newest);
-    if (!limit || !place)
-        return tl::unexpected(limit ? place.error() : limit.error());
+    const auto limit = TRY(call.number("limit"));
+    const auto place = TRY(continuationOf(call.option("continue"), newest));
     std::string text;
     JsonWriter json(text);
     json.beginObject()
@@ -133,8 +128,8 @@ Result<Response> ResourcesRoutes::list(const ResourceCall &call, const ResourceQ
     qint64 count = 0;
     QString cursor;
     bool hasMore = false;
-    const auto done = m_reader.forEach(call.caller, query, place->second, [&](Resource &resource) -> Result<bool> {
-        hasMore = (*limit > 0 && count == *limit) || text.size() > 32_MiB;
+    const auto done = m_reader.forEach(call.caller, query, place.second, [&](Resource &resource) -> Result<bool> {
+        hasMore = (limit > 0 && count == limit) || text.size() > 32_MiB;
         if (hasMore)
             return false;
         ++count;
@@ -145,44 +140,41 @@ Result<Response> ResourcesRoutes::list(const ResourceCall &call, const ResourceQ
             return true;
         });
     });
-    json.endArray().key("metadata").beginObject().member("resourceVersion", std::to_string(place->first));
+    json.endArray().key("metadata").beginObject().member("resourceVersion", std::to_string(place.first));
     if (hasMore)
-        json.member("continue", base64Url(u"%1 %2"_s.arg(place->first).arg(cursor).toUtf8()));
+        json.member("continue", base64Url(u"%1 %2"_s.arg(place.first).arg(cursor).toUtf8()));
     json.endObject().endObject();
     return done.map([&] { return Response::json(std::move(text)); });
 }
 
 Result<Response> ResourcesRoutes::watch(const ResourceCall &call, const ResourceQuery &query, qint64 newest)
 {
-    const auto since = call.number("resourceVersion"), seconds = call.number("timeoutSeconds");
-    if (!since || !seconds)
-        return tl::unexpected(since ? seconds.error() : since.error());
+    const auto since = TRY(call.number("resourceVersion"));
+    const auto seconds = TRY(call.number("timeoutSeconds"));
     if (query.of != ResourceQuery::Of::Present)
-        return fail(ErrorCode::InvalidInput, u"labelSelector: history and trash are listed, not watched"_s);
-    WatchRequest asked{call.caller, call.type, query};
-    asked.marksPresent = call.request.queryBoolean("sendInitialEvents");
-    asked.sendsPresent = call.request.queryBoolean("sendInitialEvents", *since == 0);
-    asked.sendsBookmarks = call.request.queryBoolean("allowWatchBookmarks");
-    asked.since = asked.sendsPresent || *since == 0 ? newest : *since;
-    asked.begunAt = newest;
-    asked.seconds = *seconds > 0 ? *seconds : std::numeric_limits<qint64>::max();
-    const auto opened = std::make_shared<ResourceWatch>(std::move(asked));
+        return fail(ErrorCode::InvalidInput, u"labelSelector: history and trash can be listed, but not watched"_s);
+    WatchRequest requested{call.caller, call.type, query};
+    requested.marksInitialEventsEnd = call.request.queryBoolean("sendInitialEvents");
+    requested.sendsInitialEvents = call.request.queryBoolean("sendInitialEvents", since == 0);
+    requested.sendsBookmarks = call.request.queryBoolean("allowWatchBookmarks");
+    requested.since = requested.sendsInitialEvents || since == 0 ? newest : since;
+    requested.startedAt = newest;
+    requested.seconds = seconds > 0 ? seconds : std::numeric_limits<qint64>::max();
+    const auto opened = std::make_shared<ResourceWatch>(std::move(requested));
     return m_watches.add(opened).map(
         [&]() -> Response { return Response::stream(opened->stream, "application/json").header("X-Accel-Buffering", "no"); });
 }
 
 Result<Response> ResourcesRoutes::create(const ResourceCall &call)
 {
-    return resourceBodyOf(call, sentResourceDocument(call.request)).and_then([&](const ResourceBody &body) {
-        return resourceAnswer(call, m_writer.create(call, body), 201);
-    });
+    const ResourceBody body = TRY(resourceBodyOf(call, sentResourceDocument(call.request)));
+    return resourceResponse(call, m_writer.create(call, body), 201);
 }
 
 Result<Response> ResourcesRoutes::replace(const ResourceCall &call)
 {
-    return resourceBodyOf(call, sentResourceDocument(call.request)).and_then([&](const ResourceBody &body) {
-        return resourceAnswer(call, m_writer.update(call, call.name, [&](const JsonValue &) { return body; }));
-    });
+    const ResourceBody body = TRY(resourceBodyOf(call, sentResourceDocument(call.request)));
+    return resourceResponse(call, m_writer.update(call, call.name, [&](const JsonValue &) { return body; }));
 }
 
 Result<Response> ResourcesRoutes::patch(const ResourceCall &call)
@@ -193,46 +185,36 @@ Result<Response> ResourcesRoutes::patch(const ResourceCall &call)
     if (!kinds.contains(media))
         return fail(ErrorCode::UnsupportedMedia,
                     u"Content-Type: expected one of %1, got \"%2\""_s.arg(kinds.join(u", "_s), media.left(80)));
-    const auto sent = sentResourceDocument(call.request);
-    if (!sent)
-        return tl::unexpected(sent.error());
+    const auto sent = TRY(sentResourceDocument(call.request));
     const bool hasOperations = media == kinds[0], applies = media == kinds[1];
     const auto patched = m_writer.update(call, call.name, [&](const JsonValue &present) {
-        const auto text = hasOperations ? withJsonPatch(present, sent->root())
-                                        : Result<std::string>((applies ? withAppliedObject : withMergePatch)(present, sent->root()));
+        const auto text = hasOperations ? withJsonPatch(present, sent.root())
+                                        : Result<std::string>((applies ? withAppliedObject : withMergePatch)(present, sent.root()));
         return resourceBodyOf(call, text.and_then([](const std::string &json) { return JsonDocument::parse(json, {.bytes = 16_MiB}); }));
     });
     const bool isMissing = !patched && patched.error() == resourceNotFound(call.type.content, call.name).value();
-    return applies && isMissing ? create(call) : resourceAnswer(call, patched);
+    return applies && isMissing ? create(call) : resourceResponse(call, patched);
 }
 
 Result<Response> ResourcesRoutes::remove(const ResourceCall &call)
 {
-    const auto sent = call.request.body.empty() ? JsonDocument::parse("{}") : sentResourceDocument(call.request);
-    if (!sent)
-        return tl::unexpected(sent.error());
-    BodyReader options(sent->root());
+    const auto sent = TRY(call.request.body.empty() ? JsonDocument::parse("{}") : sentResourceDocument(call.request));
+    BodyReader options(sent.root());
     const JsonValue given = options.object("preconditions");
     BodyReader conditions(given, u"preconditions"_s);
     const ResourcePreconditions preconditions{conditions.text("uid"), conditions.text("resourceVersion")};
     const QStringList dryRun = options.texts("dryRun");
-    return options.done()
-        .and_then([&] { return given.isObject() ? conditions.done() : Result<void>(); })
-        .and_then([&] { return asksForDryRun(dryRun); })
-        .and_then([&](bool isDryRun) {
-            return m_writer.remove({call.caller, call.type, call.isDryRun || isDryRun}, call.name, preconditions);
-        })
-        .map([&](const Resource &gone) {
-            return Response::json(jsonBody([&](JsonWriter &json) {
-                json.beginObject()
-                    .member("kind", "Status")
-                    .member("apiVersion", "v1")
-                    .rawMember("metadata", "{}")
-                    .member("status", "Success");
-                json.key("details").beginObject().member("name", gone.name).member("group", call.type.group().name);
-                json.member("kind", call.type.group().plural).member("uid", gone.uid(call.type.content)).endObject().endObject();
-            }));
-        });
+    TRY(options.done());
+    if (given.isObject())
+        TRY(conditions.done());
+    const bool isDryRun = TRY(requestsDryRun(dryRun));
+    return m_writer.remove({call.caller, call.type, call.isDryRun || isDryRun}, call.name, preconditions).map([&](const Resource &gone) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            json.beginObject().member("kind", "Status").member("apiVersion", "v1").rawMember("metadata", "{}").member("status", "Success");
+            json.key("details").beginObject().member("name", gone.name).member("group", call.type.group().name);
+            json.member("kind", call.type.group().plural).member("uid", gone.uid(call.type.content)).endObject().endObject();
+        }));
+    });
 }
 
 } // namespace mdash

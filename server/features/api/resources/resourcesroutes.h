@@ -1,12 +1,12 @@
 #pragma once
 
-#include "features/resources/resourcewatches.h"
-#include "features/resources/resourcewriter.h"
+#include "features/api/resources/resourcewatches.h"
+#include "features/api/resources/resourcewriter.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// A request whose version is served and whose namespace is the caller's.
+/// A request for a supported version in the caller's namespace.
 struct ResourceCall : ResourceWrite
 {
     const Request &request;
@@ -19,9 +19,9 @@ struct ResourceCall : ResourceWrite
 
 /// Adds the route `/apis/GROUP/:version` + @p path.
 void addResourceRoute(Router &router, ContentKind kind, Method method, const std::string &path, Access access,
-                      std::function<Result<Response>(const ResourceCall &)> answer);
+                      std::function<Result<Response>(const ResourceCall &)> response);
 
-/// The verbs of each kind.
+/// Routes for the standard verbs of each kind.
 class ResourcesRoutes
 {
 public:

@@ -1,5 +1,7 @@
-#include "features/resources/resourcesstore.h"
+#include "features/api/resources/resourcesstore.h"
 
+#include "base/try.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 #include <algorithm>
@@ -21,37 +23,62 @@ ResourceLabels storedResourceLabels(const std::string &json)
     return labels;
 }
 
+constexpr Columns resourceColumns({"s.origin",
+                                   "s.id",
+                                   "s.uid",
+                                   "s.folder_uid",
+                                   "s.title",
+                                   "s.version",
+                                   "s.seq",
+                                   "s.created_at",
+                                   "s.created_by",
+                                   "s.updated_at",
+                                   "s.updated_by",
+                                   "s.is_restricted",
+                                   "s.note",
+                                   "s.data",
+                                   "m.labels",
+                                   "m.annotations",
+                                   {"revision", "COALESCE(m.revision, 0)"},
+                                   {"creator_uid", "cu.uid"},
+                                   {"creator_is_service", "cu.is_service_account"},
+                                   {"updater_uid", "uu.uid"},
+                                   {"updater_is_service", "uu.is_service_account"},
+                                   "p.provider",
+                                   "p.external_id",
+                                   "p.allows_changes"});
+
 Resource readResourceRow(const Row &row)
 {
-    const auto author = [&](int column) {
-        return row.isNull(column) ? QString() : (row.truth(column + 1) ? u"service-account:"_s : u"user:"_s) + row.text(column);
+    const auto author = [&](int uid, int isServiceAccount) {
+        return row.isNull(uid) ? QString() : (row.truth(isServiceAccount) ? u"service-account:"_s : u"user:"_s) + row.text(uid);
     };
-    return {.source = static_cast<Resource::Source>(row.integer(0)),
-            .id = row.integer(1),
-            .name = row.text(2),
-            .folder = row.text(3),
-            .title = row.text(4),
-            .generation = row.integer(5),
-            .seq = row.integer(6),
-            .createdAt = row.integer(7),
-            .updatedAt = row.integer(9),
-            .updatedById = row.id<UserId>(10),
-            .createdBy = author(17),
-            .updatedBy = author(19),
-            .isRestricted = row.truth(11),
-            .note = row.text(12),
-            .data = row.isNull(13) ? std::nullopt : std::optional(row.utf8(13)),
-            .labels = storedResourceLabels(row.utf8(14)),
-            .annotations = storedResourceLabels(row.utf8(15)),
-            .revision = row.integer(16),
-            .provider = row.text(21),
-            .file = row.text(22),
-            .allowsChanges = row.isNull(23) || row.truth(23)};
+    return {.source = static_cast<Resource::Source>(row.integer(resourceColumns["origin"])),
+            .id = row.integer(resourceColumns["id"]),
+            .name = row.text(resourceColumns["uid"]),
+            .folder = row.text(resourceColumns["folder_uid"]),
+            .title = row.text(resourceColumns["title"]),
+            .generation = row.integer(resourceColumns["version"]),
+            .seq = row.integer(resourceColumns["seq"]),
+            .createdAt = row.integer(resourceColumns["created_at"]),
+            .updatedAt = row.integer(resourceColumns["updated_at"]),
+            .updatedById = row.id<UserId>(resourceColumns["updated_by"]),
+            .createdBy = author(resourceColumns["creator_uid"], resourceColumns["creator_is_service"]),
+            .updatedBy = author(resourceColumns["updater_uid"], resourceColumns["updater_is_service"]),
+            .isRestricted = row.truth(resourceColumns["is_restricted"]),
+            .note = row.text(resourceColumns["note"]),
+            .data = row.isNull(resourceColumns["data"]) ? std::nullopt : std::optional(row.utf8(resourceColumns["data"])),
+            .labels = storedResourceLabels(row.utf8(resourceColumns["labels"])),
+            .annotations = storedResourceLabels(row.utf8(resourceColumns["annotations"])),
+            .revision = row.integer(resourceColumns["revision"]),
+            .provider = row.text(resourceColumns["provider"]),
+            .file = row.text(resourceColumns["external_id"]),
+            .allowsChanges = row.isNull(resourceColumns["allows_changes"]) || row.truth(resourceColumns["allows_changes"])};
 }
 
 } // namespace
 
-// Each of these three SELECTs has the same columns, and the organisation as its parameter.
+// These three SELECTs return the same columns and take the organisation as their parameter.
 
 QString ResourcesStore::present() const
 {
@@ -80,12 +107,13 @@ QString ResourcesStore::versions() const
 
 QString ResourcesStore::withMetadata(const QString &states) const
 {
-    return u"SELECT s.*, m.labels, m.annotations, COALESCE(m.revision, 0), cu.uid, cu.is_service_account, uu.uid, uu.is_service_account,"
-           " p.provider, p.external_id, p.allows_changes FROM (%2) s"
-           " LEFT JOIN resource_metadata m ON m.kind = %1 AND m.object_id = s.id"
-           " LEFT JOIN user_account cu ON cu.id = s.created_by LEFT JOIN user_account uu ON uu.id = s.updated_by"
-           " LEFT JOIN dashboard_provisioning p ON %1 = 2 AND p.dashboard_id = s.id"_s.arg(static_cast<int>(m_kind))
-               .arg(states);
+    return resourceColumns
+        .select(u"FROM (%2) s"
+                " LEFT JOIN resource_metadata m ON m.kind = %1 AND m.object_id = s.id"
+                " LEFT JOIN user_account cu ON cu.id = s.created_by LEFT JOIN user_account uu ON uu.id = s.updated_by"
+                " LEFT JOIN dashboard_provisioning p ON %1 = 2 AND p.dashboard_id = s.id"_s)
+        .arg(static_cast<int>(m_kind))
+        .arg(states);
 }
 
 Result<std::optional<Resource>> ResourcesStore::find(const QString &name)
@@ -98,16 +126,16 @@ Result<std::optional<Resource>> ResourcesStore::findDeleted(qint64 id)
     return m_database.selectOne(withMetadata(logged() + u" AND c.object_id = ? AND c.is_deletion = 1"_s), {m_orgId, id}, readResourceRow);
 }
 
-ResourcesStore::Resources ResourcesStore::after(const QString &name, qint64 most)
+ResourcesStore::Resources ResourcesStore::after(const QString &name, qint64 limit)
 {
     const QString sql = withMetadata(present() + u" AND o.uid > ? ORDER BY o.uid LIMIT ?"_s) + u" ORDER BY s.uid"_s;
-    return m_database.select(sql, {m_orgId, name, most}, readResourceRow);
+    return m_database.select(sql, {m_orgId, name, limit}, readResourceRow);
 }
 
-ResourcesStore::Resources ResourcesStore::history(qint64 id, qint64 belowGeneration, qint64 most)
+ResourcesStore::Resources ResourcesStore::history(qint64 id, qint64 belowGeneration, qint64 limit)
 {
     return m_database.select(withMetadata(versions()) + u" WHERE s.id = ? AND s.version < ? ORDER BY s.version DESC LIMIT ?"_s,
-                             {m_orgId, id, belowGeneration, most}, readResourceRow);
+                             {m_orgId, id, belowGeneration, limit}, readResourceRow);
 }
 
 Result<std::optional<Resource>> ResourcesStore::asOf(qint64 id, qint64 seq)
@@ -116,17 +144,17 @@ Result<std::optional<Resource>> ResourcesStore::asOf(qint64 id, qint64 seq)
                                 {m_orgId, id, std::min<qint64>(seq, 1), seq}, readResourceRow);
 }
 
-ResourcesStore::Resources ResourcesStore::trash(qint64 belowId, qint64 most)
+ResourcesStore::Resources ResourcesStore::trash(qint64 belowId, qint64 limit)
 {
     const QString last = u" AND c.is_deletion = 1 AND c.object_id < ? AND NOT EXISTS (SELECT 1 FROM %1 o WHERE o.org_id = c.org_id AND"
                          " o.uid = c.uid) AND NOT EXISTS (SELECT 1 FROM content_change n WHERE n.org_id = c.org_id AND n.kind = c.kind"
                          " AND n.uid = c.uid AND n.id > c.id AND n.is_deletion = 1) ORDER BY c.object_id DESC LIMIT ?"_s;
     return m_database.select(withMetadata(logged() + last.arg(ContentColumns::of(m_kind).table)) + u" ORDER BY s.id DESC"_s,
-                             {m_orgId, belowId, most}, readResourceRow);
+                             {m_orgId, belowId, limit}, readResourceRow);
 }
 
-/// One statement, so that no change slips from one table into another between two looks. Present rows and tombstones tell what makes
-/// no version: new labels, a new uid, the writes of older nodes.
+/// Uses a single statement, so that a change cannot move between tables from one read to the next. Current rows and tombstones cover the
+/// changes that create no version: new labels, a new uid and writes by older nodes.
 ResourcesStore::Resources ResourcesStore::changes(qint64 since, qint64 until)
 {
     QString sql = present() + u" AND o.changed_seq > ? AND o.changed_seq <= ? UNION ALL "_s + logged() +
@@ -148,13 +176,10 @@ Result<bool> ResourcesStore::load(Resource &resource)
 {
     if (resource.data)
         return true;
-    auto data = m_database.selectOne(u"SELECT data FROM dashboard_version WHERE dashboard_id = ? AND version = ? UNION ALL"
-                                     " SELECT data FROM content_change WHERE kind = 2 AND object_id = ? AND version = ? LIMIT 1"_s,
-                                     {resource.id, resource.generation, resource.id, resource.generation},
-                                     [](const Row &row) { return row.utf8(0); });
-    if (!data)
-        return tl::unexpected(data.error());
-    resource.data = std::move(*data);
+    resource.data = TRY(m_database.selectOne(u"SELECT data FROM dashboard_version WHERE dashboard_id = ? AND version = ? UNION ALL"
+                                             " SELECT data FROM content_change WHERE kind = 2 AND object_id = ? AND version = ? LIMIT 1"_s,
+                                             {resource.id, resource.generation, resource.id, resource.generation},
+                                             [](const Row &row) { return row.utf8(0); }));
     return resource.data.has_value();
 }
 
@@ -162,27 +187,26 @@ Result<void> ResourcesStore::putMetadata(const Resource &resource)
 {
     const QString sql = m_database.dialect().upsert(u"resource_metadata"_s, {u"kind"_s, u"object_id"_s},
                                                     {u"org_id"_s, u"revision"_s, u"labels"_s, u"annotations"_s});
-    return m_database
-        .execute(sql, {static_cast<int>(m_kind), resource.id, m_orgId, resource.revision,
-                       SqlValue::text(resourceLabelsJson(resource.labels)), SqlValue::text(resourceLabelsJson(resource.annotations))})
-        .map([](qint64) {});
+    TRY(m_database.execute(sql, {static_cast<int>(m_kind), resource.id, m_orgId, resource.revision,
+                                 SqlValue::text(resourceLabelsJson(resource.labels)),
+                                 SqlValue::text(resourceLabelsJson(resource.annotations))}));
+    return {};
 }
 
 Result<void> ResourcesStore::touch(qint64 id, qint64 seq)
 {
-    return m_database.execute(u"UPDATE %1 SET changed_seq = ? WHERE id = ?"_s.arg(ContentColumns::of(m_kind).table), {seq, id})
-        .map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE %1 SET changed_seq = ? WHERE id = ?"_s.arg(ContentColumns::of(m_kind).table), {seq, id}));
+    return {};
 }
 
 Result<void> ResourcesStore::setMessage(const Resource &dashboard)
 {
-    return m_database
-        .execute(u"UPDATE dashboard_version SET message = ? WHERE dashboard_id = ? AND version = ?"_s,
-                 {dashboard.note, dashboard.id, dashboard.generation})
-        .map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE dashboard_version SET message = ? WHERE dashboard_id = ? AND version = ?"_s,
+                           {dashboard.note, dashboard.id, dashboard.generation}));
+    return {};
 }
 
-Result<qint64> ResourcesStore::pruneMetadata(Database &database, qint64 most)
+Result<qint64> ResourcesStore::pruneMetadata(Database &database, qint64 limit)
 {
     qint64 count = 0;
     for (const ResourceGroup &group : resourceGroups()) {
@@ -190,10 +214,9 @@ Result<qint64> ResourcesStore::pruneMetadata(Database &database, qint64 most)
             u"DELETE FROM resource_metadata WHERE kind = %1 AND object_id IN (SELECT object_id FROM (SELECT m.object_id"
             " FROM resource_metadata m WHERE m.kind = %1 AND NOT EXISTS (SELECT 1 FROM %2 o WHERE o.id = m.object_id) AND"
             " NOT EXISTS (SELECT 1 FROM content_change c WHERE c.kind = %1 AND c.object_id = m.object_id) LIMIT ?) AS gone)"_s;
-        auto rows = database.execute(sql.arg(static_cast<int>(group.content)).arg(ContentColumns::of(group.content).table), {most - count});
-        if (!rows)
-            return rows;
-        count += *rows;
+        auto rows =
+            TRY(database.execute(sql.arg(static_cast<int>(group.content)).arg(ContentColumns::of(group.content).table), {limit - count}));
+        count += rows;
     }
     return count;
 }

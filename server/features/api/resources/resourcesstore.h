@@ -1,10 +1,10 @@
 #pragma once
 
-#include "features/resources/resource.h"
+#include "features/api/resources/resource.h"
 
 namespace mdash {
 
-/// The rows of one kind in one organisation as resources, and table resource_metadata.
+/// Reads the rows of one kind in one organisation as resources, and accesses the table resource_metadata.
 class ResourcesStore
 {
 public:
@@ -14,26 +14,26 @@ public:
 
     [[nodiscard]] Result<std::optional<Resource>> find(const QString &name);
     [[nodiscard]] Result<std::optional<Resource>> findDeleted(qint64 id);
-    /// By name.
-    [[nodiscard]] Resources after(const QString &name, qint64 most);
+    /// Sorted by name.
+    [[nodiscard]] Resources after(const QString &name, qint64 limit);
     /// Newest first.
-    [[nodiscard]] Resources history(qint64 id, qint64 belowGeneration, qint64 most);
-    /// The newest version of at most the content number @p seq.
+    [[nodiscard]] Resources history(qint64 id, qint64 belowGeneration, qint64 limit);
+    /// The latest version whose content number is at most @p seq.
     [[nodiscard]] Result<std::optional<Resource>> asOf(qint64 id, qint64 seq);
-    /// The last one of each name that is free now, by falling id.
-    [[nodiscard]] Resources trash(qint64 belowId, qint64 most);
-    /// What happened after the content number @p since up to @p until, in order, each change once.
+    /// The last deleted object for each name that is not in use, by descending id.
+    [[nodiscard]] Resources trash(qint64 belowId, qint64 limit);
+    /// The changes after the content number @p since, up to @p until, in order and without duplicates.
     [[nodiscard]] Resources changes(qint64 since, qint64 until);
-    /// Gives @p resource its data; false if that version is gone meanwhile.
+    /// Loads the data of @p resource. Returns false if that version no longer exists.
     Result<bool> load(Resource &resource);
 
     /// Stores labels, annotations and revision.
     Result<void> putMetadata(const Resource &resource);
-    /// A change that makes no version.
+    /// Records a change that creates no version.
     Result<void> touch(qint64 id, qint64 seq);
     Result<void> setMessage(const Resource &dashboard);
-    /// Deletes at most @p most rows of metadata whose object is gone, also from the trash.
-    static Result<qint64> pruneMetadata(Database &database, qint64 most);
+    /// Deletes at most @p limit metadata rows whose object no longer exists, not even in the trash.
+    static Result<qint64> pruneMetadata(Database &database, qint64 limit);
 
 private:
     [[nodiscard]] QString present() const;

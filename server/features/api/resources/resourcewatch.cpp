@@ -1,6 +1,7 @@
-#include "features/resources/resourcewatch.h"
+#include "features/api/resources/resourcewatch.h"
 
-#include "features/resources/resourcejson.h"
+#include "base/try.h"
+#include "features/api/resources/resourcejson.h"
 #include "platform/http/resourcestatus.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,40 +13,33 @@ Result<bool> ResourceWatch::advance(ResourceReader &reader)
     constexpr qint64 changesAtOnce = 500;
     bool isAtEnd = false;
     if (m_waiting.empty() && m_cursor) {
-        if (const auto read = readPresent(reader); !read)
-            return tl::unexpected(read.error());
+        TRY(readInitialEvents(reader));
     } else if (m_waiting.empty()) {
-        if (request.marksPresent && !std::exchange(m_hasMarked, true))
+        if (request.marksInitialEventsEnd && !std::exchange(m_hasMarked, true))
             writeBookmark({{u"k8s.io/initial-events-end"_s, u"true"_s}});
-        const auto read = reader.newestVersion(request.caller).and_then([&](qint64 newest) {
-            return requireUnexpired(m_position, newest).and_then([&] {
-                isAtEnd = newest - m_position <= changesAtOnce;
-                return newest == m_position ? Result<void>() : readChanges(reader, std::min(newest, m_position + changesAtOnce));
-            });
-        });
-        if (!read)
-            return tl::unexpected(read.error());
+        const qint64 newest = TRY(reader.newestVersion(request.caller));
+        TRY(requireUnexpired(m_position, newest));
+        isAtEnd = newest - m_position <= changesAtOnce;
+        TRY(newest == m_position ? Result<void>() : readChanges(reader, std::min(newest, m_position + changesAtOnce)));
     }
     for (; !m_waiting.empty() && !stream->isFull(); m_waiting.pop_front()) {
         auto &[type, resource] = m_waiting.front();
-        auto isLoaded = resource.id == 0 ? Result<bool>(true) : reader.store(request.caller, request.type.content).load(resource);
-        if (!isLoaded)
-            return isLoaded;
-        if (*isLoaded || resource.isDeleted()) // else a later version follows
+        auto isLoaded = TRY(resource.id == 0 ? Result<bool>(true) : reader.store(request.caller, request.type.content).load(resource));
+        if (isLoaded || resource.isDeleted()) // otherwise a later version follows
             writeLine(type, resourceJson(request.type, request.caller.orgId, resource));
     }
     return isAtEnd && m_waiting.empty();
 }
 
-Result<void> ResourceWatch::readPresent(ResourceReader &reader)
+Result<void> ResourceWatch::readInitialEvents(ResourceReader &reader)
 {
-    constexpr std::size_t mostWaiting = 200;
+    constexpr std::size_t maxWaiting = 200;
     return reader.forEach(request.caller, request.query, std::exchange(m_cursor, std::nullopt).value_or(QString()),
                           [this](Resource &resource) {
-                              m_known.insert(resource.name, request.sendsPresent ? resource.seq : 0);
-                              if (request.sendsPresent)
+                              m_known.insert(resource.name, request.sendsInitialEvents ? resource.seq : 0);
+                              if (request.sendsInitialEvents)
                                   m_waiting.push_back({"ADDED", resource});
-                              if (m_waiting.size() == mostWaiting)
+                              if (m_waiting.size() == maxWaiting)
                                   m_cursor = resource.name;
                               return Result<bool>(!m_cursor);
                           });
@@ -53,28 +47,26 @@ Result<void> ResourceWatch::readPresent(ResourceReader &reader)
 
 Result<void> ResourceWatch::readChanges(ResourceReader &reader, qint64 until)
 {
-    auto changes = reader.store(request.caller, request.type.content).changes(m_position, until);
-    if (!changes)
-        return tl::unexpected(changes.error());
-    return reader.rightsOn(request.caller, request.type.content, *changes).map([&](const std::vector<Right> &rights) {
-        for (std::size_t i = 0; i < rights.size(); ++i)
-            consider(std::move(changes->at(i)), rights[i]);
+    auto changes = TRY(reader.store(request.caller, request.type.content).changes(m_position, until));
+    return reader.permissionsOn(request.caller, request.type.content, changes).map([&](const std::vector<Right> &permissions) {
+        for (std::size_t i = 0; i < permissions.size(); ++i)
+            consider(std::move(changes.at(i)), permissions[i]);
         m_position = until;
     });
 }
 
-void ResourceWatch::consider(Resource change, Right right)
+void ResourceWatch::consider(Resource change, Right permission)
 {
     if (m_known.value(change.name) >= change.seq)
         return;
     const bool isWanted = request.query.matches(request.caller.orgId, change);
-    const bool mayBeKnown = m_known.contains(change.name) || (change.seq <= request.begunAt && isWanted);
-    if (!change.isDeleted() && isWanted && right >= Right::View) {
+    const bool mayBeKnown = m_known.contains(change.name) || (change.seq <= request.startedAt && isWanted);
+    if (!change.isDeleted() && isWanted && permission >= Right::View) {
         const bool isFirst = change.source == Resource::Source::Version && change.generation == 1;
         m_known.insert(change.name, change.seq);
         m_waiting.push_back({isFirst || !mayBeKnown ? "ADDED" : "MODIFIED", std::move(change)});
     } else if (m_known.remove(change.name) || (change.isDeleted() && mayBeKnown)) {
-        m_waiting.push_back({"DELETED", right >= Right::View ? std::move(change) : Resource{.name = change.name, .seq = change.seq}});
+        m_waiting.push_back({"DELETED", permission >= Right::View ? std::move(change) : Resource{.name = change.name, .seq = change.seq}});
     }
 }
 

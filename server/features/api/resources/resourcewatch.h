@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/resources/resourcereader.h"
+#include "features/api/resources/resourcereader.h"
 #include "platform/work/bodystream.h"
 
 #include <QHash>
@@ -15,33 +15,33 @@ struct WatchRequest
     ResourceType type;
     ResourceQuery query;
     qint64 since = 0; // content number
-    qint64 begunAt = 0; // the newest one when it was asked for
-    bool sendsPresent = false; // begins with everything as ADDED
-    bool marksPresent = false; // and a bookmark after that
+    qint64 startedAt = 0; // the latest content number when the watch was requested
+    bool sendsInitialEvents = false; // starts with an ADDED event for every object
+    bool marksInitialEventsEnd = false; // sends a bookmark after those events
     bool sendsBookmarks = false;
     qint64 seconds = 0;
 };
 
-/// Writes the lines of one watch, as fast as the client reads. Used by one worker at a time.
+/// Writes the events of one watch, as fast as the client reads them. Used by one worker at a time.
 class ResourceWatch
 {
 public:
-    explicit ResourceWatch(WatchRequest asked) : request(std::move(asked)), m_position(request.since) {}
+    explicit ResourceWatch(WatchRequest requested) : request(std::move(requested)), m_position(request.since) {}
 
-    /// Writes some; true when all that has happened is told.
+    /// Writes a batch of events. Returns true when the client is up to date.
     Result<bool> advance(ResourceReader &reader);
-    /// Something that keeps the connection and tells nothing new. Only when all is told.
+    /// Writes a line without new information to keep the connection open. Call only when the client is up to date.
     void keepAlive();
-    /// The last line.
+    /// Writes the error as the last line.
     void failWith(const Error &error);
 
     const WatchRequest request;
     const std::shared_ptr<BodyStream> stream = std::make_shared<BodyStream>();
 
 private:
-    Result<void> readPresent(ResourceReader &reader);
+    Result<void> readInitialEvents(ResourceReader &reader);
     Result<void> readChanges(ResourceReader &reader, qint64 until);
-    void consider(Resource change, Right right);
+    void consider(Resource change, Right permission);
     void writeLine(std::string_view type, const std::string &object);
     void writeBookmark(const ResourceLabels &annotations);
 
@@ -51,8 +51,8 @@ private:
         Resource resource;
     };
     std::deque<Event> m_waiting; // not loaded yet
-    std::optional<QString> m_cursor = QString(); // while the present objects are read
-    QHash<QString, qint64> m_known; // what the client has, with the content number that this watch told
+    std::optional<QString> m_cursor = QString(); // set while the existing objects are being listed
+    QHash<QString, qint64> m_known; // objects that the client has, with the content number last sent
     qint64 m_position;
     bool m_hasMarked = false;
 };

@@ -1,6 +1,6 @@
-#include "features/resources/resourcewatches.h"
+#include "features/api/resources/resourcewatches.h"
 
-#include "features/resources/resourcewatch.h"
+#include "features/api/resources/resourcewatch.h"
 
 #include <atomic>
 
@@ -11,7 +11,7 @@ namespace mdash {
 struct ResourceWatches::Open
 {
     std::shared_ptr<ResourceWatch> watch;
-    std::atomic<bool> isDue = true, isRunning = false, wantsSign = false, isOver = false;
+    std::atomic<bool> isDue = true, isRunning = false, wantsHeartbeat = false, isOver = false;
     std::atomic<qint64> age = 0; // ticks
 
     void end()
@@ -36,14 +36,14 @@ std::vector<std::shared_ptr<ResourceWatches::Open>> ResourceWatches::all()
 
 Result<void> ResourceWatches::add(std::shared_ptr<ResourceWatch> watch)
 {
-    constexpr std::size_t most = 250;
-    if (all().size() >= most)
-        return fail(ErrorCode::TooManyRequests, u"this node serves %1 watches, which is its limit"_s.arg(most));
+    constexpr std::size_t limit = 250;
+    if (all().size() >= limit)
+        return fail(ErrorCode::TooManyRequests, u"this node has reached its limit of %1 watches"_s.arg(limit));
     const auto open = std::make_shared<Open>();
     open->watch = std::move(watch);
     open->watch->stream->onDrained([this, weak = std::weak_ptr(open)] {
-        if (const auto living = weak.lock())
-            schedule(living);
+        if (const auto live = weak.lock())
+            schedule(live);
     });
     {
         const std::lock_guard lock(m_mutex);
@@ -60,7 +60,7 @@ void ResourceWatches::schedule(const std::shared_ptr<Open> &open)
         return;
     const std::lock_guard lock(m_mutex);
     if (!m_post || !m_post([this, open](const Advance &advance) { run(open, advance); }))
-        open->isRunning = false; // until the next tick
+        open->isRunning = false; // retried at the next tick
 }
 
 void ResourceWatches::run(const std::shared_ptr<Open> &open, const Advance &advance)
@@ -68,14 +68,14 @@ void ResourceWatches::run(const std::shared_ptr<Open> &open, const Advance &adva
     open->isDue = false;
     ResourceWatch &watch = *open->watch;
     const bool isLast = open->age > watch.request.seconds;
-    const auto isAllTold = advance(watch);
-    if (!isAllTold)
-        watch.failWith(isAllTold.error());
-    else if (!*isAllTold)
+    const auto isAllNotified = advance(watch);
+    if (!isAllNotified)
+        watch.failWith(isAllNotified.error());
+    else if (!*isAllNotified)
         open->isDue = true;
-    else if (open->wantsSign.exchange(false) || (isLast && watch.request.sendsBookmarks))
+    else if (open->wantsHeartbeat.exchange(false) || (isLast && watch.request.sendsBookmarks))
         watch.keepAlive();
-    if (!isAllTold || (isLast && *isAllTold))
+    if (!isAllNotified || (isLast && *isAllNotified))
         open->end();
     open->isRunning = false;
     schedule(open);
@@ -91,11 +91,11 @@ void ResourceWatches::wake()
 
 void ResourceWatches::tick()
 {
-    constexpr qint64 longestSilence = 20; // below the deadline of the connection
+    constexpr qint64 maxIdleTicks = 20; // below the connection timeout
     for (const auto &open : all()) {
-        if (++open->age % longestSilence == 0)
-            open->wantsSign = true;
-        if (open->wantsSign || open->age > open->watch->request.seconds)
+        if (++open->age % maxIdleTicks == 0)
+            open->wantsHeartbeat = true;
+        if (open->wantsHeartbeat || open->age > open->watch->request.seconds)
             open->isDue = true;
         schedule(open);
     }
@@ -110,7 +110,8 @@ void ResourceWatches::endAll()
 void ResourceWatches::expireAll()
 {
     for (const auto &open : all()) {
-        open->watch->failWith({ErrorCode::Conflict, u"the database may have lost changes; list anew"_s, u"resources.Expired"_s, {}});
+        open->watch->failWith(
+            {ErrorCode::Conflict, u"the database may have lost changes; list the resources again"_s, u"resources.Expired"_s, {}});
         open->end();
     }
 }

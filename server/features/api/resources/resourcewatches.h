@@ -11,24 +11,24 @@ namespace mdash {
 
 class ResourceWatch;
 
-/// The open watches of a node, and when each gets a worker: a watch that waits holds none. Thread-safe.
+/// Schedules the open watches of a node on workers. An idle watch occupies no worker. Thread-safe.
 class ResourceWatches
 {
 public:
-    /// ResourceWatch::advance() with what a worker has.
+    /// Calls ResourceWatch::advance() with a worker's services.
     using Advance = std::function<Result<bool>(ResourceWatch &)>;
     using Post = std::function<bool(std::function<void(const Advance &)>)>;
 
     void attach(Post post);
-    /// Fails with TooManyRequests if the node has too many.
+    /// Fails with TooManyRequests if the node has too many watches.
     Result<void> add(std::shared_ptr<ResourceWatch> watch);
-    /// Something may have changed.
+    /// Call when something may have changed.
     void wake();
-    /// Each second.
+    /// Call once a second.
     void tick();
-    /// Their clients go on at another node.
+    /// Closes all watches. Their clients reconnect to another node.
     void endAll();
-    /// The database may have lost changes that were told: their clients list anew.
+    /// Call when the database may have lost changes that were already sent. The clients then list again.
     void expireAll();
 
 private:
@@ -37,7 +37,7 @@ private:
     void schedule(const std::shared_ptr<Open> &open);
     void run(const std::shared_ptr<Open> &open, const Advance &advance);
 
-    std::mutex m_mutex; // guards the rest
+    std::mutex m_mutex; // guards the members below
     Post m_post;
     std::vector<std::shared_ptr<Open>> m_open;
 };

@@ -1,19 +1,20 @@
-#include "features/resources/resourcewriter.h"
+#include "features/api/resources/resourcewriter.h"
 
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/content/slug.h"
-#include "features/resources/jsonpatch.h"
-#include "features/resources/resourcejson.h"
+#include "features/api/resources/jsonpatch.h"
+#include "features/api/resources/resourcejson.h"
+#include "features/dashboards/content/slug.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-tl::unexpected<Error> resourceOvertaken()
+tl::unexpected<Error> resourceConflict()
 {
-    return fail(ErrorCode::PreconditionFailed, u"the object has been modified; read it anew and try again"_s);
+    return fail(ErrorCode::PreconditionFailed, u"the object has been modified; get the latest version and try again"_s);
 }
 
 tl::unexpected<Error> endOfDryRun()
@@ -29,46 +30,43 @@ Result<void> checkResourcePreconditions(const ResourcePreconditions &wanted, Con
         return fail(ErrorCode::Conflict,
                     u"the object has been modified: %1: expected \"%2\", got \"%3\""_s.arg(field, stored, sent.left(60)));
     };
-    return same(u"uid"_s, wanted.uid, resource.uid(kind)).and_then([&] {
-        return same(u"resourceVersion"_s, wanted.resourceVersion, QString::number(resource.seq));
-    });
+    TRY(same(u"uid"_s, wanted.uid, resource.uid(kind)));
+    return same(u"resourceVersion"_s, wanted.resourceVersion, QString::number(resource.seq));
 }
 
-Result<Resource> againWhileOvertaken(const std::function<Result<Resource>()> &attempt)
+Result<Resource> retryOnConflict(const std::function<Result<Resource>()> &attempt)
 {
-    for (int left = 50;; --left) { // each time somebody else has succeeded
+    for (int left = 50;; --left) { // each retry means that another writer succeeded
         auto done = attempt();
         if (done || done.error().code != ErrorCode::PreconditionFailed || left == 0)
             return done;
     }
 }
 
-/// Whether @p body is @p item as the trash lists it, and not an export from before its deletion or another object of that name.
+/// Whether @p body is @p item as listed by the trash, rather than an export from before the deletion or another object with the same name.
 bool isListedTrashItem(const ResourceBody &body, const TrashItem &item)
 {
     const JsonValue metadata = body.document.root()["metadata"];
     if (!body.preconditions.uid.isEmpty())
         return metadata["deletionTimestamp"].isString() &&
                body.preconditions.uid == Resource{.id = item.id, .createdAt = item.createdAt}.uid(item.kind);
-    // Earlier consoles remove uid and deletionTimestamp.
+    // Older consoles remove uid and deletionTimestamp.
     return metadata["labels"]["grafana.app/deprecatedInternalID"].text() == QString::number(item.id) &&
            metadata["annotations"]["grafana.app/updatedTimestamp"].string() == formatTimestamp(item.deletedAt);
 }
 
 } // namespace
 
-Result<Resource> ResourceWriter::commit(const ResourceWrite &write, const Resource &former, qint64 generation, const ResourceBody &body,
+Result<Resource> ResourceWriter::commit(const ResourceWrite &write, const Resource &previous, qint64 generation, const ResourceBody &body,
                                         const Step &step)
 {
     ResourcesStore store = m_reader.store(write.caller, write.type.content);
     Resource written;
     const auto done = step([&]() -> Result<void> {
-        auto found = store.find(body.name);
-        if (!found)
-            return tl::unexpected(found.error());
-        written = found->value_or(Resource());
-        if (written.generation != generation || written.revision != former.revision || (former.id != 0 && written.id != former.id))
-            return resourceOvertaken();
+        auto found = TRY(store.find(body.name));
+        written = found.value_or(Resource());
+        if (written.generation != generation || written.revision != previous.revision || (previous.id != 0 && written.id != previous.id))
+            return resourceConflict();
         written.labels = body.labels;
         written.annotations = body.annotations;
         ++written.revision;
@@ -80,7 +78,7 @@ Result<Resource> ResourceWriter::commit(const ResourceWrite &write, const Resour
     if (!done && done.error() != endOfDryRun().value())
         return tl::unexpected(done.error());
     if (write.isDryRun)
-        written.seq = former.seq;
+        written.seq = previous.seq;
     return written;
 }
 
@@ -88,23 +86,22 @@ Result<Resource> ResourceWriter::create(const ResourceWrite &write, const Resour
 {
     if (const QString &version = body.preconditions.resourceVersion; !version.isEmpty())
         return fail(ErrorCode::InvalidInput,
-                    u"metadata.resourceVersion: expected none in a new object, got \"%1\""_s.arg(version.left(60)));
+                    u"metadata.resourceVersion: must not be set on a new object, got \"%1\""_s.arg(version.left(60)));
     if (problemWithUid(body.name))
         return resourceInvalid(u"metadata.name"_s, u"expected 1 to 40 letters, digits, '-' and '_', got \"%1\""_s.arg(body.name.left(60)));
-    const auto deleted = m_trashList.list(write.caller, {.kind = write.type.content, .uid = body.name});
-    if (!deleted)
-        return tl::unexpected(deleted.error());
-    if (const auto item = std::ranges::find_if(*deleted, std::bind_front(isListedTrashItem, std::cref(body))); item != deleted->end())
+    const auto deleted = TRY(m_trashList.list(write.caller, {.kind = write.type.content, .uid = body.name}));
+    if (const auto item = std::ranges::find_if(deleted, std::bind_front(isListedTrashItem, std::cref(body))); item != deleted.end())
         return restore(write, *item, body);
-    auto made =
+    auto created =
         commit(write, {}, 1, body, [&](const BeforeCommit &last) { return m_kinds.save(write.caller, write.type, body, true, last); });
-    const bool mayBeTaken = !made && (made.error().code == ErrorCode::Conflict || made.error().code == ErrorCode::PreconditionFailed);
+    const bool mayBeTaken =
+        !created && (created.error().code == ErrorCode::Conflict || created.error().code == ErrorCode::PreconditionFailed);
     if (mayBeTaken && m_reader.store(write.caller, write.type.content).find(body.name).value_or(std::nullopt))
         return resourceExists(write.type.content, body.name);
-    return made;
+    return created;
 }
 
-/// What the client changed in the item is then saved as an update.
+/// Restores the item, then saves the client's changes to it as an update.
 Result<Resource> ResourceWriter::restore(const ResourceWrite &write, const TrashItem &item, ResourceBody body)
 {
     ResourcesStore store = m_reader.store(write.caller, item.kind);
@@ -128,37 +125,31 @@ Result<Resource> ResourceWriter::restore(const ResourceWrite &write, const Trash
 
 Result<Resource> ResourceWriter::update(const ResourceWrite &write, const QString &name, const Change &change)
 {
-    return againWhileOvertaken([&] { return updateOnce(write, name, change); });
+    return retryOnConflict([&] { return updateOnce(write, name, change); });
 }
 
 Result<Resource> ResourceWriter::updateOnce(const ResourceWrite &write, const QString &name, const Change &change)
 {
     const ContentKind kind = write.type.content;
-    auto former = m_reader.find(write.caller, kind, name, Right::Edit);
-    if (!former)
-        return former;
-    const auto shown = m_reader.store(write.caller, kind).load(*former).and_then([&](bool) {
-        return JsonDocument::parse(resourceJson(write.type, write.caller.orgId, *former));
-    });
-    const auto body = shown.and_then([&](const JsonDocument &object) { return change(object.root()); });
-    if (!body)
-        return tl::unexpected(body.error());
-    if (const auto holds = checkResourcePreconditions(body->preconditions, kind, *former); !holds)
-        return tl::unexpected(holds.error());
+    auto previous = TRY(m_reader.find(write.caller, kind, name, Right::Edit));
+    TRY(m_reader.store(write.caller, kind).load(previous));
+    const auto shown = TRY(JsonDocument::parse(resourceJson(write.type, write.caller.orgId, previous)));
+    const auto body = TRY(change(shown.root()));
+    TRY(checkResourcePreconditions(body.preconditions, kind, previous));
 
-    // A spec that comes back as it was read is no change, so what was converted for this client never replaces what is stored.
-    const auto spec = JsonDocument::parse(specWithoutIdentity(body->spec));
-    const bool keepsSpec = spec && isEquivalentJson(spec->root(), shown->root()["spec"]);
-    if (!keepsSpec || body->folder != former->folder) {
-        return commit(write, *former, former->generation + 1, *body, [&](const BeforeCommit &last) {
-            return keepsSpec && kind == ContentKind::Dashboard ? m_kinds.saveDashboard(write.caller, former->data.value_or(""), *body, last)
-                                                               : m_kinds.save(write.caller, write.type, *body, false, last);
+    // A spec that is sent back unmodified is not a change, so a spec converted for this client never replaces the stored one.
+    const auto spec = JsonDocument::parse(specWithoutIdentity(body.spec));
+    const bool keepsSpec = spec && isEquivalentJson(spec->root(), shown.root()["spec"]);
+    if (!keepsSpec || body.folder != previous.folder) {
+        return commit(write, previous, previous.generation + 1, body, [&](const BeforeCommit &last) {
+            return keepsSpec && kind == ContentKind::Dashboard ? m_kinds.saveDashboard(write.caller, previous.data.value_or(""), body, last)
+                                                               : m_kinds.save(write.caller, write.type, body, false, last);
         });
     }
-    if (body->labels == former->labels && body->annotations == former->annotations &&
-        (body->message.isEmpty() || body->message == former->note))
-        return former;
-    return commit(write, *former, former->generation, *body, [&](const BeforeCommit &last) { return touch(write, *former, last); });
+    if (body.labels == previous.labels && body.annotations == previous.annotations &&
+        (body.message.isEmpty() || body.message == previous.note))
+        return previous;
+    return commit(write, previous, previous.generation, body, [&](const BeforeCommit &last) { return touch(write, previous, last); });
 }
 
 Result<void> ResourceWriter::touch(const ResourceWrite &write, const Resource &resource, const BeforeCommit &last)
@@ -176,24 +167,20 @@ Result<void> ResourceWriter::touch(const ResourceWrite &write, const Resource &r
 Result<Resource> ResourceWriter::remove(const ResourceWrite &write, const QString &name, const ResourcePreconditions &preconditions)
 {
     const ContentKind kind = write.type.content;
-    return againWhileOvertaken([&]() -> Result<Resource> {
-        auto former = m_reader.find(write.caller, kind, name, Right::View);
-        if (!former)
-            return former;
+    return retryOnConflict([&]() -> Result<Resource> {
+        auto previous = TRY(m_reader.find(write.caller, kind, name, Right::View));
         const auto last = [&]() -> Result<void> {
-            const auto deleted = m_reader.store(write.caller, kind).findDeleted(former->id);
-            if (!deleted)
-                return tl::unexpected(deleted.error());
-            if (!*deleted || (*deleted)->generation != former->generation || (*deleted)->revision != former->revision)
-                return resourceOvertaken();
+            const auto deleted = TRY(m_reader.store(write.caller, kind).findDeleted(previous.id));
+            if (!deleted || deleted->generation != previous.generation || deleted->revision != previous.revision)
+                return resourceConflict();
             return write.isDryRun ? endOfDryRun() : Result<void>();
         };
-        const auto done = checkResourcePreconditions(preconditions, kind, *former).and_then([&] {
+        const auto done = checkResourcePreconditions(preconditions, kind, previous).and_then([&] {
             return m_kinds.remove(write.caller, kind, name, last);
         });
         if (!done && done.error() != endOfDryRun().value())
             return tl::unexpected(done.error());
-        return former;
+        return previous;
     });
 }
 

@@ -1,9 +1,10 @@
-#include "features/resources/subresourcesroutes.h"
+#include "features/api/resources/subresourcesroutes.h"
 
 #include "api/jsonmembers.h"
-#include "features/dashboards/dashboardjson.h"
-#include "features/folders/foldersservice.h"
-#include "features/resources/resourcejson.h"
+#include "base/try.h"
+#include "features/api/resources/resourcejson.h"
+#include "features/dashboards/dashboards/dashboardjson.h"
+#include "features/dashboards/folders/foldersservice.h"
 #include "platform/http/paging.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -11,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-Response subresourceAnswer(const ResourceCall &call, const char *kind, const std::function<void(JsonWriter &)> &writeMembers)
+Response subresourceResponse(const ResourceCall &call, const char *kind, const std::function<void(JsonWriter &)> &writeMembers)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
         writeMembers(json.beginObject().member("kind", kind).member("apiVersion", call.type.apiVersion()));
@@ -37,7 +38,7 @@ SearchQuery resourceSearchOf(const ResourceCall &call)
     query.dashboardUids = valuesOf("name");
     query.least = call.option("permission").toLower() == "edit"_L1 ? Right::Edit : Right::View;
     query.descending = call.option("sort").startsWith(u'-') || call.option("sort").endsWith("desc"_L1);
-    query.limit = Paging::unlimited; // all are counted
+    query.limit = Paging::unlimited; // needed for the total count
     return query;
 }
 
@@ -53,9 +54,9 @@ void writeResourceHit(JsonWriter &json, const SearchHit &hit)
 
 void SubresourcesRoutes::declare(Router &router)
 {
-    const auto add = [&](ContentKind kind, const std::string &path, auto answer) {
+    const auto add = [&](ContentKind kind, const std::string &path, auto result) {
         addResourceRoute(router, kind, Method::Get, "/namespaces/:namespace/" + path, Access::to(resourceGroupOf(kind).plural + ":read"),
-                         std::bind_front(answer, this));
+                         std::bind_front(result, this));
     };
     add(ContentKind::Dashboard, "search", &SubresourcesRoutes::search);
     add(ContentKind::Dashboard, "dashboards/:name/dto", &SubresourcesRoutes::dashboardWithAccess);
@@ -66,26 +67,24 @@ void SubresourcesRoutes::declare(Router &router)
 
 Result<Response> SubresourcesRoutes::dashboardWithAccess(const ResourceCall &call)
 {
-    const auto resource = m_reader.get(call.caller, ContentKind::Dashboard, call.name);
-    const auto view = resource.and_then([&](const Resource &) { return m_dashboards.get(call.caller, call.name); });
-    const auto answer = view.and_then([&](const DashboardView &one) { return dashboardAnswer(one, call.caller, m_subUrl, u"stored"_s); });
-    if (!answer)
-        return tl::unexpected(answer.error());
-    const std::string_view meta = rawMember(*answer, "meta");
-    const std::string rights = jsonBody([&](JsonWriter &json) {
-        json.beginObject().member("isPublic", view->record.isPublic);
+    const auto resource = TRY(m_reader.get(call.caller, ContentKind::Dashboard, call.name));
+    const auto view = TRY(m_dashboards.get(call.caller, call.name));
+    const auto result = TRY(dashboardAnswer(view, call.caller, m_subUrl, u"stored"_s));
+    const std::string_view meta = rawMember(result, "meta");
+    const std::string permissions = jsonBody([&](JsonWriter &json) {
+        json.beginObject().member("isPublic", view.record.isPublic);
         for (const char *name : {"slug", "url", "canSave", "canEdit", "canAdmin", "canStar", "canDelete", "annotationsPermissions"})
             json.rawMember(name, rawMember(meta, name));
         json.endObject();
     });
-    return Response::json(withMembersOfObject(resourceJson(call.type, call.caller.orgId, *resource),
-                                              {{"kind", R"("DashboardWithAccessInfo")"}, {"access", rights}}));
+    return Response::json(withMembersOfObject(resourceJson(call.type, call.caller.orgId, resource),
+                                              {{"kind", R"("DashboardWithAccessInfo")"}, {"access", permissions}}));
 }
 
 Result<Response> SubresourcesRoutes::access(const ResourceCall &call)
 {
     return m_folders.get(call.caller, call.name).map([&](const FolderView &view) {
-        return subresourceAnswer(call, "FolderAccessInfo", [&](JsonWriter &json) {
+        return subresourceResponse(call, "FolderAccessInfo", [&](JsonWriter &json) {
             const bool mayEdit = view.right >= Right::Edit;
             json.member("canSave", mayEdit).member("canEdit", mayEdit).member("canAdmin", view.right == Right::Admin);
             json.member("canDelete", mayEdit && view.folder.id.isSet());
@@ -96,7 +95,7 @@ Result<Response> SubresourcesRoutes::access(const ResourceCall &call)
 Result<Response> SubresourcesRoutes::counts(const ResourceCall &call)
 {
     return m_folders.counts(call.caller, call.name).map([&](const FolderCounts &inside) {
-        return subresourceAnswer(call, "DescendantCounts", [&](JsonWriter &json) {
+        return subresourceResponse(call, "DescendantCounts", [&](JsonWriter &json) {
             const auto writeOne = [&](const char *group, const char *resource, qint64 count) {
                 json.beginObject().member("group", group).member("resource", resource).member("count", count).endObject();
             };
@@ -114,7 +113,7 @@ Result<Response> SubresourcesRoutes::parents(const ResourceCall &call)
 {
     return m_folders.get(call.caller, call.name).map([&](FolderView view) {
         view.parents.push_back(view.folder);
-        return subresourceAnswer(call, "FolderInfoList", [&](JsonWriter &json) {
+        return subresourceResponse(call, "FolderInfoList", [&](JsonWriter &json) {
             writeArray(json.rawMember("metadata", "{}"), "items", view.parents, [](JsonWriter &item, const FolderEntry &folder) {
                 writeText(item.beginObject().member("name", folder.uid).member("title", folder.title), "parent",
                           folder.parentUid.toStdString());
@@ -128,13 +127,13 @@ Result<std::vector<SearchHit>> SubresourcesRoutes::searchTrash(const Principal &
 {
     std::vector<SearchHit> hits;
     const ResourceQuery trash{query.dashboards ? ContentKind::Dashboard : ContentKind::Folder, ResourceQuery::Of::Trash};
-    const auto done = m_reader.forEach(caller, trash, {}, [&](const Resource &gone) {
+    TRY(m_reader.forEach(caller, trash, {}, [&](const Resource &gone) {
         const bool isInFolder = query.folderUids.isEmpty() || query.folderUids.contains(gone.folder.isEmpty() ? u"general"_s : gone.folder);
         if (isInFolder && gone.title.contains(query.text, Qt::CaseInsensitive))
             hits.push_back({.isFolder = !query.dashboards, .uid = gone.name, .title = gone.title, .folderUid = gone.folder});
         return Result<bool>(true);
-    });
-    return done.map([&] { return hits; });
+    }));
+    return hits;
 }
 
 Result<Response> SubresourcesRoutes::search(const ResourceCall &call)
@@ -144,7 +143,7 @@ Result<Response> SubresourcesRoutes::search(const ResourceCall &call)
     const auto found = call.request.queryBoolean("deleted") ? searchTrash(call.caller, query) : m_search.search(call.caller, query);
     return found.map([&](const std::vector<SearchHit> &hits) {
         const qint64 total = std::ssize(hits), offset = std::clamp<qint64>(call.request.queryInteger("offset", paging.offset()), 0, total);
-        return subresourceAnswer(call, "SearchResults", [&](JsonWriter &json) {
+        return subresourceResponse(call, "SearchResults", [&](JsonWriter &json) {
             json.member("totalHits", total).member("offset", offset).key("hits").beginArray();
             for (qint64 i = offset; i < std::min(total, offset + paging.perPage); ++i)
                 writeResourceHit(json, hits[static_cast<std::size_t>(i)]);

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "features/resources/resourcesroutes.h"
-#include "features/search/searchservice.h"
+#include "features/api/resources/resourcesroutes.h"
+#include "features/dashboards/search/searchservice.h"
 
 namespace mdash {
 
-/// What single kinds answer besides their verbs: access, counts, parents, search.
+/// Routes that only some kinds have: access, counts, parents and search.
 class SubresourcesRoutes
 {
 public:

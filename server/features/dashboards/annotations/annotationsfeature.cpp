@@ -1,6 +1,7 @@
-#include "features/annotations/annotationsfeature.h"
+#include "features/dashboards/annotations/annotationsfeature.h"
 
 #include "base/duration.h"
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,7 +13,7 @@ QStringList annotationSections()
     return {u"annotations.api"_s, u"annotations.dashboard"_s};
 }
 
-/// The keys are text, since configuration files of the field have them without a value.
+/// The keys are read as strings, because Grafana's configuration files list them without a value.
 Result<AnnotationRetention> annotationRetentionOf(const Settings &settings, const QString &section)
 {
     const QString age = settings.text(section, u"max_age"_s), count = settings.text(section, u"max_annotations_to_keep"_s);
@@ -20,21 +21,19 @@ Result<AnnotationRetention> annotationRetentionOf(const Settings &settings, cons
     if (!duration)
         return fail(ErrorCode::InvalidInput, u"[%1] max_age: %2"_s.arg(section, duration.error().detail));
     bool isNumber = true;
-    const qint64 most = count.isEmpty() ? 0 : count.toLongLong(&isNumber);
-    if (!isNumber || most < 0)
+    const qint64 limit = count.isEmpty() ? 0 : count.toLongLong(&isNumber);
+    if (!isNumber || limit < 0)
         return fail(ErrorCode::InvalidInput,
-                    u"[%1] max_annotations_to_keep is \"%2\": expected a whole number from 0"_s.arg(section, count));
-    return AnnotationRetention{section == "annotations.dashboard"_L1, duration->count(), most};
+                    u"[%1] max_annotations_to_keep is \"%2\": expected a whole number of 0 or more"_s.arg(section, count));
+    return AnnotationRetention{section == "annotations.dashboard"_L1, duration->count(), limit};
 }
 
 } // namespace
 
 Result<void> AnnotationsWorker::check(const Settings &settings)
 {
-    for (const QString &section : annotationSections()) {
-        if (const auto retention = annotationRetentionOf(settings, section); !retention)
-            return tl::unexpected(retention.error());
-    }
+    for (const QString &section : annotationSections())
+        TRY(annotationRetentionOf(settings, section));
     return {};
 }
 

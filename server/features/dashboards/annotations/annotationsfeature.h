@@ -1,18 +1,18 @@
 #pragma once
 
-#include "features/annotations/annotationsroutes.h"
-#include "features/contentrights/contentrightsfeature.h"
+#include "features/dashboards/annotations/annotationsroutes.h"
+#include "features/dashboards/contentrights/contentrightsfeature.h"
 #include "platform/cluster/jobs.h"
 
 namespace mdash {
 
-struct AnnotationsWorker
+struct AnnotationsWorker final : WorkerPart, ChecksSettings, HasJobs
 {
-    using Needs = Uses<ContentRightsWorker>;
-    AnnotationsWorker(WorkerBase &worker, Needs needs)
-        : service(worker.database, needs.get<ContentRightsWorker>().service, worker.node.clock), routes(service)
+    using Dependencies = Uses<ContentRightsWorker>;
+    AnnotationsWorker(WorkerBase &worker, Dependencies deps)
+        : service(worker.database, deps.get<ContentRightsWorker>().service, worker.node.clock), routes(service)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
     [[nodiscard]] static Result<void> check(const Settings &settings);
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
 

@@ -1,7 +1,8 @@
-#include "features/annotations/annotationsroutes.h"
+#include "features/dashboards/annotations/annotationsroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/people/avatar.h"
+#include "base/try.h"
+#include "features/identity/people/avatar.h"
 
 #include <cmath>
 
@@ -12,9 +13,9 @@ namespace {
 
 qint64 annotationLimitOf(const Request &request)
 {
-    constexpr qint64 usual = 100, most = 50'000;
-    const qint64 wanted = request.queryInteger("limit", usual);
-    return wanted < 1 ? usual : std::min(wanted, most);
+    constexpr qint64 defaultValue = 100, limit = 50'000;
+    const qint64 wanted = request.queryInteger("limit", defaultValue);
+    return wanted < 1 ? defaultValue : std::min(wanted, limit);
 }
 
 void writeStoredAnnotation(JsonWriter &json, const StoredAnnotation &one)
@@ -44,46 +45,46 @@ Response annotationAdded(qint64 id, std::string_view message)
 Result<StoredAnnotation> readNewAnnotation(const JsonDocument &document)
 {
     BodyReader body(document.root());
-    StoredAnnotation note{.dashboardId = body.integer("dashboardId"),
-                          .panelId = body.integer("panelId"),
-                          .dashboardUid = body.text("dashboardUID"),
-                          .time = body.integer("time"),
-                          .timeEnd = body.integer("timeEnd"),
-                          .text = body.text("text"),
-                          .tags = body.texts("tags")};
+    StoredAnnotation annotation{.dashboardId = body.integer("dashboardId"),
+                                .panelId = body.integer("panelId"),
+                                .dashboardUid = body.text("dashboardUID"),
+                                .time = body.integer("time"),
+                                .timeEnd = body.integer("timeEnd"),
+                                .text = body.text("text"),
+                                .tags = body.texts("tags")};
     if (!body.value("data").isNull())
-        note.data = body.value("data").json();
-    return body.done().map([&] { return note; });
+        annotation.data = body.value("data").json();
+    return body.done().map([&] { return annotation; });
 }
 
 Result<StoredAnnotation> readGraphiteEvent(const JsonDocument &document)
 {
-    constexpr double lastSecond = 253'402'300'799; // of the year 9999; in milliseconds, a day in 1978
+    constexpr double lastSecond = 253'402'300'799; // end of the year 9999; as milliseconds, a day in 1978
     BodyReader body(document.root());
-    StoredAnnotation note{.text = body.requiredText("what")};
+    StoredAnnotation annotation{.text = body.requiredText("what")};
     if (const QString more = body.text("data"); !more.isEmpty())
-        note.text += u'\n' + more;
-    note.tags = body.value("tags").isString() ? body.text("tags").split(u' ') : body.texts("tags");
+        annotation.text += u'\n' + more;
+    annotation.tags = body.value("tags").isString() ? body.text("tags").split(u' ') : body.texts("tags");
     const JsonValue when = body.value("when");
     if (!when.isNull() && (!when.isNumber() || std::abs(when.number()) > lastSecond * 1'000))
-        body.refuse("when", u"seconds or milliseconds since 1970"_s);
+        body.refuse("when", userText("expected.unixTime", u"Unix time in seconds or milliseconds"_s));
     if (!body.problem().isEmpty())
-        return refuse(u"Failed to save Graphite annotation"_s, body.problem());
-    note.time = std::llround(when.number() * (std::abs(when.number()) > lastSecond ? 1 : 1'000));
-    return note;
+        return refuse(userText("annotations.graphiteSaveFailed", u"Failed to save Graphite annotation"_s), body.problem());
+    annotation.time = std::llround(when.number() * (std::abs(when.number()) > lastSecond ? 1 : 1'000));
+    return annotation;
 }
 
-Result<AnnotationChange> readAnnotationChange(const JsonDocument &document, bool isWhole)
+Result<AnnotationChange> readAnnotationChange(const JsonDocument &document, bool isFull)
 {
     BodyReader body(document.root());
     AnnotationChange change{body.integer("time"), body.integer("timeEnd"), {}, {}, {}};
-    if (const QString text = body.text("text"); isWhole || !text.isEmpty())
+    if (const QString text = body.text("text"); isFull || !text.isEmpty())
         change.text = text;
-    if (isWhole || !body.value("tags").isNull())
+    if (isFull || !body.value("tags").isNull())
         change.tags = body.texts("tags");
     if (!body.value("data").isNull())
         change.data = body.value("data").json();
-    if (isWhole && change.timeEnd == 0)
+    if (isFull && change.timeEnd == 0)
         change.timeEnd = change.time;
     return body.done().map([&] { return change; });
 }
@@ -120,7 +121,7 @@ Result<Response> AnnotationsRoutes::list(const Request &request, const Principal
                                   .ruleUid = text("alertUID"),
                                   .tags = tidyAnnotationTags(request.queryAll("tags")),
                                   .matchesAnyTag = request.queryBoolean("matchAny"),
-                                  .withNotes = text("type") != "alert"_L1,
+                                  .withAnnotations = text("type") != "alert"_L1,
                                   .withAlerts = text("type") != "annotation"_L1,
                                   .limit = annotationLimitOf(request)};
     return m_annotations.list(caller, filter).map([](const std::vector<StoredAnnotation> &found) {
@@ -138,8 +139,8 @@ Result<Response> AnnotationsRoutes::tags(const Request &request, const Principal
     return m_annotations.tags(caller, request.query("tag").value_or(QString())).map([&](const std::map<QString, qint64> &counts) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginObject().key("result").beginObject().key("tags").beginArray();
-            for (qint64 room = annotationLimitOf(request); const auto &[tag, count] : counts) {
-                if (room-- > 0)
+            for (qint64 remaining = annotationLimitOf(request); const auto &[tag, count] : counts) {
+                if (remaining-- > 0)
                     json.beginObject().member("tag", tag).member("count", count).endObject();
             }
             json.endArray().endObject().endObject();
@@ -149,61 +150,53 @@ Result<Response> AnnotationsRoutes::tags(const Request &request, const Principal
 
 Result<Response> AnnotationsRoutes::read(const Request &request, const Principal &caller)
 {
-    return request.idParam("annotationId")
-        .and_then([&](qint64 id) { return m_annotations.get(caller, id); })
-        .map([](const StoredAnnotation &note) {
-            return Response::json(jsonBody([&](JsonWriter &json) { writeStoredAnnotation(json, note); }));
-        });
+    const qint64 id = TRY(request.idParam("annotationId"));
+    return m_annotations.get(caller, id).map([](const StoredAnnotation &annotation) {
+        return Response::json(jsonBody([&](JsonWriter &json) { writeStoredAnnotation(json, annotation); }));
+    });
 }
 
 Result<Response> AnnotationsRoutes::create(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then(readNewAnnotation)
-        .and_then([&](const StoredAnnotation &note) { return m_annotations.create(caller, note); })
-        .map([](qint64 id) { return annotationAdded(id, "Annotation added"); });
+    const StoredAnnotation annotation = TRY(request.json().and_then(readNewAnnotation));
+    return m_annotations.create(caller, annotation).map([](qint64 id) { return annotationAdded(id, "Annotation added"); });
 }
 
 Result<Response> AnnotationsRoutes::createAsGraphite(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then(readGraphiteEvent)
-        .and_then([&](const StoredAnnotation &note) { return m_annotations.create(caller, note); })
-        .map([](qint64 id) { return annotationAdded(id, "Graphite annotation added"); });
+    const StoredAnnotation annotation = TRY(request.json().and_then(readGraphiteEvent));
+    return m_annotations.create(caller, annotation).map([](qint64 id) { return annotationAdded(id, "Graphite annotation added"); });
 }
 
 Result<Response> AnnotationsRoutes::change(const Request &request, const Principal &caller)
 {
-    const bool isWhole = request.method == Method::Put;
-    const auto id = request.idParam("annotationId");
-    return id.and_then([&](qint64) { return request.json(); })
-        .and_then([&](const JsonDocument &body) { return readAnnotationChange(body, isWhole); })
-        .and_then([&](const AnnotationChange &wanted) { return m_annotations.change(caller, *id, wanted); })
-        .map([&] { return Response::message(isWhole ? "Annotation updated" : "Annotation patched"); });
+    const bool isFull = request.method == Method::Put;
+    const auto id = TRY(request.idParam("annotationId"));
+    const JsonDocument body = TRY(request.json());
+    const AnnotationChange wanted = TRY(readAnnotationChange(body, isFull));
+    return m_annotations.change(caller, id, wanted).map([&] {
+        return Response::message(isFull ? "Annotation updated" : "Annotation patched");
+    });
 }
 
 Result<Response> AnnotationsRoutes::remove(const Request &request, const Principal &caller)
 {
-    return request.idParam("annotationId").and_then([&](qint64 id) { return m_annotations.remove(caller, id); }).map([] {
-        return Response::message("Annotation deleted");
-    });
+    const qint64 id = TRY(request.idParam("annotationId"));
+    TRY(m_annotations.remove(caller, id));
+    return Response::message("Annotation deleted");
 }
 
 Result<Response> AnnotationsRoutes::removeMany(const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    BodyReader body(document.root());
     const qint64 id = body.integer("annotationId"), dashboardId = body.integer("dashboardId"), panelId = body.integer("panelId");
     const QString dashboardUid = body.text("dashboardUID");
     if (id == 0 && (panelId == 0 || (dashboardId == 0 && dashboardUid.isEmpty())))
-        body.refuse("annotationId", u"an id, or panelId with dashboardUID or dashboardId"_s);
-    return body.done()
-        .and_then([&] {
-            return id != 0 ? m_annotations.remove(caller, id) : m_annotations.removeOfPanel(caller, dashboardUid, dashboardId, panelId);
-        })
-        .map([] { return Response::message("Annotations deleted"); });
+        body.refuse("annotationId", userText("expected.annotationSelector", u"an id, or panelId with dashboardUID or dashboardId"_s));
+    TRY(body.done());
+    TRY(id != 0 ? m_annotations.remove(caller, id) : m_annotations.removeOfPanel(caller, dashboardUid, dashboardId, panelId));
+    return Response::message("Annotations deleted");
 }
 
 } // namespace mdash

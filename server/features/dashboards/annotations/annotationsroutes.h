@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/annotations/annotationsservice.h"
+#include "features/dashboards/annotations/annotationsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

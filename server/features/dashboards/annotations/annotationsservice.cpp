@@ -1,6 +1,8 @@
-#include "features/annotations/annotationsservice.h"
+#include "features/dashboards/annotations/annotationsservice.h"
 
 #include "base/badrequest.h"
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "model/accessdenied.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -8,59 +10,63 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qsizetype mostNoteTags = 100;
+constexpr qsizetype maxAnnotationTags = 100;
 
-ContentRight rightOnOrganisationNotes(const Principal &caller)
+ContentPermission permissionOnOrganisationAnnotations(const Principal &caller)
 {
-    return {.right = caller.role >= OrgRole::Editor ? Right::Edit : caller.role == OrgRole::Viewer ? Right::View : Right::None};
+    return {.permission = caller.role >= OrgRole::Editor ? Right::Edit : caller.role == OrgRole::Viewer ? Right::View : Right::None};
 }
 
-/// Also puts its times and tags in order.
-Result<void> checkNote(StoredAnnotation &note)
+/// Also normalises the annotation's times and tags.
+Result<void> checkAnnotation(StoredAnnotation &annotation)
 {
-    constexpr qsizetype longestTag = 500;
+    constexpr qsizetype maxTagLength = 500;
     constexpr qint64 endOfYear9999 = 253'402'300'799'999;
-    const QString failed = u"Failed to save annotation"_s;
-    if (note.text.isEmpty())
-        return refuse(failed, u"text: expected text, got none"_s);
-    for (const auto &[name, time] : {std::pair(u"time"_s, note.time), std::pair(u"timeEnd"_s, note.timeEnd)}) {
+    const UserText failed = userText("annotations.saveFailed", u"Failed to save annotation"_s);
+    if (annotation.text.isEmpty())
+        return refuse(failed, withLabel(u"text"_s, userText("annotations.textMissing", u"expected text, got none"_s)));
+    for (const auto &[name, time] : {std::pair(u"time"_s, annotation.time), std::pair(u"timeEnd"_s, annotation.timeEnd)}) {
         if (time > endOfYear9999 || time < -endOfYear9999)
-            return refuse(failed, u"%1: expected milliseconds since 1970, got %2"_s.arg(name).arg(time));
+            return refuse(failed,
+                          withLabel(name, userText("annotations.invalidTime", u"expected Unix time in milliseconds, got %1"_s, time)));
     }
-    if (note.time > note.timeEnd)
-        std::swap(note.time, note.timeEnd);
-    note.tags = tidyAnnotationTags(note.tags);
-    if (note.tags.size() > mostNoteTags)
-        return refuse(failed, u"tags: expected at most %1, got %2"_s.arg(mostNoteTags).arg(note.tags.size()));
-    for (const QString &tag : note.tags) {
-        if (tag.size() > longestTag)
-            return refuse(failed, u"tags: expected at most %1 characters in each, got %2"_s.arg(longestTag).arg(tag.size()));
+    if (annotation.time > annotation.timeEnd)
+        std::swap(annotation.time, annotation.timeEnd);
+    annotation.tags = tidyAnnotationTags(annotation.tags);
+    if (annotation.tags.size() > maxAnnotationTags)
+        return refuse(failed, withLabel(u"tags"_s, userText("validation.tooMany", u"expected at most %1, got %2"_s, maxAnnotationTags,
+                                                            annotation.tags.size())));
+    for (const QString &tag : annotation.tags) {
+        if (tag.size() > maxTagLength)
+            return refuse(failed, withLabel(u"tags"_s, userText("annotations.tagTooLong", u"expected at most %1 characters each, got %2"_s,
+                                                                maxTagLength, tag.size())));
     }
     return {};
 }
 
 } // namespace
 
-/// The dashboard; the organisation if none is named.
-Result<ContentRight> AnnotationsService::holder(const Principal &caller, const QString &uid, qint64 id, Right least)
+/// The caller's permission on the dashboard, or on the organisation if no dashboard is given.
+Result<ContentPermission> AnnotationsService::container(const Principal &caller, const QString &uid, qint64 id, Right minPermission)
 {
     if (uid.isEmpty() && id == 0) {
-        if (rightOnOrganisationNotes(caller).right < least)
-            return tl::unexpected(accessDenied(least == Right::View ? u"annotations:read"_s : u"annotations:write"_s));
-        return ContentRight();
+        if (permissionOnOrganisationAnnotations(caller).permission < minPermission)
+            return tl::unexpected(accessDenied(minPermission == Right::View ? u"annotations:read"_s : u"annotations:write"_s));
+        return ContentPermission();
     }
-    auto dashboard = m_rights.dashboard(caller, uid, id);
+    auto dashboard = m_permissions.dashboard(caller, uid, id);
     if (dashboard && dashboard->id == 0)
-        return refuse(u"Invalid dashboard UID in annotation request"_s,
-                      (uid.isEmpty() ? u"dashboardId %1"_s.arg(id) : u"dashboardUID \"%1\""_s.arg(uid.left(100))) +
-                          u": no such dashboard"_s);
-    if (dashboard && dashboard->right < least)
-        return fail(ErrorCode::Forbidden, u"Access denied to this dashboard"_s);
+        return refuse(userText("annotations.invalidDashboardUid", u"Invalid dashboard UID in annotation request"_s),
+                      uid.isEmpty()
+                          ? userText("annotations.dashboardIdNotFound", u"dashboardId %1: no such dashboard"_s, id)
+                          : userText("annotations.dashboardUidNotFound", u"dashboardUID \"%1\": no such dashboard"_s, uid.left(100)));
+    if (dashboard && dashboard->permission < minPermission)
+        return fail(ErrorCode::Forbidden, userText("dashboards.accessDenied", u"Access denied to this dashboard"_s));
     return dashboard;
 }
 
-/// Those that stay get the uid of their dashboard.
-Result<void> AnnotationsService::dropHidden(const Principal &caller, const ContentRights &known, std::vector<StoredAnnotation> &found)
+/// Also sets the dashboard uid of the remaining annotations.
+Result<void> AnnotationsService::dropHidden(const Principal &caller, const ContentPermissions &known, std::vector<StoredAnnotation> &found)
 {
     std::set<qint64> dashboardIds, folderIds;
     for (const StoredAnnotation &each : found) {
@@ -69,71 +75,66 @@ Result<void> AnnotationsService::dropHidden(const Principal &caller, const Conte
         if (each.ruleId != 0)
             folderIds.insert(each.ruleFolderId);
     }
-    auto dashboards = m_rights.dashboards(caller, dashboardIds);
-    auto folders = folderIds.empty() ? ContentRights() : m_rights.folders(caller, folderIds);
-    if (!dashboards || !folders)
-        return tl::unexpected(dashboards ? folders.error() : dashboards.error());
-    dashboards->insert(known.begin(), known.end());
+    auto dashboards = TRY(m_permissions.dashboards(caller, dashboardIds));
+    auto folders = TRY(folderIds.empty() ? ContentPermissions() : m_permissions.folders(caller, folderIds));
+    dashboards.insert(known.begin(), known.end());
     std::erase_if(found, [&](const StoredAnnotation &each) {
-        return (*dashboards)[each.dashboardId].right < Right::View ||
-               (each.ruleId != 0 && (*folders)[each.ruleFolderId].right < Right::View);
+        return dashboards[each.dashboardId].permission < Right::View ||
+               (each.ruleId != 0 && folders[each.ruleFolderId].permission < Right::View);
     });
     for (StoredAnnotation &each : found)
-        each.dashboardUid = (*dashboards)[each.dashboardId].uid;
+        each.dashboardUid = dashboards[each.dashboardId].uid;
     return {};
 }
 
 Result<std::vector<qint64>> AnnotationsService::visibleIds(const Principal &caller, const AnnotationFilter &filter,
-                                                           const ContentRights &known)
+                                                           const ContentPermissions &known)
 {
     const auto ofDashboards = [&](const std::vector<qint64> &ids) {
-        return m_rights.dashboards(caller, {ids.begin(), ids.end()}).map([&](const ContentRights &others) {
-            ContentRights all = known;
+        return m_permissions.dashboards(caller, {ids.begin(), ids.end()}).map([&](const ContentPermissions &others) {
+            ContentPermissions all = known;
             all.insert(others.begin(), others.end());
             return all;
         });
     };
-    const auto holders = filter.withNotes ? m_store.dashboardIds(caller.orgId).and_then(ofDashboards) : m_rights.folders(caller);
-    return holders.map([](const ContentRights &all) {
+    const auto owners = filter.withAnnotations ? m_store.dashboardIds(caller.orgId).and_then(ofDashboards) : m_permissions.folders(caller);
+    return owners.map([](const ContentPermissions &all) {
         std::vector<qint64> ids;
-        for (const auto &[id, holder] : all) {
-            if (holder.right >= Right::View)
+        for (const auto &[id, owner] : all) {
+            if (owner.permission >= Right::View)
                 ids.push_back(id);
         }
         return ids;
     });
 }
 
-/// Notes, or changes of state if the filter is without notes. Reads on, in growing batches, for those that rights took away; if they are
-/// many, it starts again and lets the database leave them out.
+/// Returns annotations, or alert state changes if the filter excludes notes. Reads further, growing batches to replace rows that the caller
+/// may not see. If many rows are hidden, it restarts and filters in the database.
 Result<std::vector<StoredAnnotation>> AnnotationsService::visible(const Principal &caller, AnnotationFilter filter,
-                                                                  const ContentRights &known)
+                                                                  const ContentPermissions &known)
 {
-    constexpr qsizetype mostOfAll = 20, mostOfAny = 500; // each of "all" is a join
-    if (const qsizetype most = filter.matchesAnyTag ? mostOfAny : mostOfAll; filter.tags.size() > most)
-        return badRequestData(u"tags: expected at most %1, got %2"_s.arg(most).arg(filter.tags.size()));
-    constexpr qint64 largestBatch = 20'000, manyHidden = 500;
-    constexpr std::size_t maxVisibleIds = 16'384; // parameters of a statement
+    constexpr qsizetype maxTotal = 20, maxAnyLength = 500; // matching all tags needs a join for each
+    if (const qsizetype limit = filter.matchesAnyTag ? maxAnyLength : maxTotal; filter.tags.size() > limit)
+        return badRequestData(
+            withLabel(u"tags"_s, userText("validation.tooMany", u"expected at most %1, got %2"_s, limit, filter.tags.size())));
+    constexpr qint64 maxBatchSize = 20'000, manyHidden = 500;
+    constexpr std::size_t maxVisibleIds = 16'384; // limited by the number of statement parameters
     const auto wanted = static_cast<std::size_t>(filter.limit);
     std::vector<StoredAnnotation> all;
-    for (qint64 offset = 0; all.size() < wanted; filter.limit = std::min(filter.limit * 4, largestBatch)) {
-        auto batch = filter.withNotes ? m_store.notes(caller.orgId, filter, offset) : m_store.stateChanges(caller.orgId, filter, offset);
-        if (!batch)
-            return batch;
-        const bool isLast = std::ssize(*batch) < filter.limit;
-        if (const auto done = dropHidden(caller, known, *batch); !done)
-            return tl::unexpected(done.error());
-        std::ranges::move(*batch, std::back_inserter(all));
+    for (qint64 offset = 0; all.size() < wanted; filter.limit = std::min(filter.limit * 4, maxBatchSize)) {
+        auto batch = TRY(filter.withAnnotations ? m_store.annotations(caller.orgId, filter, offset)
+                                                : m_store.stateChanges(caller.orgId, filter, offset));
+        const bool isLast = std::ssize(batch) < filter.limit;
+        TRY(dropHidden(caller, known, batch));
+        std::ranges::move(batch, std::back_inserter(all));
         if (isLast)
             break;
         offset += filter.limit;
         if (filter.visibleIds || all.size() >= wanted || offset - std::ssize(all) < manyHidden)
             continue;
-        auto ids = visibleIds(caller, filter, known);
-        if (!ids)
-            return tl::unexpected(ids.error());
-        if (ids->size() <= maxVisibleIds) {
-            filter.visibleIds = *std::move(ids);
+        auto ids = TRY(visibleIds(caller, filter, known));
+        if (ids.size() <= maxVisibleIds) {
+            filter.visibleIds = std::move(ids);
             filter.limit = static_cast<qint64>(wanted);
             return visible(caller, std::move(filter), known);
         }
@@ -144,20 +145,18 @@ Result<std::vector<StoredAnnotation>> AnnotationsService::visible(const Principa
 
 Result<std::vector<StoredAnnotation>> AnnotationsService::list(const Principal &caller, AnnotationFilter filter)
 {
-    ContentRights known{{0, rightOnOrganisationNotes(caller)}};
+    ContentPermissions known{{0, permissionOnOrganisationAnnotations(caller)}};
     if (!filter.dashboardUid.isEmpty()) {
-        const auto dashboard = holder(caller, filter.dashboardUid, 0, Right::None);
-        if (!dashboard)
-            return tl::unexpected(dashboard.error());
-        filter.dashboardId = dashboard->id;
-        known[dashboard->id] = *dashboard;
+        const auto dashboard = TRY(container(caller, filter.dashboardUid, 0, Right::None));
+        filter.dashboardId = dashboard.id;
+        known[dashboard.id] = dashboard;
     }
     Result<std::vector<StoredAnnotation>> found;
-    if (filter.withNotes && filter.ruleId == 0 && filter.ruleUid.isEmpty())
+    if (filter.withAnnotations && filter.ruleId == 0 && filter.ruleUid.isEmpty())
         found = visible(caller, filter, known);
     if (!found || !filter.withAlerts || !filter.tags.isEmpty() || filter.userId != 0)
         return found;
-    filter.withNotes = false;
+    filter.withAnnotations = false;
     return visible(caller, filter, known).map([&](std::vector<StoredAnnotation> all) {
         std::ranges::move(*found, std::back_inserter(all));
         std::ranges::stable_sort(all, std::greater(), &StoredAnnotation::timeEnd);
@@ -169,65 +168,61 @@ Result<std::vector<StoredAnnotation>> AnnotationsService::list(const Principal &
 Result<std::vector<StoredAnnotation>> AnnotationsService::shownOn(const Principal &caller, DashboardId viewed,
                                                                   const AnnotationFilter &filter)
 {
-    const ContentRight seen{.right = Right::View};
+    const ContentPermission seen{.permission = Right::View};
     return visible(caller, filter, {{0, seen}, {viewed.value, seen}});
 }
 
-Result<StoredAnnotation> AnnotationsService::get(const Principal &caller, qint64 id, Right least)
+Result<StoredAnnotation> AnnotationsService::get(const Principal &caller, qint64 id, Right minPermission)
 {
-    return m_store.find(caller.orgId, id).and_then([&](std::optional<StoredAnnotation> note) -> Result<StoredAnnotation> {
-        if (!note)
-            return fail(ErrorCode::NotFound, u"Annotation not found"_s, u"annotations.notFound"_s);
-        return holder(caller, {}, note->dashboardId, least).map([&](const ContentRight &dashboard) {
-            note->dashboardUid = dashboard.uid;
-            return *note;
-        });
+    auto annotation = TRY(m_store.find(caller.orgId, id));
+    if (!annotation)
+        return fail(ErrorCode::NotFound, userText("annotations.notFound", u"Annotation not found"_s), u"annotations.notFound"_s);
+    return container(caller, {}, annotation->dashboardId, minPermission).map([&](const ContentPermission &dashboard) {
+        annotation->dashboardUid = dashboard.uid;
+        return *annotation;
     });
 }
 
 Result<std::map<QString, qint64>> AnnotationsService::tags(const Principal &caller, const QString &prefix)
 {
-    const auto uses = m_store.tagsWith(caller.orgId, prefix);
-    if (!uses)
-        return tl::unexpected(uses.error());
+    const auto uses = TRY(m_store.tagsWith(caller.orgId, prefix));
     std::set<qint64> ids;
-    for (const auto &use : *uses)
+    for (const auto &use : uses)
         ids.insert(use.dashboardId);
-    return m_rights.dashboards(caller, ids).map([&](ContentRights dashboards) {
-        dashboards[0] = rightOnOrganisationNotes(caller);
+    return m_permissions.dashboards(caller, ids).map([&](ContentPermissions dashboards) {
+        dashboards[0] = permissionOnOrganisationAnnotations(caller);
         std::map<QString, qint64> counts;
-        for (const auto &[tag, dashboardId, count] : *uses) {
+        for (const auto &[tag, dashboardId, count] : uses) {
             const bool fits = tag.startsWith(prefix, Qt::CaseInsensitive) || tag.section(u':', 1).startsWith(prefix, Qt::CaseInsensitive);
-            if (fits && dashboards[dashboardId].right >= Right::View)
+            if (fits && dashboards[dashboardId].permission >= Right::View)
                 counts[tag] += count;
         }
         return counts;
     });
 }
 
-Result<qint64> AnnotationsService::create(const Principal &caller, StoredAnnotation note)
+Result<qint64> AnnotationsService::create(const Principal &caller, StoredAnnotation annotation)
 {
-    const auto dashboard = holder(caller, note.dashboardUid, note.dashboardId, Right::Edit);
-    if (!dashboard)
-        return tl::unexpected(dashboard.error());
-    note.dashboardId = dashboard->id;
-    note.userId = caller.userId;
-    if (note.time == 0)
-        note.time = m_clock.now().time_since_epoch().count();
-    if (note.timeEnd == 0)
-        note.timeEnd = note.time;
-    return checkNote(note).and_then([&] { return m_database.transact([&](Transaction &) { return m_store.insert(caller.orgId, note); }); });
+    const auto dashboard = TRY(container(caller, annotation.dashboardUid, annotation.dashboardId, Right::Edit));
+    annotation.dashboardId = dashboard.id;
+    annotation.userId = caller.userId;
+    if (annotation.time == 0)
+        annotation.time = m_clock.now().time_since_epoch().count();
+    if (annotation.timeEnd == 0)
+        annotation.timeEnd = annotation.time;
+    TRY(checkAnnotation(annotation));
+    return m_database.transact([&](Transaction &) { return m_store.insert(caller.orgId, annotation); });
 }
 
 Result<void> AnnotationsService::change(const Principal &caller, qint64 id, const AnnotationChange &wanted)
 {
-    const auto write = [&](StoredAnnotation note) {
-        note.time = wanted.time != 0 ? wanted.time : note.time;
-        note.timeEnd = wanted.timeEnd != 0 ? wanted.timeEnd : note.timeEnd;
-        note.text = wanted.text.value_or(note.text);
-        note.tags = wanted.tags.value_or(note.tags);
-        note.data = wanted.data.value_or(note.data);
-        return checkNote(note).and_then([&] { return m_store.update(caller.orgId, note); });
+    const auto write = [&](StoredAnnotation annotation) {
+        annotation.time = wanted.time != 0 ? wanted.time : annotation.time;
+        annotation.timeEnd = wanted.timeEnd != 0 ? wanted.timeEnd : annotation.timeEnd;
+        annotation.text = wanted.text.value_or(annotation.text);
+        annotation.tags = wanted.tags.value_or(annotation.tags);
+        annotation.data = wanted.data.value_or(annotation.data);
+        return checkAnnotation(annotation).and_then([&] { return m_store.update(caller.orgId, annotation); });
     };
     return m_database.transact([&](Transaction &) {
         return m_store.touch(caller.orgId, id).and_then([&] { return get(caller, id, Right::Edit); }).and_then(write);
@@ -236,16 +231,14 @@ Result<void> AnnotationsService::change(const Principal &caller, qint64 id, cons
 
 Result<void> AnnotationsService::remove(const Principal &caller, qint64 id)
 {
-    return get(caller, id, Right::Edit).and_then([&](const StoredAnnotation &) {
-        return m_database.transact([&](Transaction &) { return m_store.remove({id}); });
-    });
+    TRY(get(caller, id, Right::Edit));
+    return m_database.transact([&](Transaction &) { return m_store.remove({id}); });
 }
 
 Result<void> AnnotationsService::removeOfPanel(const Principal &caller, const QString &dashboardUid, qint64 dashboardId, qint64 panelId)
 {
-    return holder(caller, dashboardUid, dashboardId, Right::Edit).and_then([&](const ContentRight &dashboard) {
-        return m_database.transact([&](Transaction &) { return m_store.removeOfPanel(caller.orgId, dashboard.id, panelId); });
-    });
+    const ContentPermission dashboard = TRY(container(caller, dashboardUid, dashboardId, Right::Edit));
+    return m_database.transact([&](Transaction &) { return m_store.removeOfPanel(caller.orgId, dashboard.id, panelId); });
 }
 
 } // namespace mdash

@@ -1,8 +1,10 @@
-#include "features/annotations/annotationsstore.h"
+#include "features/dashboards/annotations/annotationsstore.h"
 
 #include "base/json.h"
+#include "base/try.h"
 #include "base/utf8.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 #include <bit>
@@ -12,38 +14,49 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString selectNote = u"SELECT a.id, a.dashboard_id, a.panel_id, a.user_id, u.login, u.email, a.begins_at, a.ends_at, a.created_at,"
-                           " a.updated_at, a.body, a.tags, a.data FROM annotation a LEFT JOIN user_account u ON u.id = a.user_id"_s;
+constexpr Columns annotationColumns({"a.id", "a.dashboard_id", "a.panel_id", "a.user_id", "u.login", "u.email", "a.begins_at", "a.ends_at",
+                                     "a.created_at", "a.updated_at", "a.body", "a.tags", "a.data"});
+const QString selectAnnotation = annotationColumns.select(u"FROM annotation a LEFT JOIN user_account u ON u.id = a.user_id"_s);
 
-StoredAnnotation readNoteRow(const Row &row)
+StoredAnnotation readAnnotationRow(const Row &row)
 {
-    StoredAnnotation note{.id = row.integer(0),
-                          .dashboardId = row.integer(1),
-                          .panelId = row.integer(2),
-                          .userId = row.id<UserId>(3),
-                          .login = row.text(4),
-                          .email = row.text(5),
-                          .time = row.integer(6),
-                          .timeEnd = row.integer(7),
-                          .createdAt = row.integer(8),
-                          .updatedAt = row.integer(9),
-                          .text = row.text(10),
-                          .data = row.utf8(12)};
-    if (const auto tags = JsonDocument::parse(row.utf8(11))) {
+    StoredAnnotation annotation{.id = row.integer(annotationColumns["id"]),
+                                .dashboardId = row.integer(annotationColumns["dashboard_id"]),
+                                .panelId = row.integer(annotationColumns["panel_id"]),
+                                .userId = row.id<UserId>(annotationColumns["user_id"]),
+                                .login = row.text(annotationColumns["login"]),
+                                .email = row.text(annotationColumns["email"]),
+                                .time = row.integer(annotationColumns["begins_at"]),
+                                .timeEnd = row.integer(annotationColumns["ends_at"]),
+                                .createdAt = row.integer(annotationColumns["created_at"]),
+                                .updatedAt = row.integer(annotationColumns["updated_at"]),
+                                .text = row.text(annotationColumns["body"]),
+                                .data = row.utf8(annotationColumns["data"])};
+    if (const auto tags = JsonDocument::parse(row.utf8(annotationColumns["tags"]))) {
         for (const JsonValue &tag : tags->root().elements())
-            note.tags << tag.text();
+            annotation.tags << tag.text();
     }
-    return note;
+    return annotation;
 }
 
+constexpr Columns stateChangeColumns({{"rule_id", "r.id"},
+                                      {"folder_id", "f.id"},
+                                      "r.title",
+                                      "t.from_state",
+                                      "t.to_state",
+                                      "t.reason",
+                                      "t.tick",
+                                      {"dashboard_id", "d.id"},
+                                      "r.panel_id",
+                                      "t.labels_hash",
+                                      "t.labels"});
 const QString selectStateChange =
-    u"SELECT r.id, f.id, r.title, t.from_state, t.to_state, t.reason, t.tick, d.id, r.panel_id, t.labels_hash, t.labels"
-    " FROM alert_transition t JOIN alert_rule r ON r.org_id = t.org_id AND r.uid = t.rule_uid"
-    " JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid"
-    " LEFT JOIN dashboard d ON d.org_id = r.org_id AND d.uid = r.dashboard_uid"_s;
+    stateChangeColumns.select(u"FROM alert_transition t JOIN alert_rule r ON r.org_id = t.org_id AND r.uid = t.rule_uid"
+                              " JOIN folder f ON f.org_id = r.org_id AND f.uid = r.folder_uid"
+                              " LEFT JOIN dashboard d ON d.org_id = r.org_id AND d.uid = r.dashboard_uid"_s);
 
-/// Transitions are stored by uid. One is of a deleted rule that had the uid in another folder or dashboard, unless its alert has left the
-/// state Normal since the deletion.
+/// Transitions are stored by rule uid. A transition belongs to a deleted rule that had this uid in another folder or dashboard, unless its
+/// alert has left the Normal state since the deletion.
 const QString isChangeOfDeletedRule =
     u"EXISTS (SELECT 1 FROM alert_rule_version v WHERE v.org_id = t.org_id AND v.uid = t.rule_uid AND v.deleted_at <> 0"
     " AND (v.folder_uid <> r.folder_uid OR v.dashboard_uid <> r.dashboard_uid OR f.created_at > ABS(v.deleted_at)"
@@ -53,21 +66,21 @@ const QString isChangeOfDeletedRule =
 
 StoredAnnotation readStateChangeRow(const Row &row)
 {
-    StoredAnnotation change{.dashboardId = row.integer(7),
-                            .panelId = row.integer(8),
-                            .ruleId = row.integer(0),
-                            .ruleFolderId = row.integer(1),
-                            .ruleTitle = row.text(2),
-                            .previousState = row.text(3),
-                            .newState = row.text(4)};
-    if (const QString reason = row.text(5); !reason.isEmpty())
+    StoredAnnotation change{.dashboardId = row.integer(stateChangeColumns["dashboard_id"]),
+                            .panelId = row.integer(stateChangeColumns["panel_id"]),
+                            .ruleId = row.integer(stateChangeColumns["rule_id"]),
+                            .ruleFolderId = row.integer(stateChangeColumns["folder_id"]),
+                            .ruleTitle = row.text(stateChangeColumns["title"]),
+                            .previousState = row.text(stateChangeColumns["from_state"]),
+                            .newState = row.text(stateChangeColumns["to_state"])};
+    if (const QString reason = row.text(stateChangeColumns["reason"]); !reason.isEmpty())
         change.newState += u" (%1)"_s.arg(reason);
-    change.time = change.timeEnd = change.createdAt = change.updatedAt = row.integer(6);
-    // Always the same, above the ids of notes, and exact in JavaScript.
-    const QString identity = u"%1 %2 %3"_s.arg(change.ruleId).arg(change.time).arg(row.text(9));
+    change.time = change.timeEnd = change.createdAt = change.updatedAt = row.integer(stateChangeColumns["tick"]);
+    // The id is deterministic, larger than any stored annotation id, and exactly representable in JavaScript.
+    const QString identity = u"%1 %2 %3"_s.arg(change.ruleId).arg(change.time).arg(row.text(stateChangeColumns["labels_hash"]));
     change.id = (qint64(1) << 52) + sha256Hex(identity.toUtf8()).left(13).toLongLong(nullptr, 16);
     QStringList pairs;
-    if (const auto labels = JsonDocument::parse(row.utf8(10))) {
+    if (const auto labels = JsonDocument::parse(row.utf8(stateChangeColumns["labels"]))) {
         for (const auto &[name, value] : labels->root().members()) {
             if (!name.starts_with("__"))
                 pairs << fromUtf8(name) + u'=' + value.text();
@@ -77,12 +90,12 @@ StoredAnnotation readStateChangeRow(const Row &row)
     return change;
 }
 
-SqlValue noteTagsColumn(const StoredAnnotation &note)
+SqlValue annotationTagsColumn(const StoredAnnotation &annotation)
 {
     std::string text;
     JsonWriter json(text);
     json.beginArray();
-    for (const QString &tag : note.tags)
+    for (const QString &tag : annotation.tags)
         json.value(tag);
     json.endArray();
     return SqlValue::text(text);
@@ -94,7 +107,7 @@ void restrictToId(SqlConditions &where, const QString &column, qint64 id)
         where.add(column + u" = ?"_s, {id});
 }
 
-/// Repeats the last id up to a power of two, so that few statements are prepared.
+/// Pads the list to a power of two by repeating the last id, so that few distinct statements are prepared.
 void restrictToVisible(SqlConditions &where, const QString &column, const AnnotationFilter &filter)
 {
     if (!filter.visibleIds)
@@ -112,13 +125,13 @@ void restrictToAnyTag(SqlConditions &where, const QStringList &tags)
         (tag.contains(u':') ? pairs : keys).emplace_back(tag);
     const QString either = u"%1 OR %2"_s.arg(SqlConditions::anyOf(u"t.tag"_s, pairs), SqlConditions::anyOf(u"t.tag_key"_s, keys));
     pairs.insert(pairs.end(), keys.begin(), keys.end());
-    // Without org_id, by which SQLite would read all tags of the organisation for each annotation.
+    // Omits org_id, which would make SQLite read all tags of the organisation for each annotation.
     where.add(u"EXISTS (SELECT 1 FROM annotation_tag t WHERE t.annotation_id = a.id AND (%1))"_s.arg(either), pairs);
 }
 
 } // namespace
 
-Result<std::vector<StoredAnnotation>> AnnotationsStore::notes(OrgId orgId, const AnnotationFilter &filter, qint64 offset)
+Result<std::vector<StoredAnnotation>> AnnotationsStore::annotations(OrgId orgId, const AnnotationFilter &filter, qint64 offset)
 {
     SqlConditions where(u"a.org_id = ?"_s, {orgId});
     if (filter.from > 0 && filter.to > 0)
@@ -133,13 +146,13 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::notes(OrgId orgId, const
         for (const QString &tag : filter.tags)
             restrictToAnyTag(where, {tag});
     }
-    return m_database.select(selectNote + where.sql + u" ORDER BY a.ends_at DESC, a.begins_at DESC, a.id DESC LIMIT ? OFFSET ?"_s,
-                             where.paged(filter.limit, offset), readNoteRow);
+    return m_database.select(selectAnnotation + where.sql + u" ORDER BY a.ends_at DESC, a.begins_at DESC, a.id DESC LIMIT ? OFFSET ?"_s,
+                             where.paged(filter.limit, offset), readAnnotationRow);
 }
 
 Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId, const AnnotationFilter &filter, qint64 offset)
 {
-    // Only with two ranges does SQLite go back by the index of time, instead of sorting the whole history of the organisation.
+    // SQLite scans the time index backwards only if both conditions are ranges. Otherwise it sorts the organisation's whole history.
     const bool hasRange = filter.from > 0 && filter.to > 0;
     SqlConditions where(u"t.org_id BETWEEN ? AND ? AND t.tick BETWEEN ? AND ?"_s,
                         {orgId, orgId, hasRange ? filter.from : 0, hasRange ? filter.to : std::numeric_limits<qint64>::max()});
@@ -160,9 +173,9 @@ Result<std::vector<StoredAnnotation>> AnnotationsStore::stateChanges(OrgId orgId
 
 Result<std::optional<StoredAnnotation>> AnnotationsStore::find(OrgId orgId, qint64 id)
 {
-    return m_database.selectOne(selectNote + u" WHERE a.org_id = ? AND a.id = ? AND (a.dashboard_id = 0 OR EXISTS"
-                                             " (SELECT 1 FROM dashboard d WHERE d.id = a.dashboard_id))"_s,
-                                {orgId, id}, readNoteRow);
+    return m_database.selectOne(selectAnnotation + u" WHERE a.org_id = ? AND a.id = ? AND (a.dashboard_id = 0 OR EXISTS"
+                                                   " (SELECT 1 FROM dashboard d WHERE d.id = a.dashboard_id))"_s,
+                                {orgId, id}, readAnnotationRow);
 }
 
 Result<std::vector<qint64>> AnnotationsStore::dashboardIds(OrgId orgId)
@@ -182,39 +195,50 @@ Result<std::vector<AnnotationsStore::TagUse>> AnnotationsStore::tagsWith(OrgId o
                              });
 }
 
-Result<void> AnnotationsStore::insertTags(OrgId orgId, qint64 id, const StoredAnnotation &note)
+Result<void> AnnotationsStore::insertTags(OrgId orgId, qint64 id, const StoredAnnotation &annotation)
 {
-    if (note.tags.isEmpty())
+    if (annotation.tags.isEmpty())
         return {};
     SqlValues values;
-    for (const QString &tag : note.tags)
-        values.insert(values.end(), {id, tag, tag.section(u':', 0, 0), orgId, note.dashboardId});
+    for (const QString &tag : annotation.tags)
+        values.insert(values.end(), {id, tag, tag.section(u':', 0, 0), orgId, annotation.dashboardId});
     const QStringList columns{u"annotation_id"_s, u"tag"_s, u"tag_key"_s, u"org_id"_s, u"dashboard_id"_s};
-    return m_database.execute(m_database.dialect().insert(u"annotation_tag"_s, columns, note.tags.size()), values).map([](qint64) {});
+    TRY(m_database.execute(m_database.dialect().insert(u"annotation_tag"_s, columns, annotation.tags.size()), values));
+    return {};
 }
 
-Result<qint64> AnnotationsStore::insert(OrgId orgId, const StoredAnnotation &note)
+Result<qint64> AnnotationsStore::insert(OrgId orgId, const StoredAnnotation &annotation)
 {
-    return m_database
-        .insert(u"INSERT INTO annotation (org_id, dashboard_id, panel_id, user_id, begins_at, ends_at, body, tags, data, created_at,"
-                " updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, SCANNOW, SCANNOW)"_s,
-                {orgId, note.dashboardId, note.panelId, note.userId, note.time, note.timeEnd, note.text, noteTagsColumn(note),
-                 SqlValue::text(note.data)})
-        .and_then([&](qint64 id) { return insertTags(orgId, id, note).map([id] { return id; }); });
+    const ColumnValues row{
+        {"org_id", orgId},
+        {"dashboard_id", annotation.dashboardId},
+        {"panel_id", annotation.panelId},
+        {"user_id", annotation.userId},
+        {"begins_at", annotation.time},
+        {"ends_at", annotation.timeEnd},
+        {"body", annotation.text},
+        {"tags", annotationTagsColumn(annotation)},
+        {"data", SqlValue::text(annotation.data)},
+        {"created_at", SqlExpression("SCANNOW")},
+        {"updated_at", SqlExpression("SCANNOW")},
+    };
+    const qint64 id = TRY(m_database.insert(row.insertInto(u"annotation"_s), row.values()));
+    return insertTags(orgId, id, annotation).map([id] { return id; });
 }
 
 Result<void> AnnotationsStore::touch(OrgId orgId, qint64 id)
 {
-    return m_database.execute(u"UPDATE annotation SET updated_at = DBNOW WHERE org_id = ? AND id = ?"_s, {orgId, id}).map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE annotation SET updated_at = DBNOW WHERE org_id = ? AND id = ?"_s, {orgId, id}));
+    return {};
 }
 
-Result<void> AnnotationsStore::update(OrgId orgId, const StoredAnnotation &note)
+Result<void> AnnotationsStore::update(OrgId orgId, const StoredAnnotation &annotation)
 {
-    return m_database
-        .execute(u"UPDATE annotation SET begins_at = ?, ends_at = ?, body = ?, tags = ?, data = ? WHERE id = ?"_s,
-                 {note.time, note.timeEnd, note.text, noteTagsColumn(note), SqlValue::text(note.data), note.id})
-        .and_then([&](qint64) { return m_database.execute(u"DELETE FROM annotation_tag WHERE annotation_id = ?"_s, {note.id}); })
-        .and_then([&](qint64) { return insertTags(orgId, note.id, note); });
+    TRY(m_database.execute(u"UPDATE annotation SET begins_at = ?, ends_at = ?, body = ?, tags = ?, data = ? WHERE id = ?"_s,
+                           {annotation.time, annotation.timeEnd, annotation.text, annotationTagsColumn(annotation),
+                            SqlValue::text(annotation.data), annotation.id}));
+    TRY(m_database.execute(u"DELETE FROM annotation_tag WHERE annotation_id = ?"_s, {annotation.id}));
+    return insertTags(orgId, annotation.id, annotation);
 }
 
 Result<void> AnnotationsStore::remove(const SqlValues &ids)
@@ -222,8 +246,7 @@ Result<void> AnnotationsStore::remove(const SqlValues &ids)
     for (const auto &[table, column] : {std::pair(u"annotation"_s, u"id"_s), std::pair(u"annotation_tag"_s, u"annotation_id"_s)}) {
         SqlConditions where(u"1 = 1"_s, {});
         where.addAnyOf(column, ids);
-        if (const auto done = m_database.execute(u"DELETE FROM "_s + table + where.sql, where.values); !done)
-            return tl::unexpected(done.error());
+        TRY(m_database.execute(u"DELETE FROM "_s + table + where.sql, where.values));
     }
     return {};
 }
@@ -231,25 +254,23 @@ Result<void> AnnotationsStore::remove(const SqlValues &ids)
 Result<void> AnnotationsStore::removeOfPanel(OrgId orgId, qint64 dashboardId, qint64 panelId)
 {
     const QString ofPanel = u"FROM annotation WHERE org_id = ? AND dashboard_id = ? AND panel_id = ?"_s;
-    return m_database
-        .execute(u"DELETE FROM annotation_tag WHERE org_id = ? AND dashboard_id = ? AND annotation_id IN (SELECT id %1)"_s.arg(ofPanel),
-                 {orgId, dashboardId, orgId, dashboardId, panelId})
-        .and_then([&](qint64) {
-            return m_database.execute(u"DELETE "_s + ofPanel, {orgId, dashboardId, panelId});
-        })
-        .map([](qint64) {});
+    TRY(m_database.execute(
+        u"DELETE FROM annotation_tag WHERE org_id = ? AND dashboard_id = ? AND annotation_id IN (SELECT id %1)"_s.arg(ofPanel),
+        {orgId, dashboardId, orgId, dashboardId, panelId}));
+    TRY(m_database.execute(u"DELETE "_s + ofPanel, {orgId, dashboardId, panelId}));
+    return {};
 }
 
-Result<qint64> AnnotationsStore::prune(const AnnotationRetention &retention, qint64 most)
+Result<qint64> AnnotationsStore::prune(const AnnotationRetention &retention, qint64 limit)
 {
     const QString ofKind = u"SELECT id FROM annotation WHERE dashboard_id %1 0"_s.arg(retention.isOfDashboards ? u">"_s : u"="_s);
     SqlValues ids;
-    const auto note = [&](const Row &row) { ids.emplace_back(row.integer(0)); };
+    const auto annotation = [&](const Row &row) { ids.emplace_back(row.integer(0)); };
     Result<void> done;
     if (retention.ageMs > 0)
-        done = m_database.forEach(ofKind + u" AND created_at < SCANNOW - ? LIMIT ?"_s, {retention.ageMs, most}, note);
+        done = m_database.forEach(ofKind + u" AND created_at < SCANNOW - ? LIMIT ?"_s, {retention.ageMs, limit}, annotation);
     if (done && retention.count > 0)
-        done = m_database.forEach(ofKind + u" ORDER BY id DESC LIMIT ? OFFSET ?"_s, {most - std::ssize(ids), retention.count}, note);
+        done = m_database.forEach(ofKind + u" ORDER BY id DESC LIMIT ? OFFSET ?"_s, {limit - std::ssize(ids), retention.count}, annotation);
     return done.and_then([&] { return remove(ids); }).map([&] { return static_cast<qint64>(ids.size()); });
 }
 

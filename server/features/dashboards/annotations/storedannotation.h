@@ -10,11 +10,11 @@
 
 namespace mdash {
 
-/// A note on a moment or a stretch of time, or the change of an alert's state as one. Times are epoch ms.
+/// An annotation of a point in time or a time range, or an alert state change presented as one. Times are epoch ms.
 struct StoredAnnotation
 {
     qint64 id = 0;
-    qint64 dashboardId = 0, panelId = 0; // 0: of the organisation, of all panels
+    qint64 dashboardId = 0, panelId = 0; // 0: the whole organisation, or all panels
     QString dashboardUid;
     UserId userId;
     QString login, email;
@@ -22,26 +22,26 @@ struct StoredAnnotation
     QString text;
     QStringList tags;
     std::string data = "{}";
-    // Of an alert:
+    // Set for an alert state change:
     qint64 ruleId = 0, ruleFolderId = 0;
     QString ruleTitle, previousState, newState;
 };
 
-/// What is 0 or empty does not restrict.
+/// Fields that are 0 or empty do not filter.
 struct AnnotationFilter
 {
-    qint64 from = 0, to = 0; // count only together
+    qint64 from = 0, to = 0; // used only if both are set
     qint64 dashboardId = 0, panelId = 0, userId = 0, ruleId = 0;
     QString dashboardUid, ruleUid;
-    QStringList tags; // `key` also finds `key:value`
+    QStringList tags; // `key` also matches `key:value`
     bool matchesAnyTag = false;
-    bool withNotes = true, withAlerts = true;
+    bool withAnnotations = true, withAlerts = true;
     qint64 limit = 100;
-    /// Ids of the dashboards whose notes, or of the folders whose alerts, the caller may see. None: not known.
+    /// Ids of the dashboards whose annotations, or the folders whose alerts, the caller may see. Unset if not known.
     std::optional<std::vector<qint64>> visibleIds{};
 };
 
-/// Without white space around them, empty ones and repetitions.
+/// Trims the tags and removes empty ones and duplicates.
 [[nodiscard]] inline QStringList tidyAnnotationTags(QStringList tags)
 {
     for (QString &tag : tags)

@@ -1,13 +1,15 @@
-#include "features/content/changelogstore.h"
+#include "features/dashboards/content/changelogstore.h"
 
-#include "features/content/trashstore.h"
+#include "base/try.h"
+#include "features/dashboards/content/trashstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// Copies the state of the object that the last parameter names. @p change: version, content number, time, author, is_deletion.
+/// SQL that copies the state of the object whose id is the last parameter. @p change lists version, content number, time, author and
+/// is_deletion.
 QString copyToChangeLog(ContentKind kind, const QString &from, const QString &change)
 {
     const ContentColumns &columns = ContentColumns::of(kind);
@@ -28,17 +30,18 @@ const ContentColumns &ContentColumns::of(ContentKind kind)
     return kind == ContentKind::Folder ? folders : kind == ContentKind::Dashboard ? dashboards : playlists;
 }
 
-Result<void> ChangeLogStore::noteWritten(ContentKind kind, qint64 id)
+Result<void> ChangeLogStore::recordWritten(ContentKind kind, qint64 id)
 {
     const QString sql = copyToChangeLog(kind, ContentColumns::of(kind).from, u"o.version, o.changed_seq, o.updated_at, o.updated_by, 0"_s);
-    return m_database.execute(sql, {id}).map([](qint64) {});
+    TRY(m_database.execute(sql, {id}));
+    return {};
 }
 
-Result<void> ChangeLogStore::noteDeleted(ContentKind kind, OrgId orgId, qint64 id, qint64 seq, UserId by)
+Result<void> ChangeLogStore::recordDeleted(ContentKind kind, OrgId orgId, qint64 id, qint64 seq, UserId by)
 {
     const ContentColumns &columns = ContentColumns::of(kind);
     auto done = m_database.execute(copyToChangeLog(kind, columns.from, u"o.version, ?, DBNOW, ?, 1"_s), {seq, by, id});
-    if (done && kind == ContentKind::Dashboard) { // watches may not have told the saves of the last five minutes yet
+    if (done && kind == ContentKind::Dashboard) { // watches may still need the last five minutes of saves
         const QString recent = u"dashboard o JOIN dashboard_version v ON v.dashboard_id = o.id AND v.changed_seq IS NOT NULL"
                                " AND v.created_at > SCANNOW - 300000"_s;
         done = m_database.execute(copyToChangeLog(kind, recent, u"v.version, v.changed_seq, v.created_at, v.created_by, 0"_s), {id});
@@ -51,11 +54,11 @@ Result<void> ChangeLogStore::noteDeleted(ContentKind kind, OrgId orgId, qint64 i
     return done.map([](qint64) {});
 }
 
-Result<qint64> ChangeLogStore::prune(qint64 most)
+Result<qint64> ChangeLogStore::prune(qint64 limit)
 {
     return m_database.execute(u"DELETE FROM content_change WHERE id IN (SELECT id FROM"
                               " (SELECT id FROM content_change WHERE updated_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
-                              {TrashStore::keptFor, most});
+                              {TrashStore::retention, limit});
 }
 
 } // namespace mdash

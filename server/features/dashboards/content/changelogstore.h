@@ -4,17 +4,17 @@
 
 namespace mdash {
 
-/// The first two as ObjectRef::Kind.
+/// The first two values match ObjectRef::Kind.
 enum class ContentKind { Folder = 1, Dashboard = 2, Playlist = 3 };
 
-/// The last step of a transaction, which an error undoes. Called again if the transaction is.
+/// The last step of a transaction. An error rolls the transaction back. Called again if the transaction is retried.
 using BeforeCommit = std::function<Result<void>()>;
 
-/// Where the rows of a kind have what all kinds have, as parts of SQL.
+/// SQL fragments that locate the common fields in the rows of one kind.
 struct ContentColumns
 {
     QString table;
-    QString from; // the table as `o`, with what it is joined to
+    QString from; // the table with the alias `o`, and its joins
     QString folder, title;
     QString note; // a dashboard's message, a playlist's interval
     QString data; // a dashboard's JSON, a folder's description, a playlist's items
@@ -22,18 +22,18 @@ struct ContentColumns
     [[nodiscard]] static const ContentColumns &of(ContentKind kind);
 };
 
-/// Table content_change, for history, trash and watches. Written in transactions that have taken their content number.
+/// Accesses the table content_change, for history, trash and watches. Write only in transactions that have taken their content number.
 class ChangeLogStore
 {
 public:
     explicit ChangeLogStore(Database &database) : m_database(database) {}
 
-    /// After a folder or a playlist was written. Dashboards have their versions instead.
-    Result<void> noteWritten(ContentKind kind, qint64 id);
-    /// Before the object is deleted.
-    Result<void> noteDeleted(ContentKind kind, OrgId orgId, qint64 id, qint64 seq, UserId by);
-    /// Deletes at most @p most rows that are older than 30 days. Answers how many.
-    Result<qint64> prune(qint64 most);
+    /// Call after writing a folder or a playlist. Dashboards use their versions instead.
+    Result<void> recordWritten(ContentKind kind, qint64 id);
+    /// Call before deleting the object.
+    Result<void> recordDeleted(ContentKind kind, OrgId orgId, qint64 id, qint64 seq, UserId by);
+    /// Deletes at most @p limit rows that are older than 30 days, and returns their number.
+    Result<qint64> prune(qint64 limit);
 
 private:
     Database &m_database;

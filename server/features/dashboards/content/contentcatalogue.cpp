@@ -1,4 +1,4 @@
-#include "features/content/contentcatalogue.h"
+#include "features/dashboards/content/contentcatalogue.h"
 
 namespace mdash {
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/content/contentstore.h"
+#include "features/dashboards/content/contentstore.h"
 
 #include <chrono>
 #include <shared_mutex>

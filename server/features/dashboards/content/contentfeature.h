@@ -1,22 +1,22 @@
 #pragma once
 
-#include "features/content/contentcatalogue.h"
-#include "features/content/dashboardsstore.h"
-#include "features/content/foldersstore.h"
+#include "features/dashboards/content/contentcatalogue.h"
+#include "features/dashboards/content/dashboardsstore.h"
+#include "features/dashboards/content/foldersstore.h"
 #include "platform/feature/workerbase.h"
 
 namespace mdash {
 
-struct ContentNode
+struct ContentNode final : NodePart
 {
     explicit ContentNode(NodeBase &) {}
-    void forget() { catalogue.clear(); }
+    void forget() override { catalogue.clear(); }
 
     ContentCatalogue catalogue;
 };
 
-/// Rows of folders and dashboards, for the features that have rules for them.
-struct ContentWorker
+/// The folder and dashboard stores, shared by the features that implement their business logic.
+struct ContentWorker final : WorkerPart
 {
     explicit ContentWorker(WorkerBase &worker) : tree(worker.database), folders(worker.database), dashboards(worker.database) {}
 

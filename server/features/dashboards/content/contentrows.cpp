@@ -1,4 +1,4 @@
-#include "features/content/contentrows.h"
+#include "features/dashboards/content/contentrows.h"
 
 #include "base/json.h"
 

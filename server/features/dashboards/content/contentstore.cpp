@@ -1,7 +1,7 @@
-#include "features/content/contentstore.h"
+#include "features/dashboards/content/contentstore.h"
 
 #include "base/json.h"
-#include "features/content/contentrows.h"
+#include "features/dashboards/content/contentrows.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -61,7 +61,8 @@ Result<qint64> ContentStore::nextSequence(OrgId orgId)
 Result<void> ContentStore::nextSequenceIfUntouched(OrgId orgId, qint64 seen, const DashboardEntry &dashboard)
 {
     if (seen == 0)
-        return fail(ErrorCode::Conflict, u"the organisation has no content number yet"_s);
+        return fail(ErrorCode::Conflict,
+                    userText("content.versionMissing", u"the organisation's content version has not been initialised yet"_s));
     return m_database.defer(u"UPDATE content_seq SET seq = seq + 1 WHERE org_id = ?"_s, {orgId}).and_then([&] {
         // With the folder both alternatives have an index. Else PostgreSQL would plan this anew each time, under the lock.
         return m_database.deferGuard(u"SELECT 1 FROM dashboard WHERE org_id = ? AND changed_seq > ?"

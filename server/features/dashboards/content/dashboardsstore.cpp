@@ -1,6 +1,6 @@
-#include "features/content/dashboardsstore.h"
+#include "features/dashboards/content/dashboardsstore.h"
 
-#include "features/content/contentrows.h"
+#include "features/dashboards/content/contentrows.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,6 +1,6 @@
-#include "features/content/foldersstore.h"
+#include "features/dashboards/content/foldersstore.h"
 
-#include "features/content/contentrows.h"
+#include "features/dashboards/content/contentrows.h"
 
 using namespace Qt::Literals::StringLiterals;
 

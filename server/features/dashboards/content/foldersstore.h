@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/content/orgcontent.h"
+#include "features/dashboards/content/orgcontent.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
-#include "features/content/orgcontent.h"
+#include "features/dashboards/content/orgcontent.h"
 
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/id.h"
-#include "features/content/titletext.h"
+#include "features/dashboards/content/titletext.h"
 
 #include <QHash>
 #include <QString>

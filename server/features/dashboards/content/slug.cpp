@@ -1,4 +1,6 @@
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
+
+#include "base/usertext.h"
 
 #include <QStringBuilder>
 
@@ -33,14 +35,14 @@ QString slugOf(const QString &title)
     return slug;
 }
 
-std::optional<QString> problemWithUid(const QString &uid)
+std::optional<UserText> problemWithUid(const QString &uid)
 {
     constexpr qsizetype longest = 40;
     if (uid.size() > longest)
-        return u"uid too long, max 40 characters"_s;
+        return userText("content.uidTooLong", u"uid too long, max 40 characters"_s);
     for (const QChar c : uid) {
         if (!(c >= u'a' && c <= u'z') && !(c >= u'A' && c <= u'Z') && !(c >= u'0' && c <= u'9') && c != u'_' && c != u'-')
-            return u"uid contains illegal characters"_s;
+            return userText("content.uidInvalid", u"uid contains illegal characters"_s);
     }
     return std::nullopt;
 }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "base/usertext.h"
+
 #include <QString>
 
 #include <optional>
@@ -11,7 +13,7 @@ namespace mdash {
 [[nodiscard]] QString slugOf(const QString &title);
 
 /// Succeeds for 1 to 40 characters of [a-zA-Z0-9_-]; else the sentence that clients expect.
-[[nodiscard]] std::optional<QString> problemWithUid(const QString &uid);
+[[nodiscard]] std::optional<UserText> problemWithUid(const QString &uid);
 
 /// "/d/<uid>/<slug>" and "/dashboards/f/<uid>/<slug>" under @p subUrl, the path of root_url without its last slash.
 [[nodiscard]] QString dashboardUrl(const QString &subUrl, const QString &uid, const QString &title);

@@ -1,4 +1,4 @@
-#include "features/content/titletext.h"
+#include "features/dashboards/content/titletext.h"
 
 #include <algorithm>
 #include <cstring>

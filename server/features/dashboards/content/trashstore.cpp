@@ -1,7 +1,9 @@
-#include "features/content/trashstore.h"
+#include "features/dashboards/content/trashstore.h"
 
-#include "features/content/contentrows.h"
-#include "features/content/contentstore.h"
+#include "base/try.h"
+#include "features/dashboards/content/contentrows.h"
+#include "features/dashboards/content/contentstore.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/conditions.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -13,7 +15,7 @@ namespace {
 struct MovedRows
 {
     QString table, columns, owner;
-    QString conflict; // of a live row l with a moved row t
+    QString conflict; // conflict condition between a live row l and a moved row t
 
     static const MovedRows &of(ContentKind kind)
     {
@@ -31,24 +33,29 @@ struct MovedRows
 
 const QString deletionOfItem = u"c.kind = ? AND c.object_id = ? AND c.is_deletion = 1"_s;
 
+constexpr Columns trashItemColumns({"c.kind", "c.object_id", "c.uid", "c.title", "c.folder_uid", "c.version", "c.seq", "c.created_at",
+                                    "c.updated_at", "c.updated_by", "u.login", "c.is_restricted", "t.folder_id", "t.viewer_right",
+                                    "t.editor_right", "t.tags"});
+
 TrashItem readTrashItem(const Row &row)
 {
-    TrashItem item{.kind = static_cast<ContentKind>(row.integer(0)),
-                   .id = row.integer(1),
-                   .uid = row.text(2),
-                   .title = row.text(3),
-                   .folderUid = row.text(4),
-                   .version = static_cast<int>(row.integer(5)),
-                   .seq = row.integer(6),
-                   .createdAt = row.integer(7),
-                   .deletedAt = row.integer(8),
-                   .deletedById = row.id<UserId>(9),
-                   .deletedBy = row.text(10)};
-    if (!row.isNull(12)) {
-        item.folderId = row.id<FolderId>(12);
-        item.roles = {rightOfNumber(row.integer(13)).value_or(Right::None), rightOfNumber(row.integer(14)).value_or(Right::None)};
-        item.tags = readDashboardTags(row.utf8(15));
-    } else if (const bool isRestricted = row.truth(11); !isRestricted && item.folderUid.isEmpty()) {
+    TrashItem item{.kind = static_cast<ContentKind>(row.integer(trashItemColumns["kind"])),
+                   .id = row.integer(trashItemColumns["object_id"]),
+                   .uid = row.text(trashItemColumns["uid"]),
+                   .title = row.text(trashItemColumns["title"]),
+                   .folderUid = row.text(trashItemColumns["folder_uid"]),
+                   .version = static_cast<int>(row.integer(trashItemColumns["version"])),
+                   .seq = row.integer(trashItemColumns["seq"]),
+                   .createdAt = row.integer(trashItemColumns["created_at"]),
+                   .deletedAt = row.integer(trashItemColumns["updated_at"]),
+                   .deletedById = row.id<UserId>(trashItemColumns["updated_by"]),
+                   .deletedBy = row.text(trashItemColumns["login"])};
+    if (!row.isNull(trashItemColumns["folder_id"])) {
+        item.folderId = row.id<FolderId>(trashItemColumns["folder_id"]);
+        item.roles = {rightOfNumber(row.integer(trashItemColumns["viewer_right"])).value_or(Right::None),
+                      rightOfNumber(row.integer(trashItemColumns["editor_right"])).value_or(Right::None)};
+        item.tags = readDashboardTags(row.utf8(trashItemColumns["tags"]));
+    } else if (const bool isRestricted = row.truth(trashItemColumns["is_restricted"]); !isRestricted && item.folderUid.isEmpty()) {
         item.roles = {Right::View, Right::Edit};
     }
     return item;
@@ -58,19 +65,18 @@ TrashItem readTrashItem(const Row &row)
 
 tl::unexpected<Error> notInTrash()
 {
-    return fail(ErrorCode::NotFound, u"the item is not in the trash, or its uid is in use again"_s, u"trash.notFound"_s);
+    return fail(ErrorCode::NotFound, userText("content.notInTrash", u"the item is not in the trash, or its uid is in use again"_s),
+                u"trash.notFound"_s);
 }
 
 Result<void> TrashStore::executeEach(const QStringList &statements, const SqlValues &values)
 {
-    for (const QString &sql : statements) {
-        if (const auto done = m_database.execute(sql, values); !done)
-            return tl::unexpected(done.error());
-    }
+    for (const QString &sql : statements)
+        TRY(m_database.execute(sql, values));
     return {};
 }
 
-Result<void> TrashStore::add(const Deletion &deletion, ContentKind kind, qint64 id, const QString &uid, RoleRights roles)
+Result<void> TrashStore::add(const Deletion &deletion, ContentKind kind, qint64 id, const QString &uid, RolePermissions roles)
 {
     const bool isFolder = kind == ContentKind::Folder;
     const ContentColumns &columns = ContentColumns::of(kind);
@@ -86,17 +92,10 @@ Result<void> TrashStore::add(const Deletion &deletion, ContentKind kind, qint64 
         u"INSERT INTO trash_rule (kind, object_id, rule_id, org_id) SELECT %1, o.id, r.id, o.org_id FROM %2 o"
         " JOIN alert_rule r ON r.org_id = o.org_id AND %3 WHERE o.org_id = ? AND o.id = ?"_s.arg(number, columns.table, ownsRule),
         u"INSERT INTO trash_%1 (%2) SELECT %2 FROM %1 WHERE org_id = ? AND %3 = ?"_s.arg(moved.table, moved.columns, moved.owner)};
-    return ChangeLogStore(m_database)
-        .noteDeleted(kind, deletion.orgId, id, deletion.seq, deletion.by)
-        .and_then([&] {
-            return executeEach({item}, {static_cast<int>(roles.viewer), static_cast<int>(roles.editor), id});
-        })
-        .and_then([&] {
-            return executeEach(attached, {deletion.orgId, id});
-        })
-        .and_then([&] {
-            return ContentStore(m_database).noteDeleted(deletion.orgId, deletion.seq, {static_cast<ObjectRef::Kind>(kind), uid});
-        });
+    TRY(ChangeLogStore(m_database).recordDeleted(kind, deletion.orgId, id, deletion.seq, deletion.by));
+    TRY(executeEach({item}, {static_cast<int>(roles.viewer), static_cast<int>(roles.editor), id}));
+    TRY(executeEach(attached, {deletion.orgId, id}));
+    return ContentStore(m_database).noteDeleted(deletion.orgId, deletion.seq, {static_cast<ObjectRef::Kind>(kind), uid});
 }
 
 Result<std::vector<TrashItem>> TrashStore::list(OrgId orgId, const Filter &filter)
@@ -114,9 +113,9 @@ Result<std::vector<TrashItem>> TrashStore::list(OrgId orgId, const Filter &filte
     if (!filter.uid.isEmpty())
         where.add(u"c.uid = ?"_s, {filter.uid});
     return m_database.select(
-        u"SELECT c.kind, c.object_id, c.uid, c.title, c.folder_uid, c.version, c.seq, c.created_at, c.updated_at, c.updated_by, u.login,"
-        " c.is_restricted, t.folder_id, t.viewer_right, t.editor_right, t.tags FROM content_change c"
-        " LEFT JOIN trash_item t ON t.kind = c.kind AND t.object_id = c.object_id LEFT JOIN user_account u ON u.id = c.updated_by"_s +
+        trashItemColumns.select(
+            u"FROM content_change c"
+            " LEFT JOIN trash_item t ON t.kind = c.kind AND t.object_id = c.object_id LEFT JOIN user_account u ON u.id = c.updated_by"_s) +
             where.sql + u" ORDER BY c.id DESC"_s,
         where.values, readTrashItem);
 }
@@ -124,19 +123,18 @@ Result<std::vector<TrashItem>> TrashStore::list(OrgId orgId, const Filter &filte
 Result<void> TrashStore::checkUidChange(const Principal &caller, ContentKind kind, const QString &uid)
 {
     const SqlConditions where(u"org_id = ? AND kind = ? AND uid = ? AND is_deletion = 1"_s, {caller.orgId, static_cast<int>(kind), uid});
-    return where.count(m_database, u"content_change"_s).and_then([&](qint64 deletions) -> Result<void> {
-        if (deletions == 0 || caller.role == OrgRole::Admin)
-            return {};
-        return fail(ErrorCode::InvalidInput, u"uid \"%1\" belongs to an item in the trash: expected another one"_s.arg(uid));
-    });
+    const qint64 deletions = TRY(where.count(m_database, u"content_change"_s));
+    if (deletions == 0 || caller.role == OrgRole::Admin)
+        return {};
+    return fail(ErrorCode::InvalidInput,
+                userText("content.uidInTrash", u"uid \"%1\" belongs to an item in the trash: choose another uid"_s, uid));
 }
 
 Result<std::string> TrashStore::data(const TrashItem &item)
 {
-    return m_database
-        .selectOne(u"SELECT c.data FROM content_change c WHERE "_s + deletionOfItem, {static_cast<int>(item.kind), item.id},
-                   [](const Row &row) { return row.utf8(0); })
-        .and_then([](std::optional<std::string> json) { return json ? Result<std::string>(*std::move(json)) : notInTrash(); });
+    auto json = TRY(m_database.selectOne(u"SELECT c.data FROM content_change c WHERE "_s + deletionOfItem,
+                                         {static_cast<int>(item.kind), item.id}, [](const Row &row) { return row.utf8(0); }));
+    return json ? Result<std::string>(*std::move(json)) : notInTrash();
 }
 
 Result<std::vector<qint64>> TrashStore::ruleIds(const TrashItem &item)
@@ -152,14 +150,12 @@ Result<TrashStore::AttachmentsByItem> TrashStore::attachments(OrgId orgId)
     const auto readRule = [&](const Row &row) {
         found[{static_cast<ContentKind>(row.integer(0)), row.integer(1)}].ruleTitles.append(row.text(2));
     };
-    return m_database.forEach(u"SELECT dashboard_id, is_enabled FROM trash_public_dashboard WHERE org_id = ?"_s, {orgId}, readLink)
-        .and_then([&] {
-            return m_database.forEach(u"SELECT t.kind, t.object_id, v.title FROM trash_rule t JOIN alert_rule_version v"
-                                      " ON v.rule_id = t.rule_id AND v.deleted_at > 0 WHERE t.org_id = ? AND NOT EXISTS"
-                                      " (SELECT 1 FROM alert_rule r WHERE r.org_id = v.org_id AND r.uid = v.uid) ORDER BY t.rule_id"_s,
-                                      {orgId}, readRule);
-        })
-        .map([&] { return std::move(found); });
+    TRY(m_database.forEach(u"SELECT dashboard_id, is_enabled FROM trash_public_dashboard WHERE org_id = ?"_s, {orgId}, readLink));
+    TRY(m_database.forEach(u"SELECT t.kind, t.object_id, v.title FROM trash_rule t JOIN alert_rule_version v"
+                           " ON v.rule_id = t.rule_id AND v.deleted_at > 0 WHERE t.org_id = ? AND NOT EXISTS"
+                           " (SELECT 1 FROM alert_rule r WHERE r.org_id = v.org_id AND r.uid = v.uid) ORDER BY t.rule_id"_s,
+                           {orgId}, readRule));
+    return found;
 }
 
 Result<void> TrashStore::insertRow(const TrashItem &item, const QString &folderUid, qint64 seq)
@@ -194,48 +190,40 @@ Result<void> TrashStore::insertRow(const TrashItem &item, const QString &folderU
 
 Result<bool> TrashStore::restore(const TrashItem &item, const QString &folderUid, qint64 seq)
 {
-    if (const auto inserted = insertRow(item, folderUid, seq); !inserted)
-        return tl::unexpected(inserted.error());
+    TRY(insertRow(item, folderUid, seq));
     const MovedRows &moved = MovedRows::of(item.kind);
-    const auto kept = SqlConditions(moved.owner + u" = ?"_s, {item.id}).count(m_database, u"trash_"_s + moved.table);
-    if (!kept)
-        return tl::unexpected(kept.error());
-    const auto back =
+    const auto kept = TRY(SqlConditions(moved.owner + u" = ?"_s, {item.id}).count(m_database, u"trash_"_s + moved.table));
+    const auto back = TRY(
         m_database.execute(u"INSERT INTO %1 (%2) {ownid} SELECT %2 FROM trash_%1 t WHERE t.%3 = ?"
                            " AND NOT EXISTS (SELECT 1 FROM %1 l WHERE %4)"_s.arg(moved.table, moved.columns, moved.owner, moved.conflict),
-                           {item.id});
-    if (!back)
-        return tl::unexpected(back.error());
-    // Watches that are behind still find the deletion in content_deleted.
-    return executeEach({u"DELETE FROM content_change WHERE kind = ? AND object_id = ? AND (is_deletion = 1 OR kind = 2)"_s},
-                       {static_cast<int>(item.kind), item.id})
-        .and_then([&] { return forget(item.kind, item.id); })
-        .map([&] { return *back == *kept; });
+                           {item.id}));
+    // Lagging watches still find the deletion in content_deleted.
+    TRY(executeEach({u"DELETE FROM content_change WHERE kind = ? AND object_id = ? AND (is_deletion = 1 OR kind = 2)"_s},
+                    {static_cast<int>(item.kind), item.id}));
+    return forget(item.kind, item.id).map([&] { return back == kept; });
 }
 
 Result<void> TrashStore::forget(ContentKind kind, qint64 id)
 {
     const MovedRows &moved = MovedRows::of(kind);
-    return executeEach(
-               {u"DELETE FROM trash_item WHERE kind = ? AND object_id = ?"_s, u"DELETE FROM trash_rule WHERE kind = ? AND object_id = ?"_s},
-               {static_cast<int>(kind), id})
-        .and_then([&] { return executeEach({u"DELETE FROM trash_%1 WHERE %2 = ?"_s.arg(moved.table, moved.owner)}, {id}); });
+    TRY(executeEach(
+        {u"DELETE FROM trash_item WHERE kind = ? AND object_id = ?"_s, u"DELETE FROM trash_rule WHERE kind = ? AND object_id = ?"_s},
+        {static_cast<int>(kind), id}));
+    return executeEach({u"DELETE FROM trash_%1 WHERE %2 = ?"_s.arg(moved.table, moved.owner)}, {id});
 }
 
 Result<qint64> TrashStore::purge(qint64 maxItems)
 {
-    const auto expired = m_database.select(
+    const auto expired = TRY(m_database.select(
         u"SELECT t.kind, t.object_id, t.org_id FROM trash_item t WHERE NOT EXISTS (SELECT 1 FROM content_change c"
         " WHERE c.kind = t.kind AND c.object_id = t.object_id AND c.is_deletion = 1) LIMIT ?"_s,
-        {maxItems}, [](const Row &row) { return std::tuple(static_cast<ContentKind>(row.integer(0)), row.integer(1), row.id<OrgId>(2)); });
-    if (!expired)
-        return tl::unexpected(expired.error());
+        {maxItems}, [](const Row &row) { return std::tuple(static_cast<ContentKind>(row.integer(0)), row.integer(1), row.id<OrgId>(2)); }));
     QStringList byId, byOrgAndId;
     for (const char *table : {"dashboard_version", "dashboard_provisioning", "library_connection"})
         byId << u"DELETE FROM %1 WHERE dashboard_id = ?"_s.arg(QLatin1StringView(table));
     for (const char *table : {"annotation", "annotation_tag", "star", "source_choice"})
         byOrgAndId << u"DELETE FROM %1 WHERE org_id = ? AND dashboard_id = ?"_s.arg(QLatin1StringView(table));
-    for (const auto &[kind, id, orgId] : *expired) {
+    for (const auto &[kind, id, orgId] : expired) {
         auto done = forget(kind, id);
         if (done)
             done = executeEach({u"DELETE FROM object_grant WHERE org_id = ? AND kind = ? AND object_id = ?"_s},
@@ -247,7 +235,7 @@ Result<qint64> TrashStore::purge(qint64 maxItems)
         if (!done)
             return tl::unexpected(done.error());
     }
-    return static_cast<qint64>(expired->size());
+    return static_cast<qint64>(expired.size());
 }
 
 } // namespace mdash

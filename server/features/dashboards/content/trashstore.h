@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/content/changelogstore.h"
-#include "features/content/orgcontent.h"
+#include "features/dashboards/content/changelogstore.h"
+#include "features/dashboards/content/orgcontent.h"
 #include "model/principal.h"
-#include "model/rolerights.h"
+#include "model/rolepermissions.h"
 
 #include <map>
 
@@ -21,24 +21,24 @@ struct TrashItem
     qint64 createdAt = 0, deletedAt = 0; // database ms
     UserId deletedById;
     QString deletedBy; // login
-    /// 0 at the top level. None if a node of schema release 2 deleted the item: then only its newest version is left.
+    /// 0 at the top level. Unset if a node of schema release 2 deleted the item. In that case only its latest version is left.
     std::optional<FolderId> folderId;
-    RoleRights roles; // when it was deleted
+    RolePermissions roles; // at the time of deletion
 
     [[nodiscard]] bool isFolder() const { return kind == ContentKind::Folder; }
-    /// Whether it was in that folder, and not in another one with the same uid.
+    /// Whether the item was in that folder, rather than in another one with the same uid.
     [[nodiscard]] bool wasIn(qint64 otherId, const QString &otherUid, qint64 otherCreatedAt) const
     {
         return folderId ? folderId->value == otherId : folderUid == otherUid && otherCreatedAt <= deletedAt;
     }
 };
 
-/// The trash of folders and dashboards: their deletions in content_change, and the tables trash_*. Writes are part of a transaction that
-/// has taken the organisation's content number.
+/// The trash for folders and dashboards: their deletions in content_change, and the tables trash_*. Write only in a transaction that has
+/// taken the organisation's content number.
 class TrashStore
 {
 public:
-    static constexpr qint64 keptFor = 30 * 86'400'000LL; // ms
+    static constexpr qint64 retention = 30 * 86'400'000LL; // ms
 
     explicit TrashStore(Database &database) : m_database(database) {}
 
@@ -49,37 +49,37 @@ public:
         UserId by;
     };
     /// Call before the object's row, its folder, its alert rules and its library elements are deleted.
-    Result<void> add(const Deletion &deletion, ContentKind kind, qint64 id, const QString &uid, RoleRights roles);
+    Result<void> add(const Deletion &deletion, ContentKind kind, qint64 id, const QString &uid, RolePermissions roles);
 
-    /// What is 0 or empty does not restrict.
+    /// Fields that are 0 or empty do not filter.
     struct Filter
     {
         std::optional<ContentKind> kind{};
         qint64 id = 0, seq = 0;
         QString uid{};
     };
-    /// Most recently deleted first; without items whose uid is in use again.
+    /// Most recently deleted first. Excludes items whose uid is in use again.
     [[nodiscard]] Result<std::vector<TrashItem>> list(OrgId orgId, const Filter &filter);
-    /// Fails with InvalidInput if a deleted object had @p uid, unless the caller is an administrator. What was deleted in or with an object
-    /// is visible through a live one that has its uid and is old enough, so an old one must not take that uid.
+    /// Fails with InvalidInput if a deleted object had @p uid, unless the caller is an administrator. Deleted content is visible through
+    /// any sufficiently old live object with its former owner's uid, so an old object must not take that uid.
     [[nodiscard]] Result<void> checkUidChange(const Principal &caller, ContentKind kind, const QString &uid);
     /// A dashboard's JSON. Fails with NotFound if the item is no longer in the trash.
     [[nodiscard]] Result<std::string> data(const TrashItem &item);
     [[nodiscard]] Result<std::vector<qint64>> ruleIds(const TrashItem &item);
 
-    /// What restoring an item switches on again.
+    /// What becomes active again when an item is restored.
     struct Attachments
     {
-        std::optional<bool> isPublicLinkEnabled; // none: it has no public link
+        std::optional<bool> isPublicLinkEnabled; // unset: no public link
         QStringList ruleTitles;
     };
     using AttachmentsByItem = std::map<std::pair<ContentKind, qint64>, Attachments>;
     [[nodiscard]] Result<AttachmentsByItem> attachments(OrgId orgId);
 
-    /// Inserts the object's row again, with its id, and moves back its public link or library elements. Returns false if some of those
-    /// are lost because their uid or token is in use. Fails with NotFound as data() does.
+    /// Reinserts the object's row with its original id, and moves its public link or library elements back. Returns false if some of them
+    /// are lost because their uid or token is in use. Fails with NotFound like data().
     Result<bool> restore(const TrashItem &item, const QString &folderUid, qint64 seq);
-    /// Deletes what was kept for at most @p maxItems items whose deletion has expired. Returns their number.
+    /// Deletes the retained data of at most @p maxItems expired items. Returns their number.
     Result<qint64> purge(qint64 maxItems);
 
 private:

@@ -1,1 +1,1 @@
-mdash_add_feature(SERVICE contentrightsservice.cpp)
+mdash_add_feature(SERVICE contentpermissionsservice.cpp)

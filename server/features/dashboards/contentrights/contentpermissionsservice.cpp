@@ -1,4 +1,6 @@
-#include "features/contentrights/contentrightsservice.h"
+#include "features/dashboards/contentrights/contentpermissionsservice.h"
+
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -13,54 +15,56 @@ std::vector<FolderId> folderIdsDownTo(const OrgContent &content, const QString &
     return ids;
 }
 
-void addDashboardRight(const DashboardEntry *entry, const OrgContent &content, const CallerRights &rights, ContentRights &found)
+void addDashboardPermission(const DashboardEntry *entry, const OrgContent &content, const CallerRights &permissions,
+                            ContentPermissions &found)
 {
     if (!entry)
         return;
-    const Right right = rights.on(SecuredObject::dashboard(entry->id, folderIdsDownTo(content, entry->folderUid)));
-    found[entry->id.value] = {entry->id.value, entry->uid, entry->title, right};
+    const Right permission = permissions.on(SecuredObject::dashboard(entry->id, folderIdsDownTo(content, entry->folderUid)));
+    found[entry->id.value] = {entry->id.value, entry->uid, entry->title, permission};
 }
 
 } // namespace
 
-Result<ContentRights> ContentRightsService::gathered(const Principal &caller, const Gather &gather)
+Result<ContentPermissions> ContentPermissionsService::collected(const Principal &caller, const Collect &collect)
 {
-    return m_permissions.rightsOf(caller).and_then([&](const CallerRights &rights) {
-        return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
-            ContentRights found;
-            gather(content, rights, found);
-            return found;
-        });
+    const CallerRights permissions = TRY(m_permissions.rightsOf(caller));
+    return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
+        ContentPermissions found;
+        collect(content, permissions, found);
+        return found;
     });
 }
 
-Result<ContentRights> ContentRightsService::dashboards(const Principal &caller, const std::set<qint64> &ids)
+Result<ContentPermissions> ContentPermissionsService::dashboards(const Principal &caller, const std::set<qint64> &ids)
 {
     if (ids.upper_bound(0) == ids.end())
-        return ContentRights();
-    return gathered(caller, [&](const OrgContent &content, const CallerRights &rights, ContentRights &found) {
+        return ContentPermissions();
+    return collected(caller, [&](const OrgContent &content, const CallerRights &permissions, ContentPermissions &found) {
         for (const qint64 id : ids)
-            addDashboardRight(content.dashboard(DashboardId{id}), content, rights, found);
+            addDashboardPermission(content.dashboard(DashboardId{id}), content, permissions, found);
     });
 }
 
-Result<ContentRight> ContentRightsService::dashboard(const Principal &caller, const QString &uid, qint64 id)
+Result<ContentPermission> ContentPermissionsService::dashboard(const Principal &caller, const QString &uid, qint64 id)
 {
-    const auto gather = [&](const OrgContent &content, const CallerRights &rights, ContentRights &found) {
-        addDashboardRight(uid.isEmpty() ? content.dashboard(DashboardId{id}) : content.dashboard(uid), content, rights, found);
+    const auto collect = [&](const OrgContent &content, const CallerRights &permissions, ContentPermissions &found) {
+        addDashboardPermission(uid.isEmpty() ? content.dashboard(DashboardId{id}) : content.dashboard(uid), content, permissions, found);
     };
-    return gathered(caller, gather).map([](const ContentRights &found) { return found.empty() ? ContentRight() : found.begin()->second; });
+    return collected(caller, collect).map([](const ContentPermissions &found) {
+        return found.empty() ? ContentPermission() : found.begin()->second;
+    });
 }
 
-Result<ContentRights> ContentRightsService::folders(const Principal &caller, const std::optional<std::set<qint64>> &ids)
+Result<ContentPermissions> ContentPermissionsService::folders(const Principal &caller, const std::optional<std::set<qint64>> &ids)
 {
-    return gathered(caller, [&](const OrgContent &content, const CallerRights &rights, ContentRights &found) {
-        found[0] = {0, {}, u"General"_s, rights.on(SecuredObject::folder({}))};
+    return collected(caller, [&](const OrgContent &content, const CallerRights &permissions, ContentPermissions &found) {
+        found[0] = {0, {}, u"General"_s, permissions.on(SecuredObject::folder({}))};
         for (const auto &folder : content.folders()) {
             if (ids && !ids->contains(folder->id.value))
                 continue;
-            const Right right = rights.on(SecuredObject::folder(folder->id, folderIdsDownTo(content, folder->parentUid)));
-            found[folder->id.value] = {folder->id.value, folder->uid, folder->title, right};
+            const Right permission = permissions.on(SecuredObject::folder(folder->id, folderIdsDownTo(content, folder->parentUid)));
+            found[folder->id.value] = {folder->id.value, folder->uid, folder->title, permission};
         }
     });
 }

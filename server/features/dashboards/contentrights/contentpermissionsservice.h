@@ -1,39 +1,40 @@
 #pragma once
 
-#include "features/content/contentcatalogue.h"
-#include "features/permissions/permissionsservice.h"
+#include "features/dashboards/content/contentcatalogue.h"
+#include "features/identity/permissions/permissionsservice.h"
 
 #include <map>
 #include <set>
 
 namespace mdash {
 
-/// A folder or a dashboard, and what the caller may do with it.
-struct ContentRight
+/// A folder or a dashboard, and the caller's permission on it.
+struct ContentPermission
 {
     qint64 id = 0;
     QString uid, title;
-    Right right = Right::None;
+    Right permission = Right::None;
 };
-using ContentRights = std::map<qint64, ContentRight>; // by id, without what is not there
+using ContentPermissions = std::map<qint64, ContentPermission>; // by id; missing objects are omitted
 
-/// Rights for what hangs on a dashboard or lies in a folder. A call costs two statements, for however many. One per worker.
-class ContentRightsService
+/// Permissions for objects that belong to a dashboard or a folder. A call costs two statements, regardless of the number of objects. One
+/// per worker.
+class ContentPermissionsService
 {
 public:
-    ContentRightsService(ContentStore &content, ContentCatalogue &catalogue, PermissionsService &permissions)
+    ContentPermissionsService(ContentStore &content, ContentCatalogue &catalogue, PermissionsService &permissions)
         : m_content(content), m_catalogue(catalogue), m_permissions(permissions)
     {}
 
-    [[nodiscard]] Result<ContentRights> dashboards(const Principal &caller, const std::set<qint64> &ids);
-    /// By @p uid, or by @p id if that is empty. The id of one that is not there is 0.
-    [[nodiscard]] Result<ContentRight> dashboard(const Principal &caller, const QString &uid, qint64 id = 0);
-    /// Those of @p ids, or all; and General as 0.
-    [[nodiscard]] Result<ContentRights> folders(const Principal &caller, const std::optional<std::set<qint64>> &ids = {});
+    [[nodiscard]] Result<ContentPermissions> dashboards(const Principal &caller, const std::set<qint64> &ids);
+    /// Finds the dashboard by @p uid, or by @p id if the uid is empty. Returns the id 0 if it does not exist.
+    [[nodiscard]] Result<ContentPermission> dashboard(const Principal &caller, const QString &uid, qint64 id = 0);
+    /// The folders in @p ids, or all folders. Includes General with the id 0.
+    [[nodiscard]] Result<ContentPermissions> folders(const Principal &caller, const std::optional<std::set<qint64>> &ids = {});
 
 private:
-    using Gather = std::function<void(const OrgContent &, const CallerRights &, ContentRights &)>;
-    Result<ContentRights> gathered(const Principal &caller, const Gather &gather);
+    using Collect = std::function<void(const OrgContent &, const CallerRights &, ContentPermissions &)>;
+    Result<ContentPermissions> collected(const Principal &caller, const Collect &collect);
 
     ContentStore &m_content;
     ContentCatalogue &m_catalogue;

@@ -1,19 +1,19 @@
 #pragma once
 
-#include "features/content/contentfeature.h"
-#include "features/contentrights/contentrightsservice.h"
-#include "features/permissions/permissionsfeature.h"
+#include "features/dashboards/content/contentfeature.h"
+#include "features/dashboards/contentrights/contentpermissionsservice.h"
+#include "features/identity/permissions/permissionsfeature.h"
 
 namespace mdash {
 
-struct ContentRightsWorker
+struct ContentRightsWorker final : WorkerPart
 {
-    using Needs = Uses<ContentNode, ContentWorker, PermissionsWorker>;
-    ContentRightsWorker(WorkerBase &, Needs needs)
-        : service(needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service)
+    using Dependencies = Uses<ContentNode, ContentWorker, PermissionsWorker>;
+    ContentRightsWorker(WorkerBase &, Dependencies deps)
+        : service(deps.get<ContentWorker>().tree, deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service)
     {}
 
-    ContentRightsService service;
+    ContentPermissionsService service;
 };
 
 } // namespace mdash

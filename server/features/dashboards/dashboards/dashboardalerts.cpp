@@ -1,4 +1,4 @@
-#include "features/dashboards/dashboardalerts.h"
+#include "features/dashboards/dashboards/dashboardalerts.h"
 
 namespace mdash {
 

@@ -1,4 +1,4 @@
-#include "features/dashboards/dashboardbodies.h"
+#include "features/dashboards/dashboards/dashboardbodies.h"
 
 namespace mdash {
 

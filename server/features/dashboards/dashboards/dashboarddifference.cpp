@@ -1,4 +1,4 @@
-#include "features/dashboards/dashboarddifference.h"
+#include "features/dashboards/dashboards/dashboarddifference.h"
 
 #include <map>
 

@@ -1,4 +1,4 @@
-#include "features/dashboards/dashboardimport.h"
+#include "features/dashboards/dashboards/dashboardimport.h"
 
 #include "panels/schemav2/conversions.h"
 #include "panels/upgrade/dashboardforms.h"
@@ -94,7 +94,8 @@ Result<std::string> withInputs(const JsonValue &model, const std::vector<ImportI
         else if (declared["type"].string() == "constant" && declared["value"].isString())
             values[reference] = declared["value"].string();
         else
-            return fail(ErrorCode::InvalidInput, u"the input \"%1\" has no value: expected one in inputs"_s.arg(declared["name"].text()));
+            return fail(ErrorCode::InvalidInput,
+                        userText("dashboards.inputMissing", u"the input \"%1\" has no value: add it to inputs"_s, declared["name"].text()));
     }
     std::string text;
     JsonWriter json(text);
@@ -113,7 +114,7 @@ Result<SavedDashboard> DashboardImport::import(const Principal &caller, const Im
     });
     const auto filled = model.and_then([](const std::string &text) { return JsonDocument::parse(text); });
     if (!filled)
-        return fail(ErrorCode::InvalidInput, u"Failed to save dashboard: "_s + filled.error().detail);
+        return fail(ErrorCode::InvalidInput, userText("dashboards.saveFailed", u"Failed to save dashboard: %1"_s, filled.error().detail));
     const JsonValue elements = filled->root()["__elements"];
     SaveDashboard save;
     save.model = elements.exists() ? withLibraryPanels(filled->root()) : std::move(*model);

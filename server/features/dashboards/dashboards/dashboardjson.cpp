@@ -1,11 +1,11 @@
-#include "features/dashboards/dashboardjson.h"
+#include "features/dashboards/dashboards/dashboardjson.h"
 
 #include "api/content.h"
 #include "api/describedjson.h"
 #include "base/timestamp.h"
 #include "base/utf8.h"
-#include "features/content/slug.h"
-#include "features/dashboards/converteddashboard.h"
+#include "features/dashboards/content/slug.h"
+#include "features/dashboards/dashboards/converteddashboard.h"
 #include "panels/upgrade/dashboardforms.h"
 #include "platform/http/response.h"
 

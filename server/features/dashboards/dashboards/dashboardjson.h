@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/dashboards/dashboardsservice.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
 
 namespace mdash {
 

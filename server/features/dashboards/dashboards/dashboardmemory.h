@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/dashboards/dashboardbodies.h"
-#include "features/dashboards/seendashboards.h"
+#include "features/dashboards/dashboards/dashboardbodies.h"
+#include "features/dashboards/dashboards/seendashboards.h"
 
 namespace mdash {
 

@@ -1,18 +1,18 @@
 #pragma once
 
 #include "base/json.h"
-#include "features/content/orgcontent.h"
+#include "features/dashboards/content/orgcontent.h"
 #include "model/principal.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// Keeps rows of another feature in step with dashboards. One per worker.
+/// Keeps the rows of another feature in sync with dashboards. One per worker.
 class DashboardObserver
 {
 public:
     virtual ~DashboardObserver() = default;
-    /// In the transaction of each save, which an error undoes. @p model is the JSON as it came.
+    /// Called in the transaction of each save. An error rolls it back. @p model is the JSON as received.
     virtual Result<void> saved(Transaction &transaction, const Principal &caller, const DashboardEntry &dashboard,
                                const JsonValue &model) = 0;
 };

@@ -1,10 +1,11 @@
-#include "features/dashboards/dashboarderrors.h"
-#include "features/dashboards/dashboardsservice.h"
+#include "base/commontexts.h"
+#include "features/dashboards/dashboards/dashboarderrors.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
 
 #include "api/bodyreader.h"
 #include "base/duration.h"
 #include "base/failpoint.h"
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
 #include "platform/crypto/random.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -33,7 +34,7 @@ Result<JsonDocument> parseModel(const std::string &model)
 {
     auto document = JsonDocument::parse(model);
     if (document && !document->root().isObject())
-        return badRequestData(u"dashboard: expected an object"_s);
+        return badRequestData(withLabel(u"dashboard"_s, userText("validation.objectRequired", u"expected an object"_s)));
     return document;
 }
 
@@ -109,7 +110,9 @@ Result<SavedDashboard> DashboardsService::save(const Principal &caller, const Sa
     if (draft.title.isEmpty())
         return dashboardTitleEmpty();
     if (draft.title.size() > longestTitle)
-        return fail(ErrorCode::InvalidInput, u"dashboard title has %1 characters: at most %2 are accepted"_s.arg(draft.title.size()).arg(longestTitle));
+        return fail(ErrorCode::InvalidInput,
+                    userText("dashboards.titleTooLong", u"dashboard title has %1 characters: at most %2 are accepted"_s, draft.title.size(),
+                             longestTitle));
     if (const auto problem = problemWithUid(draft.uid))
         return fail(ErrorCode::InvalidInput, *problem);
     const bool mayLockLast = m_database.isPipelined() && !command.isProvisioning && !command.beforeCommit && !m_settings.hasQuota;
@@ -193,7 +196,7 @@ Result<void> DashboardsService::resolveExisting(const Principal &caller, const S
         if (!byUid)
             return tl::unexpected(byUid.error());
         if (*byUid && draft.existing && draft.existing->entry.id != (*byUid)->entry.id)
-            return fail(ErrorCode::InvalidInput, u"A dashboard with the same uid already exists"_s);
+            return fail(ErrorCode::InvalidInput, userText("dashboards.uidExists", u"A dashboard with the same uid already exists"_s));
         if (*byUid)
             draft.existing = std::move(*byUid);
     }
@@ -211,7 +214,7 @@ Result<void> DashboardsService::resolveFolder(const Principal &caller, const Sav
         if (!folder)
             return tl::unexpected(folder.error());
         if (!*folder)
-            return fail(ErrorCode::NotFound, u"Folder not found"_s);
+            return fail(ErrorCode::NotFound, userText("dashboards.folderNotFound", u"Folder not found"_s));
         draft.folderUid = (*folder)->uid;
     } else if (!command.folderUid && !command.folderId && draft.id && draft.existing) {
         draft.folderUid = draft.existing->entry.folderUid; // a script posts back what it has read, which does not name the folder
@@ -220,7 +223,7 @@ Result<void> DashboardsService::resolveFolder(const Principal &caller, const Sav
     if (!folders)
         return tl::unexpected(folders.error());
     if (folders->empty() && !draft.folderUid.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"Folder not found"_s);
+        return fail(ErrorCode::InvalidInput, userText("dashboards.folderNotFound", u"Folder not found"_s));
     draft.folders = std::move(*folders);
     return {};
 }
@@ -254,11 +257,11 @@ Result<void> DashboardsService::resolveTitle(const Principal &caller, const Save
 
 Result<void> DashboardsService::requireSave(const Principal &caller, const Draft &draft)
 {
-    const auto denied = fail(ErrorCode::Forbidden, u"Access denied to save dashboard"_s);
+    const auto denied = fail(ErrorCode::Forbidden, userText("dashboards.saveDenied", u"Access denied to save dashboard"_s));
     const bool isMoved = !draft.existing || draft.existing->entry.folderUid != draft.folderUid;
     if (draft.existing) {
         if (!draft.existing->allowsChanges)
-            return fail(ErrorCode::InvalidInput, u"Cannot save provisioned dashboard"_s);
+            return fail(ErrorCode::InvalidInput, userText("dashboards.provisionedSave", u"Cannot save provisioned dashboard"_s));
         DashboardView view{.record = *draft.existing, .folders = draft.folders};
         if (isMoved) {
             auto folders = m_folders.path(caller.orgId, draft.existing->entry.folderUid);
@@ -337,7 +340,8 @@ Result<void> DashboardsService::writeVersion(const Principal &caller, const Save
         members.emplace_back("refresh", draft.refresh);
     const std::string data = withMembersOfObject(command.model, members);
     constexpr qsizetype longestMessage = 500;
-    const QString message = draft.existing ? command.message.left(longestMessage) : u"Initial save"_s;
+    const QString message =
+        draft.existing ? UserText(command.message.left(longestMessage)) : userText("dashboards.initialSave", u"Initial save"_s);
     const DashboardVersion version{0, entry.id, entry.version, entry.version - 1, command.restoredFrom, 0, caller.userId, {}, message};
     auto done = m_dashboards.insertVersion(version, data);
     if (done && entry.version > m_settings.versionsToKeep)

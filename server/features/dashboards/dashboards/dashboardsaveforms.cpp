@@ -1,8 +1,9 @@
-// What a save does before it has the dashboard in the form that is stored.
-#include "features/dashboards/dashboardsservice.h"
+// The steps of a save that convert a dashboard to its stored form.
+#include "features/dashboards/dashboards/dashboardsservice.h"
 
 #include "base/duration.h"
-#include "features/dashboards/dashboarderrors.h"
+#include "base/try.h"
+#include "features/dashboards/dashboards/dashboarderrors.h"
 #include "panels/schemav2/conversions.h"
 #include "panels/upgrade/dashboardforms.h"
 #include "panels/upgrade/upgrade.h"
@@ -12,43 +13,39 @@
 namespace mdash {
 namespace {
 
-bool saysItIsDerived(const JsonValue &model)
+bool isMarkedDerived(const JsonValue &model)
 {
     return model["derivedFrom"].string() == "v2";
 }
 
-/// Also where a client has dropped the member that says so.
+/// Also detects a classic view whose marker field the client has dropped.
 bool mayBeClassicView(const JsonValue &model)
 {
-    return saysItIsDerived(model) || (model["schemaVersion"].integer() == newestSchemaVersion && model["id"].integer() > 0);
+    return isMarkedDerived(model) || (model["schemaVersion"].integer() == newestSchemaVersion && model["id"].integer() > 0);
 }
 
-/// @p stored, of schema v2, as the classic @p posted wants it.
+/// Applies the changes in the classic dashboard @p posted to the schema v2 dashboard @p stored.
 Result<std::string> changedByClassicView(const std::string &stored, const JsonValue &posted)
 {
-    const auto document = JsonDocument::parse(stored);
-    if (!document)
-        return tl::unexpected(document.error());
-    const JsonTree spec = v2::readSpec(document->root());
-    auto changed = v2::withClassicChanges(spec, posted);
-    if (!changed)
-        return tl::unexpected(changed.error());
-    const std::vector<std::pair<std::string, std::string>> head{{"apiVersion", document->root()["apiVersion"].json()},
+    const auto document = TRY(JsonDocument::parse(stored));
+    const JsonTree spec = v2::readSpec(document.root());
+    auto changed = TRY(v2::withClassicChanges(spec, posted));
+    const std::vector<std::pair<std::string, std::string>> head{{"apiVersion", document.root()["apiVersion"].json()},
                                                                 {"id", posted["id"].json()},
                                                                 {"uid", posted["uid"].json()},
                                                                 {"version", posted["version"].json()}};
-    if (*changed == spec)
+    if (changed == spec)
         return withMembersOfObject(stored, head);
-    v2::writeDialect(*changed, storedDialectOf(stored));
-    return withMembersOfObject(changed->json(), head);
+    v2::writeDialect(changed, storedDialectOf(stored));
+    return withMembersOfObject(changed.json(), head);
 }
 
-std::string withAutoRefreshOfAtLeast(const std::string &flat, const JsonValue &time, Millis shortest)
+std::string withAutoRefreshOfAtLeast(const std::string &flat, const JsonValue &time, Millis minimum)
 {
     const auto interval = parseDuration(time["autoRefresh"].string());
-    if (!interval || interval->count() == 0 || *interval >= shortest)
+    if (!interval || interval->count() == 0 || *interval >= minimum)
         return flat;
-    return withMembersOfObject(flat, {{"timeSettings", JsonTree(time).set("autoRefresh", formatDuration(shortest)).json()}});
+    return withMembersOfObject(flat, {{"timeSettings", JsonTree(time).set("autoRefresh", formatDuration(minimum)).json()}});
 }
 
 } // namespace
@@ -62,20 +59,16 @@ Result<SavedDashboard> DashboardsService::saveAnyForm(const Principal &caller, c
     auto text = flatDashboard(model, command.model);
     if (text && mayBeView)
         text = keepingSchemaV2(caller, *text, command.overwrite);
-    const auto document = text.and_then([](const std::string &json) { return JsonDocument::parse(json); });
-    if (!document)
-        return tl::unexpected(document.error());
+    const auto document = TRY(text.and_then([](const std::string &json) { return JsonDocument::parse(json); }));
     SaveDashboard flat = command;
-    flat.parsed = document->root();
+    flat.parsed = document.root();
     flat.model = withAutoRefreshOfAtLeast(*text, flat.parsed["timeSettings"], m_settings.minRefreshInterval);
     const JsonValue notes = form.resource["metadata"]["annotations"];
     if (flat.message.isEmpty())
         flat.message = notes["grafana.app/message"].text();
     if (const QString named = notes["grafana.app/folder"].text(); !named.isEmpty() && !flat.folderUid && !flat.folderId) {
-        const auto folder = m_folders.find(caller.orgId, named);
-        if (!folder)
-            return tl::unexpected(folder.error());
-        if (*folder) // an export names the folder of its author
+        const auto folder = TRY(m_folders.find(caller.orgId, named));
+        if (folder) // an export refers to a folder of the exporting instance
             flat.folderUid = named;
     }
     return save(caller, flat, flat.parsed);
@@ -83,10 +76,8 @@ Result<SavedDashboard> DashboardsService::saveAnyForm(const Principal &caller, c
 
 Result<std::string> DashboardsService::keepingSchemaV2(const Principal &caller, const std::string &classic, bool overwrite)
 {
-    const auto document = JsonDocument::parse(classic);
-    if (!document)
-        return tl::unexpected(document.error());
-    const JsonValue posted = document->root();
+    const auto document = TRY(JsonDocument::parse(classic));
+    const JsonValue posted = document.root();
     const DashboardId id{posted["id"].integer()};
     const auto stored = id.isSet() ? getById(caller, id) : get(caller, posted["uid"].text());
     if (!stored && stored.error().code != ErrorCode::NotFound && stored.error().code != ErrorCode::Forbidden)

@@ -1,7 +1,7 @@
-#include "features/dashboards/dashboardsfeature.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
 
 #include "base/textfile.h"
-#include "features/dashboards/dashboardtext.h"
+#include "features/dashboards/dashboards/dashboardtext.h"
 #include "platform/cluster/eventbus.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -14,14 +14,14 @@ int versionsToKeep(const Settings &settings)
     return static_cast<int>(settings.integer(u"dashboards"_s, u"versions_to_keep"_s));
 }
 
-/// The configured home dashboard, or the one that is built in.
+/// The configured home dashboard, or the built-in one.
 std::string readHome(const QString &configured)
 {
     const auto json = readTextFile(configured.isEmpty() ? u":/dashboards/home.json"_s : configured, 16).and_then(dashboardInText);
     if (json)
         return *json;
     qWarning().noquote() << "[dashboards] default_home_dashboard_path:" << configured
-                         << "is no readable dashboard; the built-in one is shown:" << json.error().detail;
+                         << "is not a readable dashboard; using the built-in one:" << json.error().detail;
     return configured.isEmpty() ? "{}" : readHome({});
 }
 
@@ -50,7 +50,7 @@ std::vector<PeriodicJob> DashboardsNode::jobs(NodeBase &node)
     })};
 }
 
-/// What was seen is shown while the database is away, until a node changes it or who may see it.
+/// Cached dashboards are served while the database is unavailable, until a node changes them or their permissions.
 void DashboardsNode::follow(EventBus &bus)
 {
     for (const QString &topic : {u"session"_s, u"team"_s, u"org"_s, u"permission"_s, u"folder"_s})
@@ -66,12 +66,12 @@ void DashboardsNode::forget()
     memory.seen.distrust();
 }
 
-DashboardsWorker::DashboardsWorker(WorkerBase &worker, Needs needs)
-    : service(worker.database, needs.get<ContentWorker>().dashboards, needs.get<ContentWorker>().folders, needs.get<ContentWorker>().tree,
-              needs.get<PermissionsWorker>().service, needs.get<DashboardsNode>().memory,
-              dashboardSettings(*worker.node.settings, needs.get<QuotasWorker>().service)),
-      importer(service), routes(service, importer, needs.get<DashboardsNode>().memory.answers,
-                                chosenHome(needs.get<PreferencesWorker>().service), worker.node.subUrl(), needs.get<DashboardsNode>().home)
+DashboardsWorker::DashboardsWorker(WorkerBase &worker, Dependencies deps)
+    : service(worker.database, deps.get<ContentWorker>().dashboards, deps.get<ContentWorker>().folders, deps.get<ContentWorker>().tree,
+              deps.get<PermissionsWorker>().service, deps.get<DashboardsNode>().memory,
+              dashboardSettings(*worker.node.settings, deps.get<QuotasWorker>().service)),
+      importer(service), routes(service, importer, deps.get<DashboardsNode>().memory.answers,
+                                chosenHome(deps.get<PreferencesWorker>().service), worker.node.subUrl(), deps.get<DashboardsNode>().home)
 {}
 
 } // namespace mdash

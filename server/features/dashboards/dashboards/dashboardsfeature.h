@@ -1,31 +1,31 @@
 #pragma once
 
-#include "features/content/contentfeature.h"
-#include "features/dashboards/dashboardsroutes.h"
-#include "features/permissions/permissionsfeature.h"
-#include "features/preferences/preferencesfeature.h"
+#include "features/dashboards/content/contentfeature.h"
+#include "features/dashboards/dashboards/dashboardsroutes.h"
+#include "features/identity/permissions/permissionsfeature.h"
+#include "features/identity/preferences/preferencesfeature.h"
 #include "platform/cluster/jobs.h"
 
 namespace mdash {
 
 class EventBus;
 
-struct DashboardsNode
+struct DashboardsNode final : NodePart, HasJobs
 {
     explicit DashboardsNode(NodeBase &node);
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
-    void follow(EventBus &bus);
-    void forget();
+    void follow(EventBus &bus) override;
+    void forget() override;
 
     DashboardMemory memory;
-    const std::string home; // JSON shown to those who chose none
+    const std::string home; // JSON for users who have not chosen a home dashboard
 };
 
-struct DashboardsWorker
+struct DashboardsWorker final : WorkerPart
 {
-    using Needs = Uses<DashboardsNode, QuotasWorker, PermissionsWorker, PreferencesWorker, ContentWorker>;
-    DashboardsWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router) { routes.declare(router); }
+    using Dependencies = Uses<DashboardsNode, QuotasWorker, PermissionsWorker, PreferencesWorker, ContentWorker>;
+    DashboardsWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override { routes.declare(router); }
 
     DashboardsService service;
     DashboardImport importer;

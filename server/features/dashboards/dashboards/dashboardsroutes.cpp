@@ -1,13 +1,14 @@
-#include "features/dashboards/dashboardsroutes.h"
+#include "features/dashboards/dashboards/dashboardsroutes.h"
 
 #include "api/bodyreader.h"
+#include "base/commontexts.h"
 #include "base/timestamp.h"
-#include "features/content/slug.h"
-#include "features/dashboards/converteddashboard.h"
-#include "features/dashboards/dashboarddifference.h"
-#include "features/dashboards/dashboarderrors.h"
-#include "features/dashboards/dashboardjson.h"
-#include "features/dashboards/requestbody.h"
+#include "features/dashboards/content/slug.h"
+#include "features/dashboards/dashboards/converteddashboard.h"
+#include "features/dashboards/dashboards/dashboarddifference.h"
+#include "features/dashboards/dashboards/dashboarderrors.h"
+#include "features/dashboards/dashboards/dashboardjson.h"
+#include "features/dashboards/dashboards/requestbody.h"
 #include "panels/upgrade/dashboardforms.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -68,7 +69,8 @@ Response dashboardVerdict(const QString &text)
     if (const auto flat = flatDashboard(document->root(), json); !flat)
         return verdict(422, flat.error().detail);
     const bool hasTitle = !dashboardFormOf(document->root()).spec["title"].text().trimmed().isEmpty();
-    return hasTitle ? verdict(200, {}) : verdict(422, u"title: expected text, got none"_s);
+    return hasTitle ? verdict(200, {})
+                    : verdict(422, withLabel(u"title"_s, userText("annotations.textMissing", u"expected text, got none"_s)));
 }
 
 Reply validateDashboardText(const Request &request, const Principal &)
@@ -203,7 +205,7 @@ Result<Response> DashboardsRoutes::import(const Request &request, const Principa
     ImportDashboard command;
     command.model = isDashboardAlone(root) ? root : root.member("dashboard");
     if (!command.model.isObject())
-        return fail(ErrorCode::Unprocessable, u"Dashboard must be set"_s);
+        return fail(ErrorCode::Unprocessable, userText("dashboards.missing", u"Dashboard must be set"_s));
     BodyReader reader(root);
     readPlace(reader, command);
     auto inputs = readInputs(reader);
@@ -232,9 +234,10 @@ Result<Response> DashboardsRoutes::convert(const Request &request, const Princip
     const JsonValue dashboard = body->root().member("dashboard");
     if (caller.role < OrgRole::Editor && dashboard.string().size() > 1_MiB) // reading YAML is slow
         return fail(ErrorCode::TooLarge,
-                    u"dashboard has %1 bytes of text: at most 1 MiB is read for viewers"_s.arg(dashboard.string().size()));
+                    userText("dashboards.tooLargeForViewers", u"dashboard has %1 bytes of text: the limit for viewers is 1 MiB"_s,
+                             dashboard.string().size()));
     return (dashboard.isString() ? dashboardInText(dashboard.string()) : flatDashboard(dashboard, dashboard.json()))
-        .and_then([&](const std::string &flat) { return conversionAnswer(flat, body->root().member("to").text()); })
+        .and_then([&](const std::string &flat) { return conversionResponse(flat, body->root().member("to").text()); })
         .map([](std::string answer) { return Response::json(std::move(answer)); });
 }
 

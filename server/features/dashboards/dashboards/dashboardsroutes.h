@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/dashboards/dashboardimport.h"
-#include "features/dashboards/dashboardsservice.h"
+#include "features/dashboards/dashboards/dashboardimport.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

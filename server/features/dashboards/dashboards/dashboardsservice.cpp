@@ -1,6 +1,6 @@
-#include "features/dashboards/dashboardsservice.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
 
-#include "features/dashboards/dashboarderrors.h"
+#include "features/dashboards/dashboards/dashboarderrors.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -58,7 +58,7 @@ Result<DashboardView> DashboardsService::view(const Principal &caller, std::opti
     if (!right)
         return tl::unexpected(right.error());
     if (*right < Right::View)
-        return fail(ErrorCode::Forbidden, u"Access denied to this dashboard"_s);
+        return fail(ErrorCode::Forbidden, userText("dashboards.accessDenied", u"Access denied to this dashboard"_s));
     view.right = *right;
     return completed(std::move(view));
 }
@@ -155,7 +155,7 @@ Result<void> DashboardsService::moveToTrash(Transaction &transaction, const Prin
         .and_then([&](std::vector<FolderEntry> path) {
             return m_permissions.suspend(by.orgId, secured({.record = **record, .folders = std::move(path)}));
         })
-        .and_then([&](RoleRights roles) {
+        .and_then([&](RolePermissions roles) {
             return TrashStore(m_database).add({by.orgId, *seq, by.userId}, ContentKind::Dashboard, id.value, uid, roles);
         })
         .and_then([&] { return m_dashboards.remove(by.orgId, id); })
@@ -180,7 +180,7 @@ Result<DashboardEntry> DashboardsService::remove(const Principal &caller, const 
     if (auto allowed = require(caller, *dashboard, Right::Edit, u"dashboards:delete"_s); !allowed)
         return tl::unexpected(allowed.error());
     if (dashboard->record.isProvisioned)
-        return fail(ErrorCode::InvalidInput, u"provisioned dashboard cannot be deleted"_s);
+        return fail(ErrorCode::InvalidInput, userText("dashboards.provisionedDelete", u"provisioned dashboard cannot be deleted"_s));
     const auto done = m_database.transact([&](Transaction &transaction) {
         const auto removed = moveToTrash(transaction, caller, uid);
         return removed && last ? last() : removed;
@@ -222,7 +222,7 @@ Result<std::pair<DashboardVersion, std::string>> DashboardsService::version(cons
     if (!data)
         return tl::unexpected(data.error());
     if (!*version || !*data)
-        return fail(ErrorCode::NotFound, u"Dashboard version not found"_s);
+        return fail(ErrorCode::NotFound, userText("dashboards.versionNotFound", u"Dashboard version not found"_s));
     return std::pair(std::move(**version), std::move(**data));
 }
 
@@ -240,7 +240,7 @@ Result<SavedDashboard> DashboardsService::restore(const Principal &caller, const
     SaveDashboard command;
     command.model = std::move(*model);
     command.folderUid = entry.folderUid;
-    command.message = u"Restored from version %1"_s.arg(number);
+    command.message = userText("dashboards.restoredFromVersion", u"Restored from version %1"_s, number);
     command.restoredFrom = number;
     return save(caller, command);
 }

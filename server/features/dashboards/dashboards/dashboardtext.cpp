@@ -1,9 +1,10 @@
-#include "features/dashboards/dashboardtext.h"
+#include "features/dashboards/dashboards/dashboardtext.h"
 
 #include "base/textfile.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/yaml/yamlvalue.h"
 #include "panels/upgrade/dashboardfile.h"
+#include "platform/yaml/yamlvalue.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -21,24 +22,24 @@ bool isOtherManifest(const YamlValue &document)
 Result<std::string> jsonOfYaml(std::string_view bytes)
 {
     if (bytes.size() > (8u << 20))
-        return fail(ErrorCode::InvalidInput, u"the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON"_s.arg(bytes.size()));
-    auto documents = decodeText(bytes, "#").and_then(YamlValue::parseSent);
-    if (!documents)
-        return tl::unexpected(documents.error());
-    if (documents->size() > 1)
-        std::erase_if(*documents, isOtherManifest);
-    if (documents->size() != 1)
-        return fail(ErrorCode::InvalidInput, u"the YAML has %1 dashboards: expected one"_s.arg(documents->size()));
-    if (!documents->front().isMapping())
-        return documents->front().failExpecting(u"a JSON object or a YAML mapping"_s);
-    return documents->front().json(16u << 20);
+        return fail(
+            ErrorCode::InvalidInput,
+            userText("dashboards.yamlTooLarge", u"the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON"_s, bytes.size()));
+    auto documents = TRY(decodeText(bytes, "#").and_then(YamlValue::parseSent));
+    if (documents.size() > 1)
+        std::erase_if(documents, isOtherManifest);
+    if (documents.size() != 1)
+        return fail(ErrorCode::InvalidInput,
+                    userText("dashboards.yamlHasSeveral", u"the YAML has %1 dashboards: expected one"_s, documents.size()));
+    if (!documents.front().isMapping())
+        return documents.front().failExpecting(userText("expected.jsonOrYamlObject", u"a JSON object or a YAML mapping"_s));
+    return documents.front().json(16u << 20);
 }
 
 Result<std::string> dashboardInText(std::string_view bytes)
 {
-    return decodeText(bytes, "#").and_then([](const std::string &text) {
-        return trimmed(text).starts_with('{') ? dashboardInFile(text) : jsonOfYaml(text).and_then(dashboardInFile);
-    });
+    const std::string text = TRY(decodeText(bytes, "#"));
+    return trimmed(text).starts_with('{') ? dashboardInFile(text) : jsonOfYaml(text).and_then(dashboardInFile);
 }
 
 } // namespace mdash

@@ -7,11 +7,11 @@
 
 namespace mdash {
 
-/// The JSON of a YAML text in any encoding; of several documents, that of the one dashboard among them.
-/// Fails with InvalidInput that names the line, or the limit of 8 MiB.
+/// Converts YAML in any encoding to JSON. If there are several documents, converts the one that is a dashboard. Fails with InvalidInput,
+/// naming the line or the limit of 8 MiB.
 [[nodiscard]] Result<std::string> jsonOfYaml(std::string_view bytes);
 
-/// As dashboardInFile(), of JSON or YAML.
+/// Like dashboardInFile(), but accepts JSON or YAML.
 [[nodiscard]] Result<std::string> dashboardInText(std::string_view bytes);
 
 } // namespace mdash

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/content/dashboardsstore.h"
-#include "features/dashboards/dashboardbodies.h"
-#include "features/permissions/callerrights.h"
+#include "features/dashboards/content/dashboardsstore.h"
+#include "features/dashboards/dashboards/dashboardbodies.h"
+#include "features/identity/permissions/callerrights.h"
 
 namespace mdash {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/dashboards/dashboardtext.h"
+#include "features/dashboards/dashboards/dashboardtext.h"
 #include "platform/http/request.h"
 
 namespace mdash {
@@ -10,7 +10,7 @@ namespace mdash {
     return request.header("content-type").substr(0, request.header("content-type").find(';')).ends_with("yaml");
 }
 
-/// As Request::json(); a body whose content type says so is YAML.
+/// Like Request::json(), but parses the body as YAML if it has a YAML content type.
 [[nodiscard]] inline Result<JsonDocument> jsonOrYamlOf(const Request &request)
 {
     if (!hasYamlBody(request))

@@ -1,4 +1,4 @@
-#include "features/dashboards/seendashboards.h"
+#include "features/dashboards/dashboards/seendashboards.h"
 
 #include <limits>
 

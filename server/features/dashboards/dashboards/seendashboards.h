@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/dashboards/dashboardview.h"
+#include "features/dashboards/dashboards/dashboardview.h"
 #include "model/principal.h"
 
 #include <atomic>

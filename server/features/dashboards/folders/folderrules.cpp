@@ -1,6 +1,6 @@
-#include "features/folders/folderrules.h"
+#include "features/dashboards/folders/folderrules.h"
 
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -15,23 +15,26 @@ QString folderUidOf(const QString &wanted)
 
 tl::unexpected<Error> folderNotFound()
 {
-    return fail(ErrorCode::NotFound, u"folder not found"_s, u"folders.notFound"_s, R"("status":"not-found")");
+    return fail(ErrorCode::NotFound, userText("folders.notFound", u"folder not found"_s), u"folders.notFound"_s, R"("status":"not-found")");
 }
 
 tl::unexpected<Error> folderChangedByOthers()
 {
-    return fail(ErrorCode::PreconditionFailed, u"the folder has been changed by someone else"_s, u"folders.versionMismatch"_s,
-                R"("status":"version-mismatch")");
+    return fail(ErrorCode::PreconditionFailed, userText("folders.versionConflict", u"the folder has been changed by someone else"_s),
+                u"folders.versionMismatch"_s, R"("status":"version-mismatch")");
 }
 
 tl::unexpected<Error> folderNameTaken()
 {
-    return fail(ErrorCode::Conflict, u"a folder or dashboard in the general folder with the same name already exists"_s, u"folders.nameTaken"_s);
+    return fail(ErrorCode::Conflict,
+                userText("folders.nameExists", u"a folder or dashboard in the general folder with the same name already exists"_s),
+                u"folders.nameTaken"_s);
 }
 
 tl::unexpected<Error> folderUidTaken()
 {
-    return fail(ErrorCode::Conflict, u"a folder/dashboard with the same uid already exists"_s, u"folders.uidTaken"_s);
+    return fail(ErrorCode::Conflict, userText("folders.uidExists", u"a folder/dashboard with the same uid already exists"_s),
+                u"folders.uidTaken"_s);
 }
 
 Result<QString> checkedFolderTitle(const QString &title)
@@ -39,9 +42,10 @@ Result<QString> checkedFolderTitle(const QString &title)
     constexpr qsizetype longest = 255;
     const QString trimmed = title.trimmed();
     if (trimmed.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"folder title cannot be empty"_s);
+        return fail(ErrorCode::InvalidInput, userText("folders.titleEmpty", u"folder title cannot be empty"_s));
     if (trimmed.size() > longest)
-        return fail(ErrorCode::InvalidInput, u"folder title has %1 characters: at most %2 are accepted"_s.arg(trimmed.size()).arg(longest));
+        return fail(ErrorCode::InvalidInput, userText("folders.titleTooLong", u"folder title has %1 characters: at most %2 are accepted"_s,
+                                                      trimmed.size(), longest));
     return trimmed;
 }
 
@@ -50,7 +54,8 @@ Result<void> checkFolderUid(const QString &uid)
     if (const auto problem = problemWithUid(uid))
         return fail(ErrorCode::InvalidInput, *problem);
     if (uid == generalFolderUid)
-        return fail(ErrorCode::InvalidInput, u"the uid \"general\" names the root: expected another"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("folders.uidReserved", u"the uid \"general\" is reserved for the root folder: choose another uid"_s));
     return {};
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/error.h"
-#include "features/content/orgcontent.h"
+#include "features/dashboards/content/orgcontent.h"
 
 namespace mdash {
 

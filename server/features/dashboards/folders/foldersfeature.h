@@ -1,20 +1,20 @@
 #pragma once
 
-#include "features/content/contentfeature.h"
-#include "features/folders/foldersroutes.h"
-#include "features/permissions/permissionsfeature.h"
+#include "features/dashboards/content/contentfeature.h"
+#include "features/dashboards/folders/foldersroutes.h"
+#include "features/identity/permissions/permissionsfeature.h"
 
 namespace mdash {
 
-struct FoldersWorker
+struct FoldersWorker final : WorkerPart
 {
-    using Needs = Uses<ContentNode, ContentWorker, PermissionsWorker>;
-    FoldersWorker(WorkerBase &worker, Needs needs)
-        : service(worker.database, needs.get<ContentWorker>().folders, needs.get<ContentWorker>().dashboards,
-                  needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
+    using Dependencies = Uses<ContentNode, ContentWorker, PermissionsWorker>;
+    FoldersWorker(WorkerBase &worker, Dependencies deps)
+        : service(worker.database, deps.get<ContentWorker>().folders, deps.get<ContentWorker>().dashboards, deps.get<ContentWorker>().tree,
+                  deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service),
           routes(service, worker.node.subUrl())
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     FoldersService service;
     FoldersRoutes routes;

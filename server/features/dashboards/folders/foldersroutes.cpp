@@ -1,8 +1,8 @@
-#include "features/folders/foldersroutes.h"
+#include "features/dashboards/folders/foldersroutes.h"
 
 #include "api/bodyreader.h"
 #include "base/timestamp.h"
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/folders/foldersservice.h"
+#include "features/dashboards/folders/foldersservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
-#include "features/folders/foldersservice.h"
+#include "features/dashboards/folders/foldersservice.h"
 
-#include "features/folders/folderrules.h"
+#include "features/dashboards/folders/folderrules.h"
 #include "platform/crypto/random.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -129,7 +129,7 @@ Result<void> FoldersService::requireCreateIn(const Principal &caller, const QStr
     if (!parentUid.isEmpty())
         return find(caller, parentUid, Right::Edit, u"folders:create"_s).map([](const Found &) {});
     if (caller.role < OrgRole::Editor)
-        return fail(ErrorCode::Forbidden, u"Access denied"_s);
+        return fail(ErrorCode::Forbidden, userText("access.denied", u"Access denied"_s));
     return {};
 }
 
@@ -168,7 +168,7 @@ Result<FolderView> FoldersService::create(const Principal &caller, const NewFold
                 return tl::unexpected(granted.error());
         }
         transaction.publish(u"folder"_s, folder.uid);
-        const auto noted = m_changes.noteWritten(ContentKind::Folder, id->value);
+        const auto noted = m_changes.recordWritten(ContentKind::Folder, id->value);
         return (noted && last ? last() : noted).map([&] { return *id; });
     });
     return namingTheConflict(made).and_then([&](FolderId) { return get(caller, folder.uid); });
@@ -187,7 +187,9 @@ Result<void> FoldersService::checkPlace(OrgId orgId, const FolderEntry &folder, 
     if (!above)
         return tl::unexpected(above.error());
     if (above->size() + levels > mostLevels)
-        return fail(ErrorCode::InvalidInput, u"folders may lie in each other %1 levels deep, this would make %2"_s.arg(mostLevels).arg(above->size() + levels),
+        return fail(ErrorCode::InvalidInput,
+                    userText("folders.nestedTooDeeply", u"folders can be nested at most %1 levels deep, and this would result in %2"_s,
+                             mostLevels, above->size() + levels),
                     u"folders.tooDeep"_s);
     return {};
 }
@@ -245,7 +247,8 @@ Result<void> FoldersService::checkMove(OrgId orgId, const FolderEntry &folder)
     if (!path)
         return tl::unexpected(path.error());
     if (std::ranges::count(*path, folder.id, &FolderEntry::id) > 0)
-        return fail(ErrorCode::InvalidInput, u"a folder cannot be moved into itself or a folder inside it"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("folders.circularMove", u"a folder cannot be moved into itself or one of its subfolders"_s));
     return m_folders.descendants(orgId, folder.uid).and_then([&](const std::vector<FolderEntry> &below) {
         return checkPlace(orgId, folder, folderLevels(folder, below));
     });
@@ -266,7 +269,7 @@ Result<FolderView> FoldersService::write(const Principal &caller, const Found &f
         if (done && folder.uid != former.uid)
             done = changeUid(caller, former.uid, folder.uid, *seq);
         done = done.and_then([&] { return m_folders.update(caller.orgId, folder, folder.version, *seq); }).and_then([&](bool isUpdated) {
-            return isUpdated ? m_changes.noteWritten(ContentKind::Folder, folder.id.value) : folderChangedByOthers();
+            return isUpdated ? m_changes.recordWritten(ContentKind::Folder, folder.id.value) : folderChangedByOthers();
         });
         transaction.publish(u"folder"_s, folder.uid);
         if (done && isMoved && folder.parentUid.isEmpty())
@@ -296,7 +299,8 @@ Result<void> FoldersService::removeAlertRules(Transaction &transaction, const Pr
         if (!rules)
             return tl::unexpected(rules.error());
         if (*rules > 0 && !isWanted)
-            return fail(ErrorCode::InvalidInput, u"folder cannot be deleted: folder contains alert rules"_s,
+            return fail(ErrorCode::InvalidInput,
+                        userText("folders.containsAlertRules", u"folder cannot be deleted: folder contains alert rules"_s),
                         u"folders.containsAlertRules"_s);
         if (auto done = m_alertRules->remove(transaction, caller.orgId, each.uid, caller.login); !done)
             return done;
@@ -313,7 +317,7 @@ Result<std::vector<DashboardEntry>> FoldersService::addToTrash(const TrashStore:
     if (path->empty() || path->back() != folder.id)
         return folderNotFound(); // deleted meanwhile
     const auto add = [&](ContentKind kind, const SecuredObject &object, const QString &uid) {
-        return m_permissions.suspend(deletion.orgId, object).and_then([&](RoleRights roles) {
+        return m_permissions.suspend(deletion.orgId, object).and_then([&](RolePermissions roles) {
             return TrashStore(m_database).add(deletion, kind, object.id, uid, roles);
         });
     };

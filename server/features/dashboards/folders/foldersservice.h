@@ -1,12 +1,12 @@
 #pragma once
 
-#include "features/content/changelogstore.h"
-#include "features/content/contentcatalogue.h"
-#include "features/content/dashboardsstore.h"
-#include "features/content/foldersstore.h"
-#include "features/content/trashstore.h"
-#include "features/folders/foldercontents.h"
-#include "features/permissions/permissionsservice.h"
+#include "features/dashboards/content/changelogstore.h"
+#include "features/dashboards/content/contentcatalogue.h"
+#include "features/dashboards/content/dashboardsstore.h"
+#include "features/dashboards/content/foldersstore.h"
+#include "features/dashboards/content/trashstore.h"
+#include "features/dashboards/folders/foldercontents.h"
+#include "features/identity/permissions/permissionsservice.h"
 
 namespace mdash {
 

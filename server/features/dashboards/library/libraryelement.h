@@ -1,10 +1,10 @@
 #pragma once
 
-#include "features/contentrights/contentrightsservice.h"
+#include "features/dashboards/contentrights/contentpermissionsservice.h"
 
 namespace mdash {
 
-/// Who did something to an element, and when.
+/// Who created or changed an element, and when.
 struct LibraryStamp
 {
     qint64 at = 0; // database ms
@@ -12,7 +12,7 @@ struct LibraryStamp
     QString login, email;
 };
 
-/// A panel that several dashboards show.
+/// A panel that is shared by several dashboards.
 struct LibraryElement
 {
     static constexpr qint64 panel = 1, variable = 2;
@@ -20,15 +20,15 @@ struct LibraryElement
     qint64 id = 0;
     QString uid, name;
     qint64 kind = panel;
-    QString type, description; // as the model says
+    QString type, description; // taken from the model
     qint64 version = 1;
     std::string model;
-    ContentRight folder; // the store knows its id alone
+    ContentPermission folder; // the store sets only its id
     qint64 connections = 0;
     LibraryStamp created, updated;
 };
 
-/// Which state of an element it is, without its weight.
+/// Identifies a version of an element without loading its model.
 struct LibraryVersion
 {
     qint64 id = 0, version = 0, folderId = 0;
@@ -37,19 +37,19 @@ struct LibraryVersion
 struct LibraryConnection
 {
     qint64 id = 0;
-    ContentRight dashboard; // the store knows its id alone
+    ContentPermission dashboard; // the store sets only its id
     LibraryStamp created;
 };
 
-/// What is empty, absent or 0 does not restrict.
+/// Fields that are empty, absent or 0 do not filter.
 struct LibrarySearch
 {
     QString uid, name, excludedUid;
-    QString text; // in name or description
+    QString text; // searched in name and description
     qint64 kind = 0;
     QStringList types;
     std::optional<std::set<qint64>> folderIds;
-    QStringList folderUids; // as further folderIds
+    QStringList folderUids; // in addition to folderIds
     bool isDescending = false;
     qint64 limit = 100, offset = 0;
 };

@@ -1,14 +1,14 @@
-#include "features/library/libraryfeature.h"
+#include "features/dashboards/library/libraryfeature.h"
 
 namespace mdash {
 
-LibraryWorker::LibraryWorker(WorkerBase &worker, Needs needs)
-    : store(worker.database), service(store, needs.get<ContentRightsWorker>().service),
-      upkeep(store, needs.get<ContentWorker>().folders, needs.get<PermissionsWorker>().service), routes(service)
+LibraryWorker::LibraryWorker(WorkerBase &worker, Dependencies deps)
+    : store(worker.database), service(store, deps.get<ContentRightsWorker>().service),
+      maintenance(store, deps.get<ContentWorker>().folders, deps.get<PermissionsWorker>().service), routes(service)
 {
-    needs.get<DashboardsWorker>().service.add(upkeep);
-    needs.get<DashboardsWorker>().importer.keepElements = std::bind_front(&LibraryUpkeep::imported, &upkeep);
-    needs.get<FoldersWorker>().service.addLibrary(upkeep);
+    deps.get<DashboardsWorker>().service.add(maintenance);
+    deps.get<DashboardsWorker>().importer.keepElements = std::bind_front(&LibraryMaintenance::imported, &maintenance);
+    deps.get<FoldersWorker>().service.addLibrary(maintenance);
 }
 
 } // namespace mdash

@@ -1,22 +1,22 @@
 #pragma once
 
-#include "features/contentrights/contentrightsfeature.h"
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/folders/foldersfeature.h"
-#include "features/library/libraryroutes.h"
-#include "features/library/libraryupkeep.h"
+#include "features/dashboards/contentrights/contentrightsfeature.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/dashboards/folders/foldersfeature.h"
+#include "features/dashboards/library/librarymaintenance.h"
+#include "features/dashboards/library/libraryroutes.h"
 
 namespace mdash {
 
-struct LibraryWorker
+struct LibraryWorker final : WorkerPart
 {
-    using Needs = Uses<ContentWorker, PermissionsWorker, ContentRightsWorker, FoldersWorker, DashboardsWorker>;
-    LibraryWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router) { routes.declare(router); }
+    using Dependencies = Uses<ContentWorker, PermissionsWorker, ContentRightsWorker, FoldersWorker, DashboardsWorker>;
+    LibraryWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override { routes.declare(router); }
 
     LibraryStore store;
     LibraryService service;
-    LibraryUpkeep upkeep;
+    LibraryMaintenance maintenance;
     LibraryRoutes routes;
 };
 

@@ -1,50 +1,44 @@
-#include "features/library/libraryupkeep.h"
+#include "features/dashboards/library/librarymaintenance.h"
 
-#include "features/folders/foldersservice.h"
-#include "features/library/libraryreferences.h"
-#include "features/library/libraryservice.h"
+#include "base/try.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/dashboards/library/libraryreferences.h"
+#include "features/dashboards/library/libraryservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<void> LibraryUpkeep::saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model)
+Result<void> LibraryMaintenance::saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model)
 {
     QStringList uids = libraryUidsIn(model);
-    return (uids.isEmpty() || caller.role == OrgRole::Admin ? Result<void>() : dropHidden(caller, dashboard, uids)).and_then([&] {
-        return uids.isEmpty() ? Result<void>() : m_store.connect(caller.orgId, dashboard.id, dashboard.version, uids);
-    });
+    TRY((uids.isEmpty() || caller.role == OrgRole::Admin ? Result<void>() : dropHidden(caller, dashboard, uids)));
+    return uids.isEmpty() ? Result<void>() : m_store.connect(caller.orgId, dashboard.id, dashboard.version, uids);
 }
 
-Result<void> LibraryUpkeep::dropHidden(const Principal &caller, const DashboardEntry &dashboard, QStringList &uids)
+Result<void> LibraryMaintenance::dropHidden(const Principal &caller, const DashboardEntry &dashboard, QStringList &uids)
 {
-    const auto added = m_store.unconnected(caller.orgId, dashboard.id, dashboard.version - 1, uids);
-    if (!added)
-        return tl::unexpected(added.error());
-    for (const auto &[uid, folderId] : *added) {
-        const auto isVisible = maySee(caller, folderId);
+    const auto added = TRY(m_store.unconnected(caller.orgId, dashboard.id, dashboard.version - 1, uids));
+    for (const auto &[uid, folderId] : added) {
+        const auto isVisible = TRY(maySee(caller, folderId));
         if (!isVisible)
-            return tl::unexpected(isVisible.error());
-        if (!*isVisible)
             uids.removeAll(uid);
     }
     return {};
 }
 
-/// By the rows: the catalogue must not be read within a transaction.
-Result<bool> LibraryUpkeep::maySee(const Principal &caller, FolderId folderId)
+/// Reads the rows, because the catalogue must not be used in a transaction.
+Result<bool> LibraryMaintenance::maySee(const Principal &caller, FolderId folderId)
 {
-    return m_folders.find(caller.orgId, folderId)
-        .and_then(
-            [&](const std::optional<FolderEntry> &folder) { return m_folders.path(caller.orgId, folder ? folder->parentUid : QString()); })
-        .and_then([&](const std::vector<FolderEntry> &parents) {
-            return m_permissions.rightOn(caller, SecuredObject::folder(folderId, idsOf(parents)));
-        })
-        .map([](Right right) { return right >= Right::View; });
+    const auto folder = TRY(m_folders.find(caller.orgId, folderId));
+    const std::vector<FolderEntry> parents = TRY(m_folders.path(caller.orgId, folder ? folder->parentUid : QString()));
+    return m_permissions.rightOn(caller, SecuredObject::folder(folderId, idsOf(parents))).map([](Right permission) {
+        return permission >= Right::View;
+    });
 }
 
-/// What cannot be an element is left out: the imported dashboard has its own copy of each panel.
-Result<void> LibraryUpkeep::importOne(const Principal &caller, qint64 folderId, const JsonValue &exported)
+/// Skips invalid elements. The imported dashboard has its own copy of each panel.
+Result<void> LibraryMaintenance::importOne(const Principal &caller, qint64 folderId, const JsonValue &exported)
 {
     const LibraryDraft draft{.uid = exported["uid"].text(), .name = exported["name"].text(), .model = exported["model"]};
     LibraryElement element{.name = draft.uid, .folder = {.id = folderId}};
@@ -54,36 +48,31 @@ Result<void> LibraryUpkeep::importOne(const Principal &caller, qint64 folderId, 
     const auto known = m_store.count(caller.orgId, {.uid = element.uid});
     if (!known || *known > 0)
         return known.map([](qint64) {});
-    return m_store.count(caller.orgId, {.name = element.name, .folderIds = std::set{folderId}}).and_then([&](qint64 namesakes) {
-        if (namesakes > 0)
-            element.name = u"%1 (%2)"_s.arg(element.name.left(200), element.uid);
-        return m_store.insert(caller.orgId, element, caller.userId);
-    });
+    const qint64 duplicates = TRY(m_store.count(caller.orgId, {.name = element.name, .folderIds = std::set{folderId}}));
+    if (duplicates > 0)
+        element.name = u"%1 (%2)"_s.arg(element.name.left(200), element.uid);
+    return m_store.insert(caller.orgId, element, caller.userId);
 }
 
-Result<void> LibraryUpkeep::imported(const Principal &caller, const DashboardEntry &dashboard, const JsonValue &elements)
+Result<void> LibraryMaintenance::imported(const Principal &caller, const DashboardEntry &dashboard, const JsonValue &elements)
 {
-    const auto folder = m_folders.find(caller.orgId, dashboard.folderUid);
-    if (!folder)
-        return tl::unexpected(folder.error());
+    const auto folder = TRY(m_folders.find(caller.orgId, dashboard.folderUid));
     std::vector<JsonValue> exported = elements.elements();
     for (const JsonMember &each : elements.members())
         exported.push_back(each.value);
-    for (const JsonValue &each : exported) {
-        if (auto done = importOne(caller, *folder ? (*folder)->id.value : 0, each); !done)
-            return done;
-    }
+    for (const JsonValue &each : exported)
+        TRY(importOne(caller, folder ? folder->id.value : 0, each));
     return {};
 }
 
-Result<void> LibraryUpkeep::remove(Transaction &, OrgId orgId, const QString &folderUid, const QString &)
+Result<void> LibraryMaintenance::remove(Transaction &, OrgId orgId, const QString &folderUid, const QString &)
 {
-    return m_store.usedInFolder(orgId, folderUid).and_then([&](const std::vector<QString> &used) -> Result<void> {
-        if (!used.empty())
-            return libraryElementInUse(u"Folder could not be deleted because it contains library elements in use"_s,
-                                       u"dashboards show \"%1\""_s.arg(QStringList(used.begin(), used.end()).join(u"\", \"")));
-        return m_store.removeInFolder(orgId, folderUid);
-    });
+    const std::vector<QString> used = TRY(m_store.usedInFolder(orgId, folderUid));
+    if (!used.empty())
+        return libraryElementInUse(
+            userText("library.folderInUse", u"Folder could not be deleted because it contains library elements in use"_s),
+            userText("library.elementsInUse", u"dashboards use \"%1\""_s, QStringList(used.begin(), used.end()).join(u"\", \"")));
+    return m_store.removeInFolder(orgId, folderUid);
 }
 
 } // namespace mdash

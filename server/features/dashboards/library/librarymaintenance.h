@@ -1,33 +1,33 @@
 #pragma once
 
-#include "features/content/foldersstore.h"
-#include "features/dashboards/dashboardobserver.h"
-#include "features/folders/foldercontents.h"
-#include "features/library/librarystore.h"
+#include "features/dashboards/content/foldersstore.h"
+#include "features/dashboards/dashboards/dashboardobserver.h"
+#include "features/dashboards/folders/foldercontents.h"
+#include "features/dashboards/library/librarystore.h"
 
 namespace mdash {
 
 class PermissionsService;
 
-/// What happens to the library in the transactions that change dashboards and folders. One per worker.
-class LibraryUpkeep final : public DashboardObserver, public FolderContents
+/// Updates the library in the transactions that change dashboards and folders. One per worker.
+class LibraryMaintenance final : public DashboardObserver, public FolderContents
 {
 public:
-    LibraryUpkeep(LibraryStore &store, FoldersStore &folders, PermissionsService &permissions)
+    LibraryMaintenance(LibraryStore &store, FoldersStore &folders, PermissionsService &permissions)
         : m_store(store), m_folders(folders), m_permissions(permissions)
     {}
 
     Result<void> saved(Transaction &, const Principal &caller, const DashboardEntry &dashboard, const JsonValue &model) override;
-    /// Puts the panels among the `__elements` of an export beside @p dashboard, but for those whose uid is here already.
+    /// Imports the panels in an export's `__elements` into the folder of @p dashboard. Skips uids that already exist.
     Result<void> imported(const Principal &caller, const DashboardEntry &dashboard, const JsonValue &elements);
 
     Result<qint64> count(OrgId orgId, const QString &folderUid) override { return m_store.countInFolder(orgId, folderUid); }
     Result<void> remove(Transaction &, OrgId orgId, const QString &folderUid, const QString &by) override;
-    /// Elements know their folder by its id.
+    /// Elements refer to their folder by id.
     Result<void> rename(Transaction &, OrgId, const QString &, const QString &) override { return {}; }
 
 private:
-    /// Takes from @p uids the elements that the caller adds to @p dashboard without being allowed to see them.
+    /// Removes from @p uids the elements that the caller adds to @p dashboard but may not see.
     Result<void> dropHidden(const Principal &caller, const DashboardEntry &dashboard, QStringList &uids);
     Result<bool> maySee(const Principal &caller, FolderId folderId);
     Result<void> importOne(const Principal &caller, qint64 folderId, const JsonValue &exported);

@@ -1,34 +1,34 @@
-#include "features/library/libraryreferences.h"
+#include "features/dashboards/library/libraryreferences.h"
 
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
 
 namespace mdash {
 namespace {
 
-void gatherLibraryUids(const JsonValue &holder, QStringList &uids)
+void collectLibraryUids(const JsonValue &owner, QStringList &uids)
 {
-    if (!holder.isObject())
+    if (!owner.isObject())
         return;
-    if (const QString uid = holder["libraryPanel"]["uid"].text(); !uid.isEmpty() && !problemWithUid(uid))
+    if (const QString uid = owner["libraryPanel"]["uid"].text(); !uid.isEmpty() && !problemWithUid(uid))
         uids << uid;
     for (const char *list : {"panels", "rows"}) {
-        for (const JsonValue &each : holder[list].elements())
-            gatherLibraryUids(each, uids);
+        for (const JsonValue &each : owner[list].elements())
+            collectLibraryUids(each, uids);
     }
-    for (const JsonMember &element : holder["elements"].members())
-        gatherLibraryUids(element.value, uids);
-    gatherLibraryUids(holder["spec"], uids);
+    for (const JsonMember &element : owner["elements"].members())
+        collectLibraryUids(element.value, uids);
+    collectLibraryUids(owner["spec"], uids);
 }
 
 } // namespace
 
 QStringList libraryUidsIn(const JsonValue &dashboard)
 {
-    constexpr qsizetype most = 5'000; // each is a parameter of a statement
+    constexpr qsizetype limit = 5'000; // each uid becomes a statement parameter
     QStringList uids;
-    gatherLibraryUids(dashboard, uids);
+    collectLibraryUids(dashboard, uids);
     uids.removeDuplicates();
-    return uids.mid(0, most);
+    return uids.mid(0, limit);
 }
 
 } // namespace mdash

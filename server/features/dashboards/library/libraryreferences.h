@@ -6,7 +6,7 @@
 
 namespace mdash {
 
-/// The library panels that dashboard JSON of any form names, each once; at most 5,000.
+/// The distinct library panel uids in dashboard JSON of any schema, at most 5,000.
 [[nodiscard]] QStringList libraryUidsIn(const JsonValue &dashboard);
 
 } // namespace mdash

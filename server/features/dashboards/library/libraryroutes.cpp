@@ -1,8 +1,9 @@
-#include "features/library/libraryroutes.h"
+#include "features/dashboards/library/libraryroutes.h"
 
 #include "api/bodyreader.h"
 #include "base/timestamp.h"
-#include "features/people/avatar.h"
+#include "base/try.h"
+#include "features/identity/people/avatar.h"
 #include "platform/http/paging.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -41,7 +42,7 @@ Response libraryResult(const std::function<void(JsonWriter &)> &write)
     return Response::json(R"({"result":)" + jsonBody(write) + '}');
 }
 
-Result<Response> libraryElementAnswer(OrgId orgId, const Result<LibraryElement> &found)
+Result<Response> libraryElementResponse(OrgId orgId, const Result<LibraryElement> &found)
 {
     return found.map(
         [&](const LibraryElement &element) { return libraryResult([&](JsonWriter &json) { writeLibraryElement(json, orgId, element); }); });
@@ -58,7 +59,7 @@ Result<LibraryDraft> readLibraryDraft(const JsonValue &root, bool isNew)
                        body.optionalText("folderUid"),
                        body.optionalInteger("folderId")};
     if (draft.kind != LibraryElement::panel && draft.kind != LibraryElement::variable)
-        body.refuse("kind", u"1 for a panel or 2 for a variable"_s);
+        body.refuse("kind", userText("expected.libraryKind", u"1 for a panel or 2 for a variable"_s));
     if (draft.folderId == -1)
         draft.folderId.reset();
     return body.done().map([&] { return draft; });
@@ -105,7 +106,7 @@ Result<Response> LibraryRoutes::search(const Request &request, const Principal &
 
 Result<Response> LibraryRoutes::read(const Request &request, const Principal &caller)
 {
-    return libraryElementAnswer(caller.orgId, m_library.get(caller, request.param("uid")));
+    return libraryElementResponse(caller.orgId, m_library.get(caller, request.param("uid")));
 }
 
 Result<Response> LibraryRoutes::named(const Request &request, const Principal &caller)
@@ -117,14 +118,12 @@ Result<Response> LibraryRoutes::named(const Request &request, const Principal &c
 
 Result<Response> LibraryRoutes::connections(const Request &request, const Principal &caller)
 {
-    const auto element = m_library.get(caller, request.param("uid"));
-    if (!element)
-        return tl::unexpected(element.error());
-    return m_library.connections(caller, *element).map([&](const std::vector<LibraryConnection> &found) {
+    const auto element = TRY(m_library.get(caller, request.param("uid")));
+    return m_library.connections(caller, element).map([&](const std::vector<LibraryConnection> &found) {
         return libraryResult([&](JsonWriter &json) {
             json.beginArray();
             for (const auto &[id, dashboard, created] : found) {
-                json.beginObject().member("id", id).member("kind", 1).member("elementId", element->id).member("connectionId", dashboard.id);
+                json.beginObject().member("id", id).member("kind", 1).member("elementId", element.id).member("connectionId", dashboard.id);
                 writeLibraryStamp(json.member("connectionUid", dashboard.uid).member("title", dashboard.title), "created", created);
                 json.endObject();
             }
@@ -136,13 +135,10 @@ Result<Response> LibraryRoutes::connections(const Request &request, const Princi
 Result<Response> LibraryRoutes::save(const Request &request, const Principal &caller)
 {
     const bool isNew = request.method == Method::Post;
-    const auto body = request.json();
-    if (!body)
-        return tl::unexpected(body.error());
-    return readLibraryDraft(body->root(), isNew).and_then([&](const LibraryDraft &draft) {
-        return libraryElementAnswer(caller.orgId,
-                                    isNew ? m_library.create(caller, draft) : m_library.change(caller, request.param("uid"), draft));
-    });
+    const auto body = TRY(request.json());
+    const LibraryDraft draft = TRY(readLibraryDraft(body.root(), isNew));
+    return libraryElementResponse(caller.orgId,
+                                  isNew ? m_library.create(caller, draft) : m_library.change(caller, request.param("uid"), draft));
 }
 
 Result<Response> LibraryRoutes::remove(const Request &request, const Principal &caller)

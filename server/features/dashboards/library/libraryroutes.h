@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/library/libraryservice.h"
+#include "features/dashboards/library/libraryservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

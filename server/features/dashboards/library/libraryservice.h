@@ -1,17 +1,17 @@
 #pragma once
 
 #include "base/json.h"
-#include "features/library/librarystore.h"
+#include "features/dashboards/library/librarystore.h"
 
 namespace mdash {
 
-/// A new element, or a change of one, in which what is empty or absent stays.
+/// A new element, or an update in which empty or absent fields are left unchanged.
 struct LibraryDraft
 {
     QString uid, name;
     qint64 kind = LibraryElement::panel, version = 0;
     JsonValue model;
-    std::optional<QString> folderUid; // wins over folderId, unless it is empty
+    std::optional<QString> folderUid; // overrides folderId unless it is empty
     std::optional<qint64> folderId;
 };
 
@@ -21,39 +21,39 @@ struct LibraryPage
     qint64 total = 0;
 };
 
-/// Rules of library elements, which go by the right on their folder. One per worker.
+/// Business logic for library elements. Access follows the permission on their folder. One per worker.
 class LibraryService
 {
 public:
-    LibraryService(LibraryStore &store, ContentRightsService &rights) : m_store(store), m_rights(rights) {}
+    LibraryService(LibraryStore &store, ContentPermissionsService &permissions) : m_store(store), m_permissions(permissions) {}
 
     [[nodiscard]] Result<LibraryPage> search(const Principal &caller, LibrarySearch wanted);
     [[nodiscard]] Result<LibraryElement> get(const Principal &caller, const QString &uid);
     /// Fails with NotFound if there is none.
     [[nodiscard]] Result<std::vector<LibraryElement>> named(const Principal &caller, const QString &name);
-    /// To the dashboards that the caller may see.
+    /// The element's connections to dashboards that the caller may see.
     [[nodiscard]] Result<std::vector<LibraryConnection>> connections(const Principal &caller, const LibraryElement &element);
-    /// Of the panels among @p uids that the caller may see.
+    /// The versions of the panels in @p uids that the caller may see.
     [[nodiscard]] Result<std::vector<LibraryVersion>> versions(const Principal &caller, const QStringList &uids);
-    /// Of what versions() gave, by uid.
+    /// The models for a result of versions(), by uid.
     [[nodiscard]] auto models(OrgId orgId, const std::vector<LibraryVersion> &versions) { return m_store.models(orgId, versions); }
 
     Result<LibraryElement> create(const Principal &caller, const LibraryDraft &draft);
     Result<LibraryElement> change(const Principal &caller, const QString &uid, const LibraryDraft &draft);
-    /// Answers its id. Fails with Forbidden, naming them, while dashboards show it.
+    /// Returns the element's id. Fails with Forbidden, naming the dashboards, if any still use it.
     Result<qint64> remove(const Principal &caller, const QString &uid);
 
 private:
-    Result<ContentRight> targetFolder(const Principal &caller, const LibraryDraft &draft);
+    Result<ContentPermission> targetFolder(const Principal &caller, const LibraryDraft &draft);
     Result<void> requireUnused(const Principal &caller, const LibraryElement &element);
 
     LibraryStore &m_store;
-    ContentRightsService &m_rights;
+    ContentPermissionsService &m_permissions;
 };
 
-/// Takes uid, name and model of @p draft, where it has them. Fails with InvalidInput.
+/// Copies the uid, name and model of @p draft, where they are set. Fails with InvalidInput.
 [[nodiscard]] Result<void> applyLibraryDraft(const LibraryDraft &draft, LibraryElement &element);
-/// Forbidden with @p sentence, and @p reason as `error`.
-[[nodiscard]] tl::unexpected<Error> libraryElementInUse(const QString &sentence, const QString &reason);
+/// A Forbidden error with the message @p message, and @p reason in the field `error`.
+[[nodiscard]] tl::unexpected<Error> libraryElementInUse(const UserText &message, const UserText &reason);
 
 } // namespace mdash

@@ -1,5 +1,7 @@
-#include "features/library/librarystore.h"
+#include "features/dashboards/library/librarystore.h"
 
+#include "base/try.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -11,40 +13,56 @@ const QString liveConnections = u"library_connection c JOIN dashboard d ON d.id 
 const QString connectionsOfElement =
     u"(SELECT COUNT(*) FROM %1 WHERE c.org_id = e.org_id AND c.element_uid = e.uid)"_s.arg(liveConnections);
 
-LibraryStamp readLibraryStamp(const Row &row, int first)
-{
-    return {row.integer(first), row.id<UserId>(first + 1), row.text(first + 2), row.text(first + 3)};
-}
+constexpr Columns libraryColumns({"e.id",
+                                  "e.uid",
+                                  "e.name",
+                                  "e.kind",
+                                  "e.type",
+                                  "e.description",
+                                  "e.version",
+                                  "e.model",
+                                  "e.folder_id",
+                                  {"connections", "%1"},
+                                  "e.created_at",
+                                  "e.created_by",
+                                  {"created_login", "cu.login"},
+                                  {"created_email", "cu.email"},
+                                  "e.updated_at",
+                                  "e.updated_by",
+                                  {"updated_login", "uu.login"},
+                                  {"updated_email", "uu.email"}});
 
 LibraryElement readLibraryRow(const Row &row)
 {
-    return {row.integer(0),
-            row.text(1),
-            row.text(2),
-            row.integer(3),
-            row.text(4),
-            row.text(5),
-            row.integer(6),
-            row.utf8(7),
-            {.id = row.integer(8)},
-            row.integer(9),
-            readLibraryStamp(row, 10),
-            readLibraryStamp(row, 14)};
+    return {.id = row.integer(libraryColumns["id"]),
+            .uid = row.text(libraryColumns["uid"]),
+            .name = row.text(libraryColumns["name"]),
+            .kind = row.integer(libraryColumns["kind"]),
+            .type = row.text(libraryColumns["type"]),
+            .description = row.text(libraryColumns["description"]),
+            .version = row.integer(libraryColumns["version"]),
+            .model = row.utf8(libraryColumns["model"]),
+            .folder = {.id = row.integer(libraryColumns["folder_id"])},
+            .connections = row.integer(libraryColumns["connections"]),
+            .created = {row.integer(libraryColumns["created_at"]), row.id<UserId>(libraryColumns["created_by"]),
+                        row.text(libraryColumns["created_login"]), row.text(libraryColumns["created_email"])},
+            .updated = {row.integer(libraryColumns["updated_at"]), row.id<UserId>(libraryColumns["updated_by"]),
+                        row.text(libraryColumns["updated_login"]), row.text(libraryColumns["updated_email"])}};
 }
 
-/// uid, folder_id, name, sort_name, type, description, model, updated_by; then @p more.
-SqlValues libraryRowValues(const LibraryElement &element, UserId by, const SqlValues &more)
+/// The columns that both insert() and update() write.
+ColumnValues libraryRowValues(const LibraryElement &element, UserId by)
 {
-    SqlValues values{element.uid,
-                     element.folder.id,
-                     element.name,
-                     element.name.toCaseFolded(),
-                     element.type,
-                     element.description,
-                     SqlValue::text(element.model),
-                     by};
-    values.insert(values.end(), more.begin(), more.end());
-    return values;
+    return {
+        {"uid", element.uid},
+        {"folder_id", element.folder.id},
+        {"name", element.name},
+        {"sort_name", element.name.toCaseFolded()},
+        {"type", element.type},
+        {"description", element.description},
+        {"model", SqlValue::text(element.model)},
+        {"updated_by", by},
+    };
 }
 
 SqlConditions elementsInFolder(OrgId orgId, const QString &folderUid)
@@ -80,11 +98,10 @@ SqlConditions LibraryStore::conditionsOf(OrgId orgId, const LibrarySearch &wante
 Result<std::vector<LibraryElement>> LibraryStore::search(OrgId orgId, const LibrarySearch &wanted)
 {
     const SqlConditions where = conditionsOf(orgId, wanted);
-    const QString sql = u"SELECT e.id, e.uid, e.name, e.kind, e.type, e.description, e.version, e.model, e.folder_id, %1,"
-                        " e.created_at, e.created_by, cu.login, cu.email, e.updated_at, e.updated_by, uu.login, uu.email"
-                        " FROM (SELECT id FROM library_element%2 ORDER BY sort_name %3, id %3 LIMIT ? OFFSET ?) AS shown"
-                        " JOIN library_element e ON e.id = shown.id LEFT JOIN user_account cu ON cu.id = e.created_by"
-                        " LEFT JOIN user_account uu ON uu.id = e.updated_by ORDER BY e.sort_name %3, e.id %3"_s;
+    const QString sql =
+        libraryColumns.select(u"FROM (SELECT id FROM library_element%2 ORDER BY sort_name %3, id %3 LIMIT ? OFFSET ?) AS shown"
+                              " JOIN library_element e ON e.id = shown.id LEFT JOIN user_account cu ON cu.id = e.created_by"
+                              " LEFT JOIN user_account uu ON uu.id = e.updated_by ORDER BY e.sort_name %3, e.id %3"_s);
     return m_database.select(sql.arg(connectionsOfElement, where.sql, wanted.isDescending ? u"DESC"_s : u"ASC"_s),
                              where.paged(wanted.limit, wanted.offset), readLibraryRow);
 }
@@ -113,32 +130,37 @@ Result<std::map<std::string, std::string, std::less<>>> LibraryStore::models(Org
     where.addAnyOf(u"id"_s, ids);
     std::map<std::string, std::string, std::less<>> found;
     const auto read = [&](const Row &row) { found.emplace(row.utf8(0), row.utf8(1)); };
-    return m_database.forEach(u"SELECT uid, model FROM library_element"_s + where.sql, where.values, read).map([&] {
-        return std::move(found);
-    });
+    TRY(m_database.forEach(u"SELECT uid, model FROM library_element"_s + where.sql, where.values, read));
+    return found;
 }
 
 Result<void> LibraryStore::insert(OrgId orgId, const LibraryElement &element, UserId by)
 {
-    return m_database
-        .execute(u"INSERT INTO library_element (uid, folder_id, name, sort_name, type, description, model, updated_by, created_by, org_id,"
-                 " kind, version, created_at, updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, SCANNOW, SCANNOW)"_s,
-                 libraryRowValues(element, by, {by, orgId, element.kind}))
-        .map([](qint64) {});
+    const ColumnValues row = libraryRowValues(element, by)
+                                 .with({
+                                     {"created_by", by},
+                                     {"org_id", orgId},
+                                     {"kind", element.kind},
+                                     {"version", 1},
+                                     {"created_at", SqlExpression("SCANNOW")},
+                                     {"updated_at", SqlExpression("SCANNOW")},
+                                 });
+    TRY(m_database.execute(row.insertInto(u"library_element"_s), row.values()));
+    return {};
 }
 
 Result<bool> LibraryStore::update(const LibraryElement &element, UserId by)
 {
-    return m_database
-        .execute(u"UPDATE library_element SET uid = ?, folder_id = ?, name = ?, sort_name = ?, type = ?, description = ?, model = ?,"
-                 " updated_by = ?, updated_at = DBNOW, version = version + 1 WHERE id = ? AND version = ?"_s,
-                 libraryRowValues(element, by, {element.id, element.version}))
+    const ColumnValues row =
+        libraryRowValues(element, by).with({{"updated_at", SqlExpression("DBNOW")}, {"version", SqlExpression("version + 1")}});
+    return m_database.execute(row.update(u"library_element"_s, u"id = ? AND version = ?"_s), row.values({element.id, element.version}))
         .map(anyRow);
 }
 
 Result<void> LibraryStore::remove(qint64 id)
 {
-    return m_database.execute(u"DELETE FROM library_element WHERE id = ?"_s, {id}).map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM library_element WHERE id = ?"_s, {id}));
+    return {};
 }
 
 Result<qint64> LibraryStore::countInFolder(OrgId orgId, const QString &folderUid)
@@ -157,15 +179,21 @@ Result<std::vector<QString>> LibraryStore::usedInFolder(OrgId orgId, const QStri
 Result<void> LibraryStore::removeInFolder(OrgId orgId, const QString &folderUid)
 {
     const SqlConditions where = elementsInFolder(orgId, folderUid);
-    return m_database.execute(u"DELETE FROM library_element"_s + where.sql, where.values).map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM library_element"_s + where.sql, where.values));
+    return {};
 }
 
 Result<std::vector<LibraryConnection>> LibraryStore::connections(OrgId orgId, const QString &uid)
 {
-    return m_database.select(u"SELECT c.id, d.id, d.updated_at, d.updated_by, u.login, u.email FROM %1 LEFT JOIN user_account u"
-                             " ON u.id = d.updated_by WHERE c.org_id = ? AND c.element_uid = ? ORDER BY d.id"_s.arg(liveConnections),
+    static constexpr Columns columns({"c.id", {"dashboard_id", "d.id"}, "d.updated_at", "d.updated_by", "u.login", "u.email"});
+    return m_database.select(columns
+                                 .select(u"FROM %1 LEFT JOIN user_account u"
+                                         " ON u.id = d.updated_by WHERE c.org_id = ? AND c.element_uid = ? ORDER BY d.id"_s)
+                                 .arg(liveConnections),
                              {orgId, uid}, [](const Row &row) {
-                                 return LibraryConnection{row.integer(0), {.id = row.integer(1)}, readLibraryStamp(row, 2)};
+                                 const LibraryStamp stamp{row.integer(columns["updated_at"]), row.id<UserId>(columns["updated_by"]),
+                                                          row.text(columns["login"]), row.text(columns["email"])};
+                                 return LibraryConnection{row.integer(columns["id"]), {.id = row.integer(columns["dashboard_id"])}, stamp};
                              });
 }
 

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "features/library/libraryelement.h"
+#include "features/dashboards/library/libraryelement.h"
 #include "platform/storage/conditions.h"
 
 namespace mdash {
 
-/// Rows of library_element and library_connection.
+/// Accesses the tables library_element and library_connection.
 class LibraryStore
 {
 public:
@@ -13,24 +13,24 @@ public:
 
     [[nodiscard]] Result<std::vector<LibraryElement>> search(OrgId orgId, const LibrarySearch &wanted);
     [[nodiscard]] Result<qint64> count(OrgId orgId, const LibrarySearch &wanted);
-    /// Of the panels among @p uids.
+    /// The versions of the panels in @p uids.
     [[nodiscard]] Result<std::vector<LibraryVersion>> versions(OrgId orgId, const QStringList &uids);
-    /// By uid.
+    /// Keyed by uid.
     [[nodiscard]] Result<std::map<std::string, std::string, std::less<>>> models(OrgId orgId, const std::vector<LibraryVersion> &versions);
 
-    /// Both fail with Conflict if the uid, or the name in its folder, is taken.
+    /// insert() and update() fail with Conflict if the uid is in use, or the name is in use in the folder.
     Result<void> insert(OrgId orgId, const LibraryElement &element, UserId by);
-    /// False if the stored version is another.
+    /// Returns false if the stored version differs.
     Result<bool> update(const LibraryElement &element, UserId by);
     Result<void> remove(qint64 id);
 
     [[nodiscard]] Result<qint64> countInFolder(OrgId orgId, const QString &folderUid);
-    /// Names of the first ten that dashboards show.
+    /// The names of the first ten elements that dashboards use.
     [[nodiscard]] Result<std::vector<QString>> usedInFolder(OrgId orgId, const QString &folderUid);
     Result<void> removeInFolder(OrgId orgId, const QString &folderUid);
 
     [[nodiscard]] Result<std::vector<LibraryConnection>> connections(OrgId orgId, const QString &uid);
-    /// Uid and folder id of those among @p uids that are in a folder, and to which @p dashboard has no connection from @p version on.
+    /// The uid and folder id of each element in @p uids that is in a folder and has no connection to @p dashboard at @p version or later.
     [[nodiscard]] Result<std::vector<std::pair<QString, FolderId>>> unconnected(OrgId orgId, DashboardId dashboard, int version,
                                                                                 const QStringList &uids);
     Result<void> connect(OrgId orgId, DashboardId dashboard, int version, const QStringList &uids);

@@ -15,16 +15,16 @@ struct PlaylistItem
     QString title{};
 };
 
-/// Dashboards that a screen shows in turn.
+/// A list of dashboards that are displayed in rotation.
 struct Playlist
 {
     qint64 id = 0;
     QString uid, name;
-    QString interval; // for which each is shown: "5m"
+    QString interval; // how long each dashboard is shown: "5m"
     std::vector<PlaylistItem> items;
     int version = 0;
     qint64 createdAt = 0, updatedAt = 0; // database ms
-    UserId author{}; // of what is to be written
+    UserId author{}; // of the pending write
 };
 
 } // namespace mdash

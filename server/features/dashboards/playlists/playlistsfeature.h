@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/playlists/playlistsroutes.h"
-#include "features/search/searchfeature.h"
+#include "features/dashboards/playlists/playlistsroutes.h"
+#include "features/dashboards/search/searchfeature.h"
 
 namespace mdash {
 
-struct PlaylistsWorker
+struct PlaylistsWorker final : WorkerPart
 {
-    using Needs = Uses<SearchWorker>;
-    PlaylistsWorker(WorkerBase &worker, Needs needs)
-        : service(worker.database), routes(service, needs.get<SearchWorker>().service, worker.node.subUrl())
+    using Dependencies = Uses<SearchWorker>;
+    PlaylistsWorker(WorkerBase &worker, Dependencies deps)
+        : service(worker.database), routes(service, deps.get<SearchWorker>().service, worker.node.subUrl())
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     PlaylistsService service;
     PlaylistsRoutes routes;

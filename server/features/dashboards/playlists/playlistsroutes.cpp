@@ -1,7 +1,8 @@
-#include "features/playlists/playlistsroutes.h"
+#include "features/dashboards/playlists/playlistsroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/content/slug.h"
+#include "base/try.h"
+#include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"
 
 #include <map>
@@ -15,12 +16,11 @@ Result<Playlist> readPlaylistBody(const JsonDocument &document)
 {
     BodyReader body(document.root());
     Playlist playlist{0, body.text("uid"), body.requiredText("name"), body.text("interval"), {}, body.version("version")};
-    std::multimap<qint64, PlaylistItem> byOrder; // keeps equal ones as they came
+    std::multimap<qint64, PlaylistItem> byOrder; // preserves the order of equal keys
     for (const JsonValue &each : body.elements("items")) {
         BodyReader item(each, u"items[%1]"_s.arg(byOrder.size()));
         byOrder.emplace(item.integer("order"), PlaylistItem{item.text("type"), item.text("value"), item.text("title")});
-        if (const auto readable = item.done(); !readable)
-            return tl::unexpected(readable.error());
+        TRY(item.done());
     }
     for (const auto &[order, item] : byOrder)
         playlist.items.push_back(item);
@@ -43,7 +43,7 @@ JsonWriter &beginPlaylist(JsonWriter &json, const Playlist &playlist)
     return json.member("name", playlist.name).member("interval", playlist.interval);
 }
 
-Response playlistAnswer(const Playlist &playlist)
+Response playlistResponse(const Playlist &playlist)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
         writePlaylistItems(beginPlaylist(json, playlist).member("version", playlist.version).key("items"), playlist);
@@ -51,18 +51,18 @@ Response playlistAnswer(const Playlist &playlist)
     }));
 }
 
-Response playlistListAnswer(const std::vector<Playlist> &playlists, qint64 total)
+Response playlistListResponse(const std::vector<Playlist> &playlists, qint64 total)
 {
-    Response answer = Response::json(jsonBody([&](JsonWriter &json) {
+    Response response = Response::json(jsonBody([&](JsonWriter &json) {
         json.beginArray();
         for (const Playlist &playlist : playlists)
             beginPlaylist(json, playlist).endObject();
         json.endArray();
     }));
-    return answer.header("X-Total-Count", std::to_string(total));
+    return response.header("X-Total-Count", std::to_string(total));
 }
 
-/// Those of @p visible that the items name, in their order.
+/// The dashboards in @p visible that the playlist's items select, in item order.
 std::vector<const SearchHit *> playedDashboards(const Playlist &playlist, const std::vector<SearchHit> &visible)
 {
     QHash<std::pair<QString, QString>, std::vector<const SearchHit *>> named;
@@ -98,14 +98,13 @@ Result<Response> PlaylistsRoutes::list(const Request &request, const Principal &
 {
     const Paging paging = Paging::of(request, request.queryInteger("limit", 0), Paging::most);
     const QString text = request.query("query").value_or(QString());
-    return m_playlists.list(caller.orgId, text, paging.perPage, paging.offset()).and_then([&](const std::vector<Playlist> &found) {
-        return m_playlists.count(caller.orgId, text).map([&](qint64 total) { return playlistListAnswer(found, total); });
-    });
+    const std::vector<Playlist> found = TRY(m_playlists.list(caller.orgId, text, paging.perPage, paging.offset()));
+    return m_playlists.count(caller.orgId, text).map([&](qint64 total) { return playlistListResponse(found, total); });
 }
 
 Result<Response> PlaylistsRoutes::read(const Request &request, const Principal &caller)
 {
-    return m_playlists.get(caller.orgId, request.param("uid")).map(playlistAnswer);
+    return m_playlists.get(caller.orgId, request.param("uid")).map(playlistResponse);
 }
 
 Result<Response> PlaylistsRoutes::items(const Request &request, const Principal &caller)
@@ -117,16 +116,14 @@ Result<Response> PlaylistsRoutes::items(const Request &request, const Principal 
 
 Result<Response> PlaylistsRoutes::dashboards(const Request &request, const Principal &caller)
 {
-    const auto playlist = m_playlists.get(caller.orgId, request.param("uid"));
-    if (!playlist)
-        return tl::unexpected(playlist.error());
+    const auto playlist = TRY(m_playlists.get(caller.orgId, request.param("uid")));
     SearchQuery all;
     all.folders = false;
     all.limit = Paging::unlimited;
     return m_search.search(caller, all).map([&](const std::vector<SearchHit> &visible) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
-            for (int order = 1; const SearchHit *hit : playedDashboards(*playlist, visible)) {
+            for (int order = 1; const SearchHit *hit : playedDashboards(playlist, visible)) {
                 json.beginObject().member("id", hit->id).member("uid", hit->uid).member("title", hit->title).member("slug", hit->slug);
                 json.member("uri", QString(u"db/"_s + hit->slug)).member("url", dashboardUrlOfSlug(m_subUrl, hit->uid, hit->slug));
                 json.member("order", order++).endObject();
@@ -138,25 +135,17 @@ Result<Response> PlaylistsRoutes::dashboards(const Request &request, const Princ
 
 Result<Response> PlaylistsRoutes::create(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then(readPlaylistBody)
-        .and_then([&](Playlist wanted) {
-            wanted.author = caller.userId;
-            return m_playlists.create(caller.orgId, std::move(wanted));
-        })
-        .map(playlistAnswer);
+    Playlist wanted = TRY(request.json().and_then(readPlaylistBody));
+    wanted.author = caller.userId;
+    return m_playlists.create(caller.orgId, std::move(wanted)).map(playlistResponse);
 }
 
 Result<Response> PlaylistsRoutes::update(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then(readPlaylistBody)
-        .and_then([&](Playlist wanted) {
-            wanted.uid = request.param("uid");
-            wanted.author = caller.userId;
-            return m_playlists.update(caller.orgId, std::move(wanted));
-        })
-        .map(playlistAnswer);
+    Playlist wanted = TRY(request.json().and_then(readPlaylistBody));
+    wanted.uid = request.param("uid");
+    wanted.author = caller.userId;
+    return m_playlists.update(caller.orgId, std::move(wanted)).map(playlistResponse);
 }
 
 Result<Response> PlaylistsRoutes::remove(const Request &request, const Principal &caller)

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/playlists/playlistsservice.h"
-#include "features/search/searchservice.h"
+#include "features/dashboards/playlists/playlistsservice.h"
+#include "features/dashboards/search/searchservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

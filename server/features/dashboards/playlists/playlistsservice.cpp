@@ -1,9 +1,11 @@
-#include "features/playlists/playlistsservice.h"
+#include "features/dashboards/playlists/playlistsservice.h"
 
 #include "base/badrequest.h"
+#include "base/commontexts.h"
 #include "base/duration.h"
-#include "features/content/contentstore.h"
-#include "features/content/slug.h"
+#include "base/try.h"
+#include "features/dashboards/content/contentstore.h"
+#include "features/dashboards/content/slug.h"
 #include "platform/crypto/random.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -11,25 +13,29 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Also fills in the usual interval.
+/// Also fills in the default interval.
 Result<void> checkPlaylist(Playlist &playlist)
 {
-    constexpr qsizetype longestName = 255, longestInterval = 40, mostEntries = 5'000;
-    if (playlist.name.trimmed().isEmpty() || playlist.name.size() > longestName)
-        return badRequestData(u"name: expected 1 to %1 characters, got %2"_s.arg(longestName).arg(playlist.name.trimmed().size()));
+    constexpr qsizetype maxNameLength = 255, maxIntervalLength = 40, maxEntries = 5'000;
+    if (playlist.name.trimmed().isEmpty() || playlist.name.size() > maxNameLength)
+        return badRequestData(withLabel(u"name"_s, userText("audit.invalidReasonLength", u"expected 1 to %1 characters, got %2"_s,
+                                                            maxNameLength, playlist.name.trimmed().size())));
     if (playlist.interval.isEmpty())
         playlist.interval = u"5m"_s;
-    if (playlist.interval.size() > longestInterval || parseDuration(playlist.interval.toStdString()).value_or(Millis()) < Millis(1'000))
+    if (playlist.interval.size() > maxIntervalLength || parseDuration(playlist.interval.toStdString()).value_or(Millis()) < Millis(1'000))
         return badRequestData(
-            u"interval: expected a duration from 1s on, such as 5m, got \"%1\""_s.arg(playlist.interval.left(longestInterval)));
-    if (std::ssize(playlist.items) > mostEntries)
-        return badRequestData(u"items: expected at most %1, got %2"_s.arg(mostEntries).arg(playlist.items.size()));
+            withLabel(u"interval"_s, userText("playlists.invalidInterval", u"expected a duration of at least 1s, such as 5m, got \"%1\""_s,
+                                              playlist.interval.left(maxIntervalLength))));
+    if (std::ssize(playlist.items) > maxEntries)
+        return badRequestData(
+            withLabel(u"items"_s, userText("validation.tooMany", u"expected at most %1, got %2"_s, maxEntries, playlist.items.size())));
     const QStringList types{u"dashboard_by_uid"_s, u"dashboard_by_tag"_s, u"dashboard_by_id"_s};
     for (int index = 0; const PlaylistItem &item : playlist.items) {
-        // Clients may send items that have nothing but a title.
+        // Clients may send items that have only a title.
         if (!item.type.isEmpty() && !types.contains(item.type))
             return badRequestData(
-                u"items[%1].type: expected one of %2, got \"%3\""_s.arg(index).arg(types.join(u", "), item.type.left(40)));
+                withLabel(u"items[%1].type"_s.arg(index),
+                          userText("validation.notOneOf", u"expected one of %1, got \"%2\""_s, types.join(u", "), item.type.left(40))));
         ++index;
     }
     return {};
@@ -37,23 +43,23 @@ Result<void> checkPlaylist(Playlist &playlist)
 
 tl::unexpected<Error> playlistChangedByOthers()
 {
-    return fail(ErrorCode::PreconditionFailed, u"The playlist has been changed by someone else"_s, u"playlists.versionMismatch"_s);
+    return fail(ErrorCode::PreconditionFailed, userText("playlists.versionConflict", u"The playlist has been changed by someone else"_s),
+                u"playlists.versionMismatch"_s);
 }
 
 } // namespace
 
 Result<Playlist> PlaylistsService::get(OrgId orgId, const QString &uid)
 {
-    return m_store.find(orgId, uid).and_then([](std::optional<Playlist> found) -> Result<Playlist> {
-        if (!found)
-            return fail(ErrorCode::NotFound, u"Playlist not found"_s, u"playlists.notFound"_s);
-        return std::move(*found);
-    });
+    std::optional<Playlist> found = TRY(m_store.find(orgId, uid));
+    if (!found)
+        return fail(ErrorCode::NotFound, userText("playlists.notFound", u"Playlist not found"_s), u"playlists.notFound"_s);
+    return std::move(*found);
 }
 
 Result<Playlist> PlaylistsService::logged(const Playlist &written)
 {
-    return ChangeLogStore(m_database).noteWritten(ContentKind::Playlist, written.id).map([&] { return written; });
+    return ChangeLogStore(m_database).recordWritten(ContentKind::Playlist, written.id).map([&] { return written; });
 }
 
 Result<Playlist> PlaylistsService::change(OrgId orgId, const std::function<Result<Playlist>(qint64)> &write,
@@ -76,10 +82,12 @@ Result<Playlist> PlaylistsService::create(OrgId orgId, Playlist wanted, const Be
     const auto write = [&](qint64 seq) -> Result<Playlist> {
         const auto done = m_store.insert(orgId, wanted, seq);
         if (!done && done.error().code == ErrorCode::Conflict)
-            return fail(ErrorCode::Conflict, u"A playlist with the uid %1 already exists"_s.arg(wanted.uid));
-        return done.and_then([&] { return get(orgId, wanted.uid); }).and_then([&](const Playlist &made) { return logged(made); });
+            return fail(ErrorCode::Conflict, userText("playlists.uidExists", u"A playlist with the uid %1 already exists"_s, wanted.uid));
+        const Playlist created = TRY(done.and_then([&] { return get(orgId, wanted.uid); }));
+        return logged(created);
     };
-    return checkPlaylist(wanted).and_then([&] { return change(orgId, write, beforeCommit); });
+    TRY(checkPlaylist(wanted));
+    return change(orgId, write, beforeCommit);
 }
 
 Result<Playlist> PlaylistsService::update(OrgId orgId, Playlist wanted, const BeforeCommit &beforeCommit)
@@ -91,7 +99,8 @@ Result<Playlist> PlaylistsService::update(OrgId orgId, Playlist wanted, const Be
             });
         });
     };
-    return checkPlaylist(wanted).and_then([&] { return change(orgId, write, beforeCommit); });
+    TRY(checkPlaylist(wanted));
+    return change(orgId, write, beforeCommit);
 }
 
 Result<Playlist> PlaylistsService::remove(OrgId orgId, const QString &uid, UserId by, const BeforeCommit &beforeCommit)
@@ -99,7 +108,7 @@ Result<Playlist> PlaylistsService::remove(OrgId orgId, const QString &uid, UserI
     const auto write = [&](qint64 seq) {
         return get(orgId, uid).and_then([&](const Playlist &stored) {
             return ChangeLogStore(m_database)
-                .noteDeleted(ContentKind::Playlist, orgId, stored.id, seq, by)
+                .recordDeleted(ContentKind::Playlist, orgId, stored.id, seq, by)
                 .and_then([&] { return m_store.remove(stored.id); })
                 .map([&] { return stored; });
         });

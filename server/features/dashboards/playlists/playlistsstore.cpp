@@ -1,6 +1,8 @@
-#include "features/playlists/playlistsstore.h"
+#include "features/dashboards/playlists/playlistsstore.h"
 
 #include "base/json.h"
+#include "base/try.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -8,13 +10,19 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString selectPlaylist = u"SELECT id, uid, name, shown_for, items, version, created_at, updated_at FROM playlist WHERE org_id = ?"_s;
+constexpr Columns playlistColumns({"id", "uid", "name", "shown_for", "items", "version", "created_at", "updated_at"});
+const QString selectPlaylist = playlistColumns.select(u"FROM playlist WHERE org_id = ?"_s);
 
 Playlist readPlaylistRow(const Row &row)
 {
-    Playlist playlist{row.integer(0), row.text(1),   row.text(2), row.text(3), {}, static_cast<int>(row.integer(5)),
-                      row.integer(6), row.integer(7)};
-    if (const auto items = JsonDocument::parse(row.utf8(4))) {
+    Playlist playlist{.id = row.integer(playlistColumns["id"]),
+                      .uid = row.text(playlistColumns["uid"]),
+                      .name = row.text(playlistColumns["name"]),
+                      .interval = row.text(playlistColumns["shown_for"]),
+                      .version = static_cast<int>(row.integer(playlistColumns["version"])),
+                      .createdAt = row.integer(playlistColumns["created_at"]),
+                      .updatedAt = row.integer(playlistColumns["updated_at"])};
+    if (const auto items = JsonDocument::parse(row.utf8(playlistColumns["items"]))) {
         for (const JsonValue &item : items->root().elements())
             playlist.items.push_back({item["type"].text(), item["value"].text(), item["title"].text()});
     }
@@ -65,27 +73,44 @@ Result<std::optional<Playlist>> PlaylistsStore::find(OrgId orgId, const QString 
 
 Result<void> PlaylistsStore::insert(OrgId orgId, const Playlist &playlist, qint64 seq)
 {
-    return m_database
-        .execute(
-            u"INSERT INTO playlist (org_id, uid, name, shown_for, items, version, created_at, updated_at, changed_seq, created_by,"
-            " updated_by) VALUES (?, ?, ?, ?, ?, 1, DBNOW, DBNOW, ?, ?, ?)"_s,
-            {orgId, playlist.uid, playlist.name, playlist.interval, playlistItemsColumn(playlist), seq, playlist.author, playlist.author})
-        .map([](qint64) {});
+    const ColumnValues row{
+        {"org_id", orgId},
+        {"uid", playlist.uid},
+        {"name", playlist.name},
+        {"shown_for", playlist.interval},
+        {"items", playlistItemsColumn(playlist)},
+        {"version", 1},
+        {"created_at", SqlExpression("DBNOW")},
+        {"updated_at", SqlExpression("DBNOW")},
+        {"changed_seq", seq},
+        {"created_by", playlist.author},
+        {"updated_by", playlist.author},
+    };
+    TRY(m_database.execute(row.insertInto(u"playlist"_s), row.values()));
+    return {};
 }
 
 Result<bool> PlaylistsStore::update(OrgId orgId, const Playlist &playlist, qint64 seq)
 {
+    const ColumnValues row{
+        {"name", playlist.name},
+        {"shown_for", playlist.interval},
+        {"items", playlistItemsColumn(playlist)},
+        {"changed_seq", seq},
+        {"updated_by", playlist.author},
+        {"updated_at", SqlExpression("DBNOW")},
+        {"version", SqlExpression("version + 1")},
+    };
     return m_database
-        .execute(
-            u"UPDATE playlist SET name = ?, shown_for = ?, items = ?, changed_seq = ?, updated_by = ?, updated_at = DBNOW,"
-            " version = version + 1 WHERE org_id = ? AND uid = ? AND ? IN (0, version)"_s,
-            {playlist.name, playlist.interval, playlistItemsColumn(playlist), seq, playlist.author, orgId, playlist.uid, playlist.version})
+        .execute(row.update(u"playlist"_s, u"org_id = ? AND uid = ? AND ? IN (0, version)"_s),
+                 row.values({orgId, playlist.uid, playlist.version}))
         .map(anyRow);
 }
 
 Result<void> PlaylistsStore::remove(qint64 id)
 {
-    return m_database.execute(u"DELETE FROM playlist WHERE id = ?"_s, {id}).map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM playlist WHERE id = ?"_s, {id}));
+    return {};
 }
 
 } // namespace mdash

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "features/playlists/playlist.h"
+#include "features/dashboards/playlists/playlist.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// Rows of playlist.
+/// Accesses the table playlist.
 class PlaylistsStore
 {
 public:
@@ -16,7 +16,7 @@ public:
     [[nodiscard]] Result<std::optional<Playlist>> find(OrgId orgId, const QString &uid);
     /// @p seq is the organisation's content number.
     Result<void> insert(OrgId orgId, const Playlist &playlist, qint64 seq);
-    /// False if it is not there in its version; 0 stands for any.
+    /// Returns false if the playlist does not exist at its version. Version 0 matches any.
     Result<bool> update(OrgId orgId, const Playlist &playlist, qint64 seq);
     Result<void> remove(qint64 id);
 

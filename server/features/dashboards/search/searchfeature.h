@@ -1,20 +1,20 @@
 #pragma once
 
-#include "features/content/contentfeature.h"
-#include "features/permissions/permissionsfeature.h"
-#include "features/search/searchroutes.h"
+#include "features/dashboards/content/contentfeature.h"
+#include "features/dashboards/search/searchroutes.h"
+#include "features/identity/permissions/permissionsfeature.h"
 
 namespace mdash {
 
-struct SearchWorker
+struct SearchWorker final : WorkerPart
 {
-    using Needs = Uses<ContentNode, ContentWorker, PermissionsWorker>;
-    SearchWorker(WorkerBase &worker, Needs needs)
-        : service(needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<ContentWorker>().dashboards,
-                  needs.get<PermissionsWorker>().service),
+    using Dependencies = Uses<ContentNode, ContentWorker, PermissionsWorker>;
+    SearchWorker(WorkerBase &worker, Dependencies deps)
+        : service(deps.get<ContentWorker>().tree, deps.get<ContentNode>().catalogue, deps.get<ContentWorker>().dashboards,
+                  deps.get<PermissionsWorker>().service),
           routes(service, worker.node.subUrl())
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     SearchService service;
     SearchRoutes routes;

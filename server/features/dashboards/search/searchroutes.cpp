@@ -1,8 +1,8 @@
-#include "features/search/searchroutes.h"
+#include "features/dashboards/search/searchroutes.h"
 
 #include "api/content.h"
 #include "api/describedjson.h"
-#include "features/content/slug.h"
+#include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -87,9 +87,11 @@ Result<Response> SearchRoutes::search(const Request &request, const Principal &c
     const bool isOfTrash = request.queryBoolean("deleted");
     const SearchQuery query = queryOf(request);
     if (query.limit > mostHits)
-        return fail(ErrorCode::Unprocessable, u"Limit is above maximum allowed (5000), use page parameter to access hits beyond limit"_s);
+        return fail(
+            ErrorCode::Unprocessable,
+            userText("search.limitTooHigh", u"Limit is above maximum allowed (5000), use page parameter to access hits beyond limit"_s));
     if (!query.dashboardIds.empty() && !query.dashboardUids.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"search supports UIDs or IDs, not both"_s);
+        return fail(ErrorCode::InvalidInput, userText("search.uidsAndIds", u"search supports UIDs or IDs, not both"_s));
     return (isOfTrash ? searchTrash(caller, query) : m_search.search(caller, query)).map([&](const std::vector<SearchHit> &hits) {
         return Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();

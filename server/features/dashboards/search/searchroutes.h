@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/search/searchservice.h"
+#include "features/dashboards/search/searchservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/search/searchservice.h"
+#include "features/dashboards/search/searchservice.h"
 
 #include <algorithm>
 #include <span>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/content/contentcatalogue.h"
-#include "features/content/dashboardsstore.h"
-#include "features/permissions/permissionsservice.h"
+#include "features/dashboards/content/contentcatalogue.h"
+#include "features/dashboards/content/dashboardsstore.h"
+#include "features/identity/permissions/permissionsservice.h"
 
 #include <set>
 

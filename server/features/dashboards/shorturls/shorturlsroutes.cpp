@@ -1,4 +1,4 @@
-#include "features/shorturls/shorturlsroutes.h"
+#include "features/dashboards/shorturls/shorturlsroutes.h"
 
 #include "api/bodyreader.h"
 #include "platform/crypto/random.h"
@@ -15,14 +15,14 @@ constexpr std::size_t longestPath = 8'000; // browsers and proxies take such a L
 /// A path below the root URL, which is where its address leads.
 Result<void> check(const QString &path)
 {
-    const auto refused = [](const QString &sentence, const QString &messageId) {
+    const auto refused = [](const UserText &sentence, const QString &messageId) {
         return fail(ErrorCode::InvalidInput, sentence, messageId, R"("statusCode":400)");
     };
     const bool hasControl = std::any_of(path.begin(), path.end(), [](QChar c) { return c.unicode() < 0x20 || c.unicode() == 0x7f; });
     if (path.startsWith(u'/') || path.startsWith(u'\\'))
-        return refused(u"Path should be relative"_s, u"shorturl.absolute-path"_s);
+        return refused(userText("shortUrls.pathNotRelative", u"Path should be relative"_s), u"shorturl.absolute-path"_s);
     if (path.isEmpty() || path.split(u'/').contains(u".."_s) || path.contains("../"_L1) || hasControl || path.toUtf8().size() > static_cast<qsizetype>(longestPath))
-        return refused(u"Invalid short URL path"_s, u"shorturl.invalid-path"_s);
+        return refused(userText("shortUrls.invalidPath", u"Invalid short URL path"_s), u"shorturl.invalid-path"_s);
     return {};
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/shorturls/shorturlsstore.h"
+#include "features/dashboards/shorturls/shorturlsstore.h"
 #include "platform/http/router.h"
 
 namespace mdash {

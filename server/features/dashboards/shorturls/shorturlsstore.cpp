@@ -1,4 +1,4 @@
-#include "features/shorturls/shorturlsstore.h"
+#include "features/dashboards/shorturls/shorturlsstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

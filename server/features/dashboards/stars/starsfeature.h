@@ -1,15 +1,15 @@
 #pragma once
 
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/stars/starsroutes.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/dashboards/stars/starsroutes.h"
 
 namespace mdash {
 
-struct StarsWorker
+struct StarsWorker final : WorkerPart
 {
-    using Needs = Uses<DashboardsWorker>;
-    StarsWorker(WorkerBase &worker, Needs needs) : store(worker.database), routes(store, needs.get<DashboardsWorker>().service) {}
-    void declare(Router &router) { routes.declare(router); }
+    using Dependencies = Uses<DashboardsWorker>;
+    StarsWorker(WorkerBase &worker, Dependencies deps) : store(worker.database), routes(store, deps.get<DashboardsWorker>().service) {}
+    void declare(Router &router) override { routes.declare(router); }
 
     StarsStore store;
     StarsRoutes routes;

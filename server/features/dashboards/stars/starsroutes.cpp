@@ -1,6 +1,6 @@
-#include "features/stars/starsroutes.h"
+#include "features/dashboards/stars/starsroutes.h"
 
-#include "features/dashboards/dashboardsservice.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -37,7 +37,7 @@ Result<DashboardId> StarsRoutes::named(const Request &request, const Principal &
         return m_dashboards.get(caller, uid).map(idOf);
     const auto id = request.idParam("id");
     if (!id)
-        return fail(ErrorCode::InvalidInput, u"Invalid dashboard ID"_s);
+        return fail(ErrorCode::InvalidInput, userText("stars.invalidDashboardId", u"Invalid dashboard ID"_s));
     return m_dashboards.getById(caller, DashboardId{*id}).map(idOf);
 }
 

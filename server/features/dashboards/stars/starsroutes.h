@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/stars/starsstore.h"
+#include "features/dashboards/stars/starsstore.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/stars/starsstore.h"
+#include "features/dashboards/stars/starsstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

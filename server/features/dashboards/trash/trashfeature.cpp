@@ -1,17 +1,17 @@
-#include "features/trash/trashfeature.h"
+#include "features/dashboards/trash/trashfeature.h"
 
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/folders/foldersfeature.h"
-#include "features/search/searchfeature.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/dashboards/folders/foldersfeature.h"
+#include "features/dashboards/search/searchfeature.h"
 
 namespace mdash {
 
-TrashWorker::TrashWorker(WorkerBase &worker, Needs needs)
-    : list(worker.database, needs.get<ContentWorker>().tree, needs.get<ContentNode>().catalogue, needs.get<PermissionsWorker>().service),
-      service(worker.database, {list, needs.get<FoldersWorker>().service, needs.get<DashboardsWorker>().service,
-                                needs.get<PermissionsWorker>().service, needs.get<QuotasWorker>().service})
+TrashWorker::TrashWorker(WorkerBase &worker, Dependencies deps)
+    : list(worker.database, deps.get<ContentWorker>().tree, deps.get<ContentNode>().catalogue, deps.get<PermissionsWorker>().service),
+      service(worker.database, {list, deps.get<FoldersWorker>().service, deps.get<DashboardsWorker>().service,
+                                deps.get<PermissionsWorker>().service, deps.get<QuotasWorker>().service})
 {
-    needs.get<SearchWorker>().routes.searchTrash = std::bind_front(&TrashListService::search, &list);
+    deps.get<SearchWorker>().routes.searchTrash = std::bind_front(&TrashListService::search, &list);
 }
 
 } // namespace mdash

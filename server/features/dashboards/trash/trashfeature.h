@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/trash/trashroutes.h"
+#include "features/dashboards/trash/trashroutes.h"
 #include "platform/feature/workerbase.h"
 
 namespace mdash {
@@ -13,11 +13,11 @@ struct PermissionsWorker;
 struct QuotasWorker;
 struct SearchWorker;
 
-struct TrashWorker
+struct TrashWorker final : WorkerPart
 {
-    using Needs = Uses<ContentNode, ContentWorker, PermissionsWorker, QuotasWorker, FoldersWorker, DashboardsWorker, SearchWorker>;
-    TrashWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router) { routes.declare(router); }
+    using Dependencies = Uses<ContentNode, ContentWorker, PermissionsWorker, QuotasWorker, FoldersWorker, DashboardsWorker, SearchWorker>;
+    TrashWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override { routes.declare(router); }
 
     TrashListService list;
     TrashService service;

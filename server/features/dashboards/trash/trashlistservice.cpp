@@ -1,7 +1,8 @@
-#include "features/trash/trashlistservice.h"
+#include "features/dashboards/trash/trashlistservice.h"
 
-#include "features/content/slug.h"
-#include "features/search/searchservice.h"
+#include "base/try.h"
+#include "features/dashboards/content/slug.h"
+#include "features/dashboards/search/searchservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,7 +15,7 @@ const FolderEntry *liveFolderOf(const TrashItem &item, const OrgContent &content
     return folder && item.wasIn(folder->id.value, folder->uid, folder->createdAt) ? folder : nullptr;
 }
 
-bool mayRestore(const Principal &caller, const CallerRights &rights, const OrgContent &content, const TrashItem &item)
+bool mayRestore(const Principal &caller, const CallerRights &permissions, const OrgContent &content, const TrashItem &item)
 {
     if (caller.userId.isSet() && item.deletedById == caller.userId)
         return true;
@@ -24,18 +25,18 @@ bool mayRestore(const Principal &caller, const CallerRights &rights, const OrgCo
     std::vector<FolderId> parents;
     for (const FolderEntry *each : content.path(folder->parentUid))
         parents.push_back(each->id);
-    return rights.allows(SecuredObject::folder(folder->id, std::move(parents)), Right::Edit);
+    return permissions.allows(SecuredObject::folder(folder->id, std::move(parents)), Right::Edit);
 }
 
 bool isTrashItemWanted(const TrashItem &item, const SearchQuery &query)
 {
-    const auto isAmong = [](const auto &wanted, const auto &value) { return wanted.empty() || std::ranges::count(wanted, value) > 0; };
+    const auto isOneOf = [](const auto &wanted, const auto &value) { return wanted.empty() || std::ranges::count(wanted, value) > 0; };
     const auto hasTag = [&](const QString &tag) { return item.tags.contains(tag); };
     return (item.isFolder() ? query.folders : query.dashboards) && !query.onlyStarred &&
            item.title.contains(query.text.trimmed(), Qt::CaseInsensitive) && std::ranges::all_of(query.tags, hasTag) &&
-           isAmong(query.dashboardUids, item.uid) && isAmong(query.dashboardIds, item.id) &&
-           isAmong(query.folderUids, item.folderUid.isEmpty() ? u"general"_s : item.folderUid) &&
-           isAmong(query.folderIds, item.folderId.value_or(FolderId{}).value);
+           isOneOf(query.dashboardUids, item.uid) && isOneOf(query.dashboardIds, item.id) &&
+           isOneOf(query.folderUids, item.folderUid.isEmpty() ? u"general"_s : item.folderUid) &&
+           isOneOf(query.folderIds, item.folderId.value_or(FolderId{}).value);
 }
 
 SearchHit hitOfTrashItem(const TrashItem &item, const OrgContent &content)
@@ -59,11 +60,10 @@ Result<std::vector<TrashItem>> TrashListService::list(const Principal &caller, c
     auto items = m_store.list(caller.orgId, filter);
     if (!items || items->empty() || caller.role == OrgRole::Admin)
         return items;
-    return m_permissions.rightsOf(caller).and_then([&](const CallerRights &rights) {
-        return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
-            std::erase_if(*items, [&](const TrashItem &item) { return !mayRestore(caller, rights, content, item); });
-            return *std::move(items);
-        });
+    const CallerRights permissions = TRY(m_permissions.rightsOf(caller));
+    return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
+        std::erase_if(*items, [&](const TrashItem &item) { return !mayRestore(caller, permissions, content, item); });
+        return *std::move(items);
     });
 }
 
@@ -71,20 +71,17 @@ Result<TrashItem> TrashListService::find(const Principal &caller, ContentKind ki
 {
     if (id <= 0)
         return notInTrash();
-    return list(caller, {.kind = kind, .id = id}).and_then([](const std::vector<TrashItem> &items) {
-        return items.empty() ? notInTrash() : Result<TrashItem>(items.front());
-    });
+    const std::vector<TrashItem> items = TRY(list(caller, {.kind = kind, .id = id}));
+    return items.empty() ? notInTrash() : Result<TrashItem>(items.front());
 }
 
 Result<std::vector<SearchHit>> TrashListService::search(const Principal &caller, const SearchQuery &query)
 {
-    const auto items = list(caller, {});
-    if (!items)
-        return tl::unexpected(items.error());
+    const auto items = TRY(list(caller, {}));
     return m_catalogue.read(m_content, caller.orgId, [&](const OrgContent &content) {
         std::vector<SearchHit> hits;
         std::set<std::pair<ContentKind, QString>> seen;
-        for (const TrashItem &item : *items) {
+        for (const TrashItem &item : items) {
             if (seen.emplace(item.kind, item.uid).second && isTrashItemWanted(item, query))
                 hits.push_back(hitOfTrashItem(item, content));
         }
@@ -100,16 +97,14 @@ Result<std::vector<SearchHit>> TrashListService::search(const Principal &caller,
 
 Result<std::vector<TrashItem>> TrashListService::foldersAbove(const Principal &caller, TrashItem item)
 {
-    constexpr std::size_t maxDepth = 64; // against a cycle in damaged data
+    constexpr std::size_t maxDepth = 64; // guards against a cycle in corrupt data
     std::vector<TrashItem> above;
     while (!item.folderUid.isEmpty() && above.size() < maxDepth) {
-        const auto folders = item.folderId ? list(caller, {.kind = ContentKind::Folder, .id = item.folderId->value})
-                                           : list(caller, {.kind = ContentKind::Folder, .uid = item.folderUid});
-        if (!folders)
-            return folders;
+        const auto folders = TRY(item.folderId ? list(caller, {.kind = ContentKind::Folder, .id = item.folderId->value})
+                                               : list(caller, {.kind = ContentKind::Folder, .uid = item.folderUid}));
         const auto parent =
-            std::ranges::find_if(*folders, [&](const TrashItem &each) { return item.wasIn(each.id, each.uid, each.createdAt); });
-        if (parent == folders->end())
+            std::ranges::find_if(folders, [&](const TrashItem &each) { return item.wasIn(each.id, each.uid, each.createdAt); });
+        if (parent == folders.end())
             break;
         item = *above.insert(above.begin(), *parent);
     }

@@ -1,16 +1,16 @@
 #pragma once
 
-#include "features/content/contentcatalogue.h"
-#include "features/content/trashstore.h"
-#include "features/permissions/permissionsservice.h"
+#include "features/dashboards/content/contentcatalogue.h"
+#include "features/dashboards/content/trashstore.h"
+#include "features/identity/permissions/permissionsservice.h"
 
 namespace mdash {
 
 struct SearchHit;
 struct SearchQuery;
 
-/// Reads the trash. An item is shown to administrators, to whoever deleted it, and to those who may edit the folder that held it; if
-/// there is no such folder, to the roles that could edit the item. Not for use within a transaction. One per worker.
+/// Reads the trash. An item is visible to administrators, to the user who deleted it, and to editors of its former folder. If there is no
+/// such folder, it is visible to the roles that could edit the item. Do not use in a transaction. One per worker.
 class TrashListService
 {
 public:
@@ -22,11 +22,11 @@ public:
     [[nodiscard]] Result<std::vector<TrashItem>> list(const Principal &caller, const TrashStore::Filter &filter);
     /// Fails with NotFound.
     [[nodiscard]] Result<TrashItem> find(const Principal &caller, ContentKind kind, qint64 id);
-    /// The last item of each uid; folders first, then by title.
+    /// The last deleted item for each uid. Folders come first. Sorted by title.
     [[nodiscard]] Result<std::vector<SearchHit>> search(const Principal &caller, const SearchQuery &query);
-    /// The deleted folders above @p item that the caller may restore, outermost first.
+    /// The deleted ancestors of @p item that the caller may restore, outermost first.
     [[nodiscard]] Result<std::vector<TrashItem>> foldersAbove(const Principal &caller, TrashItem item);
-    /// The folders above @p item, the item, and what was deleted with it; each folder before its contents.
+    /// The ancestors of @p item, the item itself, and everything that was deleted with it. Each folder precedes its contents.
     [[nodiscard]] Result<std::vector<TrashItem>> restoredWith(const Principal &caller, const TrashItem &item, bool withFoldersAbove);
     [[nodiscard]] Result<TrashStore::AttachmentsByItem> attachments(OrgId orgId) { return m_store.attachments(orgId); }
 

@@ -1,6 +1,8 @@
-#include "features/trash/trashroutes.h"
+#include "features/dashboards/trash/trashroutes.h"
 
 #include "api/bodyreader.h"
+#include "base/try.h"
+#include "base/usertextjson.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -30,7 +32,7 @@ void writeTrashItem(JsonWriter &json, const TrashItem &item, const TrashStore::A
 
 void TrashRoutes::declare(Router &router)
 {
-    const Access member = Access::member(); // whoever deleted an item may have had no other permission than on that item
+    const Access member = Access::member(); // the user who deleted an item may have had permissions on that item only
     router.add({Method::Get, "/api/trash", member, 0, handler(this, &TrashRoutes::list)});
     for (const ContentKind kind : {ContentKind::Folder, ContentKind::Dashboard}) {
         const std::string path = kind == ContentKind::Folder ? "/api/trash/folders/:id" : "/api/trash/dashboards/:id";
@@ -64,21 +66,19 @@ Result<Response> TrashRoutes::preview(ContentKind kind, const Request &request, 
 
 Result<Response> TrashRoutes::restore(ContentKind kind, const Request &request, const Principal &caller)
 {
-    const auto document = request.json();
-    if (!document)
-        return tl::unexpected(document.error());
-    BodyReader body(document->root());
+    const auto document = TRY(request.json());
+    BodyReader body(document.root());
     const auto folderUid = body.value("folderUid").isNull() ? std::nullopt : std::optional(body.text("folderUid"));
-    const auto item =
-        body.done().and_then([&] { return request.idParam("id"); }).and_then([&](qint64 id) { return m_list.find(caller, kind, id); });
-    return item.and_then([&](const TrashItem &found) { return m_list.restoredWith(caller, found, !folderUid); })
-        .and_then([&](const std::vector<TrashItem> &items) { return m_trash.restore(caller, items, {.folderUid = folderUid}); })
-        .map([&](const QStringList &warnings) {
-            return Response::json(jsonBody([&](JsonWriter &json) {
-                writeTrashTexts(json.beginObject().member("uid", item->uid).member("title", item->title), "warnings", warnings);
-                json.endObject();
-            }));
-        });
+    TRY(body.done());
+    const qint64 id = TRY(request.idParam("id"));
+    const auto item = TRY(m_list.find(caller, kind, id));
+    const std::vector<TrashItem> items = TRY(m_list.restoredWith(caller, item, !folderUid));
+    return m_trash.restore(caller, items, {.folderUid = folderUid}).map([&](const UserTextList &warnings) {
+        return Response::json(jsonBody([&](JsonWriter &json) {
+            writeUserTexts(json.beginObject().member("uid", item.uid).member("title", item.title), "warnings", warnings);
+            json.endObject();
+        }));
+    });
 }
 
 } // namespace mdash

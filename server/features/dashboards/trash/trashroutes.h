@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/trash/trashservice.h"
+#include "features/dashboards/trash/trashservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

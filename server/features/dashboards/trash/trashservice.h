@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/content/foldersstore.h"
-#include "features/trash/trashedrules.h"
-#include "features/trash/trashlistservice.h"
+#include "features/dashboards/content/foldersstore.h"
+#include "features/dashboards/trash/trashedrules.h"
+#include "features/dashboards/trash/trashlistservice.h"
 
 namespace mdash {
 
@@ -10,7 +10,7 @@ class DashboardsService;
 class FoldersService;
 class QuotasService;
 
-/// Restores folders and dashboards from the trash, never more open than they were. One per worker.
+/// Restores folders and dashboards from the trash. A restore never widens access to them. One per worker.
 class TrashService
 {
 public:
@@ -27,24 +27,25 @@ public:
 
     struct Options
     {
-        /// Where the first item goes. None: into the folder that held it, or to the top level if that is gone.
+        /// The target folder of the first item. If unset, its former folder, or the top level if that no longer exists.
         std::optional<QString> folderUid{};
-        /// Quotas do not apply, dashboards stay provisioned, and the rules of folders stay deleted.
+        /// If true, quotas do not apply, dashboards stay provisioned, and the alert rules of folders stay deleted.
         bool isProvisioning = false;
         BeforeCommit last{};
     };
-    /// All of @p items or none; each folder is listed before its contents. Returns warnings about what could not be restored with them.
-    /// Fails with Conflict if a name is taken, or if another folder than the former one would make an item more open.
-    Result<QStringList> restore(const Principal &caller, const std::vector<TrashItem> &items, const Options &options);
-    /// For a dashboard whose provisioning file is back, with the deleted folders above it. If those cannot be restored, it goes into the
-    /// folder whose uid @p folderOfFile returns. Fails with Conflict if that one is more open, with NotFound if its uid is in use again.
+    /// Restores all of @p items or none. Each folder must precede its contents. Returns warnings about anything that could not be restored
+    /// with them. Fails with Conflict if a name is in use, or if a different target folder would widen access to an item.
+    Result<UserTextList> restore(const Principal &caller, const std::vector<TrashItem> &items, const Options &options);
+    /// Restores a dashboard whose provisioning file has reappeared, together with its deleted ancestors. If those cannot be restored, it
+    /// uses the folder whose uid @p folderOfFile returns. Fails with Conflict if that folder would widen access, and with NotFound if the
+    /// dashboard's uid is in use again.
     Result<void> restoreProvisioned(const Principal &provisioner, DashboardId id, const std::function<Result<QString>()> &folderOfFile);
 
 private:
     struct Place
     {
         std::vector<FolderEntry> path; // empty: the top level
-        bool keepsPermissions = false; // the item's own grants and its folders are those that it had
+        bool keepsPermissions = false; // the item's own grants and its folders are unchanged
 
         [[nodiscard]] QString folderUid() const { return path.empty() ? QString() : path.back().uid; }
     };

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/correlations/correlationsroutes.h"
-#include "features/datasources/datasourcesfeature.h"
+#include "features/datasources/correlations/correlationsroutes.h"
+#include "features/datasources/datasources/datasourcesfeature.h"
 
 namespace mdash {
 
-struct CorrelationsWorker
+struct CorrelationsWorker final : WorkerPart
 {
-    using Needs = Uses<DataSourcesWorker>;
-    CorrelationsWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), service(store, needs.get<DataSourcesWorker>().service), routes(service)
+    using Dependencies = Uses<DataSourcesWorker>;
+    CorrelationsWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database), service(store, deps.get<DataSourcesWorker>().service), routes(service)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     CorrelationsStore store;
     CorrelationsService service;

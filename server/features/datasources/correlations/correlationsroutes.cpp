@@ -1,4 +1,4 @@
-#include "features/correlations/correlationsroutes.h"
+#include "features/datasources/correlations/correlationsroutes.h"
 
 #include "api/bodyreader.h"
 
@@ -50,7 +50,7 @@ Result<CorrelationDraft> readDraft(const JsonValue &root, bool isNew)
     if (type == "query"_L1 || type == "external"_L1)
         draft.config.emplace_back("type", typed.value("type").json());
     else if (!type.isEmpty())
-        typed.refuse("type", u"query or external"_s);
+        typed.refuse("type", userText("expected.correlationType", u"query or external"_s));
     static_cast<void>(isNew ? config.requiredText("field") : config.text("field"));
     static_cast<void>(isNew ? config.requiredObject("target") : config.object("target"));
     static_cast<void>(config.elements("transformations"));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/correlations/correlationsservice.h"
+#include "features/datasources/correlations/correlationsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/correlations/correlationsservice.h"
+#include "features/datasources/correlations/correlationsservice.h"
 
 #include "base/json.h"
 #include "platform/crypto/random.h"
@@ -10,13 +10,13 @@ namespace {
 
 tl::unexpected<Error> noSuchCorrelation()
 {
-    return fail(ErrorCode::NotFound, u"Correlation not found"_s, u"correlations.notFound"_s);
+    return fail(ErrorCode::NotFound, userText("correlations.notFound", u"Correlation not found"_s), u"correlations.notFound"_s);
 }
 
 Result<DataSource> requireWritable(DataSource source)
 {
     if (source.isReadOnly)
-        return fail(ErrorCode::Forbidden, u"Data source is read only"_s);
+        return fail(ErrorCode::Forbidden, userText("correlations.dataSourceReadOnly", u"Data source is read only"_s));
     return source;
 }
 
@@ -24,7 +24,8 @@ Result<void> checkLabel(const QString &label)
 {
     constexpr qsizetype longest = 190;
     if (label.size() > longest)
-        return fail(ErrorCode::InvalidInput, u"label has %1 characters: at most %2 are accepted"_s.arg(label.size()).arg(longest));
+        return fail(ErrorCode::InvalidInput,
+                    userText("correlations.labelTooLong", u"label has %1 characters: at most %2 are accepted"_s, label.size(), longest));
     return {};
 }
 
@@ -34,7 +35,8 @@ Result<DataSource> CorrelationsService::source(OrgId orgId, const QString &uid)
 {
     auto found = m_sources.byUid(orgId, uid);
     if (!found && found.error().code == ErrorCode::NotFound)
-        return fail(ErrorCode::NotFound, u"Source data source not found"_s, u"correlations.sourceNotFound"_s);
+        return fail(ErrorCode::NotFound, userText("correlations.sourceNotFound", u"Source data source not found"_s),
+                    u"correlations.sourceNotFound"_s);
     return found;
 }
 
@@ -77,7 +79,8 @@ Result<Correlation> CorrelationsService::create(OrgId orgId, const QString &sour
 Result<Correlation> CorrelationsService::change(OrgId orgId, const QString &sourceUid, const QString &uid, const CorrelationDraft &draft)
 {
     if (!draft.label && !draft.description && draft.config.empty())
-        return fail(ErrorCode::InvalidInput, u"At least one of label, description or config is required"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("correlations.emptyUpdate", u"At least one of label, description or config is required"_s));
     if (const auto writable = writableSource(orgId, sourceUid); !writable)
         return tl::unexpected(writable.error());
     auto correlation = find(orgId, sourceUid, uid);

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/correlations/correlationsstore.h"
-#include "features/datasources/datasourcesservice.h"
+#include "features/datasources/correlations/correlationsstore.h"
+#include "features/datasources/datasources/datasourcesservice.h"
 
 namespace mdash {
 

@@ -1,4 +1,4 @@
-#include "features/correlations/correlationsstore.h"
+#include "features/datasources/correlations/correlationsstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,9 +1,9 @@
-#include "features/datasources/builtinsources.h"
+#include "features/datasources/datasources/builtinsources.h"
 
 namespace mdash {
 namespace {
 
-DataSourceSettings made(std::string uid, std::string type, std::string name, std::string jsonData)
+DataSourceSettings create(std::string uid, std::string type, std::string name, std::string jsonData)
 {
     DataSourceSettings settings;
     settings.uid = std::move(uid);
@@ -18,8 +18,8 @@ DataSourceSettings made(std::string uid, std::string type, std::string name, std
 const std::vector<DataSourceSettings> &builtInDataSources()
 {
     static const std::vector<DataSourceSettings> sources{
-        made("self", "metrics-dashboard-self", "Self metrics", R"({"timeInterval":"15s"})"),
-        made("grafana", "datasource", "-- Grafana --", "{}"),
+        create("self", "metrics-dashboard-self", "Self metrics", R"({"timeInterval":"15s"})"),
+        create("grafana", "datasource", "-- Grafana --", "{}"),
     };
     return sources;
 }

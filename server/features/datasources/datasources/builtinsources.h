@@ -1,16 +1,16 @@
 #pragma once
 
-#include "features/datasources/datasourceregistry.h"
+#include "features/datasources/datasources/datasourceregistry.h"
 
 #include <vector>
 
 namespace mdash {
 
-/// The data sources that every organisation has without making them: the self metrics (uid `self`) and the one that
-/// dashboards call "-- Grafana --" (uid `grafana`). Read only; they have no id, no address and no secrets.
+/// The built-in data sources of every organisation: the self metrics (uid `self`) and "-- Grafana --" (uid `grafana`). They are read-only
+/// and have no id, URL or secrets.
 [[nodiscard]] const std::vector<DataSourceSettings> &builtInDataSources();
 
-/// The built-in one that @p ref names by uid or, for uids that are names, by name; nullptr if it names none.
+/// The built-in data source that @p ref refers to, by uid, or by name if the uid is a name. nullptr if there is none.
 [[nodiscard]] DataSourceRegistry::Settings builtInDataSource(OrgId orgId, const DataSourceRef &ref);
 
 } // namespace mdash

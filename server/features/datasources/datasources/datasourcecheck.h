@@ -1,11 +1,11 @@
 #pragma once
 
 #include "base/error.h"
-#include "features/datasources/datasource.h"
+#include "features/datasources/datasources/datasource.h"
 
 namespace mdash {
 
-/// Fails with InvalidInput for a uid, a length or an address that no data source may have.
+/// Fails with InvalidInput for an invalid uid, length or URL.
 [[nodiscard]] Result<void> checkDataSource(const DataSource &source);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/datasources/datasourcereader.h"
+#include "features/datasources/datasources/datasourcereader.h"
 
 #include "base/json.h"
 #include "base/urlcredentials.h"

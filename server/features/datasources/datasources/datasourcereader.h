@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/datasources/datasource.h"
+#include "features/datasources/datasources/datasource.h"
 #include "model/principal.h"
 
 namespace mdash {

@@ -1,26 +1,26 @@
 #pragma once
 
-#include "features/datasources/datasourcesroutes.h"
-#include "features/secrets/secretsfeature.h"
+#include "features/datasources/datasources/datasourcesroutes.h"
+#include "platform/secrets/secretsfeature.h"
 
 namespace mdash {
 
-struct DataSourcesNode
+struct DataSourcesNode final : NodePart
 {
     explicit DataSourcesNode(NodeBase &) {}
-    void forget() { settings.clear(); }
+    void forget() override { settings.clear(); }
 
     DataSourceSettingsCache settings;
 };
 
-struct DataSourcesWorker
+struct DataSourcesWorker final : WorkerPart
 {
-    using Needs = Uses<DataSourcesNode, SecretsWorker>;
-    DataSourcesWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), service(worker.database, store, needs.get<SecretsWorker>().box, needs.get<DataSourcesNode>().settings),
+    using Dependencies = Uses<DataSourcesNode, SecretsWorker>;
+    DataSourcesWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database), service(worker.database, store, deps.get<SecretsWorker>().box, deps.get<DataSourcesNode>().settings),
           routes(service)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     DataSourcesStore store;
     DataSourcesService service;

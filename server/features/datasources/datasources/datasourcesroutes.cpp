@@ -1,10 +1,10 @@
-#include "features/datasources/datasourcesroutes.h"
+#include "features/datasources/datasources/datasourcesroutes.h"
 
 #include "api/bodyreader.h"
 #include "api/warnings.h"
-#include "features/datasources/datasourcereader.h"
-#include "features/datasources/datasourcetypes.h"
-#include "features/datasources/settingwarnings.h"
+#include "features/datasources/datasources/datasourcereader.h"
+#include "features/datasources/datasources/datasourcetypes.h"
+#include "features/datasources/datasources/settingwarnings.h"
 #include "platform/http/paging.h"
 
 #include <QLoggingCategory>
@@ -31,7 +31,7 @@ void logMove(const DataSource &before, const DataSource &after, const QStringLis
         return;
     QStringList kept = after.secretNames;
     kept.removeIf([&](const QString &name) { return givenAnew.contains(name); });
-    qCWarning(lcDataSources) << "the address of a data source was changed"
+    qCWarning(lcDataSources) << "data source URL changed"
                              << "by" << (caller.login.isEmpty() ? caller.name : caller.login) << "org" << caller.orgId.value << "name"
                              << after.name << "uid" << after.uid << "from" << serverOf(before) << "to" << serverOf(after) << "secrets kept"
                              << kept.join(u", "_s);

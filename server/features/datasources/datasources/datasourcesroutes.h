@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/datasources/datasourcesservice.h"
+#include "features/datasources/datasources/datasourcesservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,10 +1,11 @@
-#include "features/datasources/datasourcesservice.h"
+#include "features/datasources/datasources/datasourcesservice.h"
 
 #include "base/badrequest.h"
-#include "features/content/slug.h"
-#include "features/datasources/builtinsources.h"
-#include "features/datasources/datasourcecheck.h"
-#include "features/datasources/settingwarnings.h"
+#include "base/commontexts.h"
+#include "features/dashboards/content/slug.h"
+#include "features/datasources/datasources/builtinsources.h"
+#include "features/datasources/datasources/datasourcecheck.h"
+#include "features/datasources/datasources/settingwarnings.h"
 #include "platform/crypto/random.h"
 
 #include <QLoggingCategory>
@@ -23,7 +24,7 @@ Q_LOGGING_CATEGORY(lcSourceSettings, "mdash.datasources")
 void logSettingWarnings(const DataSource &source)
 {
     for (const QString &warning : settingWarningsOf(source.type, source.jsonData))
-        qCWarning(lcSourceSettings) << "a setting of a data source has no effect"
+        qCWarning(lcSourceSettings) << "a data source setting has no effect"
                                     << "name" << source.name << "problem" << warning;
 }
 
@@ -34,14 +35,16 @@ SecretPlace placeOf(OrgId orgId, const QString &uid, const QString &name)
 
 tl::unexpected<Error> staleVersion()
 {
-    return fail(ErrorCode::Conflict, u"Datasource has already been updated by someone else. Please reload and try again"_s);
+    return fail(ErrorCode::Conflict, userText("datasources.versionConflict",
+                                              u"Datasource has already been updated by someone else. Please reload and try again"_s));
 }
 
 /// Which of the two unique names of @p source is taken; @p byName is who has its name.
 tl::unexpected<Error> taken(const DataSource &source, const Result<std::optional<DataSource>> &byName)
 {
     const bool isName = byName && *byName && (*byName)->id != source.id;
-    return fail(ErrorCode::Conflict, u"data source with the same %1 already exists"_s.arg(isName ? u"name"_s : u"uid"_s));
+    return fail(ErrorCode::Conflict, isName ? userText("datasources.nameExists", u"data source with the same name already exists"_s)
+                                            : userText("datasources.uidExists", u"data source with the same uid already exists"_s));
 }
 
 DataSourceSettings settingsOf(OrgId orgId, const DataSource &source)
@@ -76,14 +79,15 @@ Result<void> checkDataSource(const DataSource &source)
                                                      {u"basicAuthUser"_s, source.basicAuthUser.size()}};
     for (const auto &[field, length] : lengths) {
         if (length > longestSourceName)
-            return fail(ErrorCode::InvalidInput,
-                        u"%1 has %2 characters: at most %3 are accepted"_s.arg(field).arg(length).arg(longestSourceName));
+            return fail(ErrorCode::InvalidInput, userText("validation.fieldTooLong", u"%1 has %2 characters: at most %3 are accepted"_s,
+                                                          field, length, longestSourceName));
     }
     const bool hasScheme = source.url.contains("://"_L1); // databases are given as host:port
     const QUrl url(hasScheme ? source.url : u"http://"_s + source.url, QUrl::TolerantMode);
     if (!source.url.isEmpty() && (!url.isValid() || (hasScheme && url.host().isEmpty())))
-        return refuse(u"Validation error, invalid URL"_s,
-                      u"url: expected an address such as http://prometheus:9090, got \"%1\""_s.arg(source.url));
+        return refuse(userText("datasources.invalidUrl", u"Validation error, invalid URL"_s),
+                      withLabel(u"url"_s, userText("datasources.invalidUrlDetail",
+                                                   u"expected a URL such as http://prometheus:9090, got \"%1\""_s, source.url)));
     return {};
 }
 
@@ -119,7 +123,7 @@ Result<DataSource> DataSourcesService::found(Result<std::optional<DataSource>> s
     if (!source)
         return tl::unexpected(source.error());
     if (!*source)
-        return fail(ErrorCode::NotFound, u"Data source not found"_s, u"datasources.notFound"_s);
+        return fail(ErrorCode::NotFound, userText("datasources.notFound", u"Data source not found"_s), u"datasources.notFound"_s);
     auto names = m_store.secretNames((*source)->id);
     if (!names)
         return tl::unexpected(names.error());
@@ -152,7 +156,9 @@ Result<QMap<QString, QByteArray>> DataSourcesService::seal(OrgId orgId, const QS
     QMap<QString, QByteArray> sealed;
     for (auto it = secrets.begin(); it != secrets.end(); ++it) {
         if (it.key().isEmpty() || it.key().size() > longestSourceName)
-            return fail(ErrorCode::InvalidInput, u"secureJsonData: expected names of 1 to %1 characters"_s.arg(longestSourceName));
+            return fail(ErrorCode::InvalidInput,
+                        withLabel(u"secureJsonData"_s,
+                                  userText("datasources.invalidKeyLength", u"expected names of 1 to %1 characters"_s, longestSourceName)));
         if (it.value().isEmpty()) {
             sealed.insert(it.key(), {});
             continue;
@@ -215,7 +221,7 @@ Result<DataSource> DataSourcesService::create(OrgId orgId, DataSourceDraft draft
 Result<DataSource> DataSourcesService::update(OrgId orgId, const DataSource &existing, DataSourceDraft draft, bool byProvisioning)
 {
     if (existing.isReadOnly && !byProvisioning)
-        return fail(ErrorCode::Forbidden, u"Cannot update read-only data source"_s);
+        return fail(ErrorCode::Forbidden, userText("datasources.readOnlyUpdate", u"Cannot update read-only data source"_s));
     if (draft.version && *draft.version > 0 && *draft.version != existing.version)
         return staleVersion();
     DataSource &source = draft.source;
@@ -247,7 +253,7 @@ Result<DataSource> DataSourcesService::update(OrgId orgId, const DataSource &exi
 Result<void> DataSourcesService::remove(OrgId orgId, const DataSource &source, bool byProvisioning)
 {
     if (source.isReadOnly && !byProvisioning)
-        return fail(ErrorCode::Forbidden, u"Cannot delete read-only data source"_s);
+        return fail(ErrorCode::Forbidden, userText("datasources.readOnlyDelete", u"Cannot delete read-only data source"_s));
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(u"datasource"_s, source.uid);
         return m_store.remove(orgId, source.id);

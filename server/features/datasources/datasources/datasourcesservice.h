@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/datasources/datasourceregistry.h"
-#include "features/datasources/datasourcesstore.h"
+#include "features/datasources/datasources/datasourceregistry.h"
+#include "features/datasources/datasources/datasourcesstore.h"
 #include "model/principal.h"
 #include "platform/crypto/secretbox.h"
 

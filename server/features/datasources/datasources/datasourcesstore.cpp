@@ -1,4 +1,4 @@
-#include "features/datasources/datasourcesstore.h"
+#include "features/datasources/datasources/datasourcesstore.h"
 
 #include "platform/storage/dialect.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/datasources/datasource.h"
+#include "features/datasources/datasources/datasource.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/datasources/datasourcetypes.h"
+#include "features/datasources/datasources/datasourcetypes.h"
 
 #include "panels/queries/datasourcelist.h"
 

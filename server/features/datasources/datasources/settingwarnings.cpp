@@ -1,6 +1,7 @@
-#include "features/datasources/settingwarnings.h"
+#include "features/datasources/datasources/settingwarnings.h"
 
 #include "api/bodyreader.h"
+#include "base/commontexts.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
 
@@ -15,7 +16,7 @@ enum class SettingForm { Any, Text, Switch, Count, Interval, Choice };
 
 struct KnownSettings
 {
-    const char *families; // separated by spaces, as the next; "*" is all of them
+    const char *families; // this and names are space-separated; "*" means all families
     const char *names;
     SettingForm form;
     const char *choices = "";
@@ -42,7 +43,7 @@ constexpr KnownSettings knownSettings[] = {
     {"postgres", "sslmode sslRootCertFile sslCertFile sslKeyFile", SettingForm::Text},
     {"mysql", "timezone", SettingForm::Text},
     {"mysql", "allowCleartextPasswords", SettingForm::Switch},
-    // These concern Grafana's editors, links, caches and connection pools. They change no result.
+    // These settings are for Grafana's editors, links, caches and connection pools. They do not affect results.
     {"*", "manageAlerts alertmanagerUid pdcInjected", SettingForm::Any},
     {"prometheus",
      "prometheusVersion cacheLevel defaultEditor disableMetricsLookup disableRecordingRules exemplarTraceIdDestinations "
@@ -62,7 +63,7 @@ QStringList wordsOfSetting(const char *text)
     return QString::fromLatin1(text).split(u' ');
 }
 
-/// Types with the same settings are one family. Empty for types whose settings are not checked.
+/// Types with the same settings form a family. Empty for types whose settings are not checked.
 QString settingsFamilyOf(const QString &type)
 {
     static const std::map<QString, QString> aliases{{u"victoriametrics-metrics-datasource"_s, u"prometheus"_s},
@@ -91,18 +92,20 @@ bool isSettingOff(const JsonValue &value)
            (value.isBool() && !value.boolean());
 }
 
-/// What @p value should have been; empty if it can be read.
-QString expectationOfSetting(const KnownSettings &known, const JsonValue &value)
+/// Describes the expected form of @p value. Empty if the value is valid.
+UserText expectationOfSetting(const KnownSettings &known, const JsonValue &value)
 {
     switch (known.form) {
     case SettingForm::Any: break;
-    case SettingForm::Text: return value.isString() ? QString() : u"a string"_s;
-    case SettingForm::Switch: return asBoolean(value) ? QString() : u"true or false"_s;
-    case SettingForm::Count: return asNumber(value).value_or(-1) >= 0 ? QString() : u"a number"_s;
-    case SettingForm::Interval: return parseMinInterval(value.string()) || value.string() == "0s" ? QString() : u"a duration such as 15s"_s;
+    case SettingForm::Text: return value.isString() ? UserText() : userText("expected.string", u"a string"_s);
+    case SettingForm::Switch: return asBoolean(value) ? UserText() : userText("expected.boolean", u"true or false"_s);
+    case SettingForm::Count: return asNumber(value).value_or(-1) >= 0 ? UserText() : userText("expected.number", u"a number"_s);
+    case SettingForm::Interval:
+        return parseMinInterval(value.string()) || value.string() == "0s" ? UserText()
+                                                                          : userText("expected.duration15s", u"a duration such as 15s"_s);
     case SettingForm::Choice:
         if (const QStringList choices = wordsOfSetting(known.choices); !choices.contains(value.text(), Qt::CaseInsensitive))
-            return u"one of "_s + choices.join(u", "_s);
+            return userText("expected.oneOf", u"one of %1"_s, choices.join(u", "_s));
         break;
     }
     return {};
@@ -110,22 +113,23 @@ QString expectationOfSetting(const KnownSettings &known, const JsonValue &value)
 
 } // namespace
 
-QStringList settingWarningsOf(const QString &type, std::string_view jsonData)
+UserTextList settingWarningsOf(const QString &type, std::string_view jsonData)
 {
-    constexpr qsizetype mostWarnings = 50, longestName = 100;
+    constexpr qsizetype maxWarnings = 50, maxNameLength = 100;
     const QString family = settingsFamilyOf(type);
     const auto document = JsonDocument::parse(jsonData);
     if (family.isEmpty() || !document)
         return {};
-    QStringList warnings;
+    UserTextList warnings;
     for (const auto &[key, value] : document->root().members()) {
-        if (isSettingOff(value) || key.starts_with("httpHeaderName") || warnings.size() == mostWarnings)
+        if (isSettingOff(value) || key.starts_with("httpHeaderName") || warnings.size() == maxWarnings)
             continue;
-        const QString name = fromUtf8(key).left(longestName);
+        const QString name = fromUtf8(key).left(maxNameLength);
         if (const KnownSettings *known = knownSetting(family, name); !known)
-            warnings.append(u"jsonData.%1 is not supported and has no effect"_s.arg(name));
-        else if (const QString expected = expectationOfSetting(*known, value); !expected.isEmpty())
-            warnings.append(u"jsonData.%1: expected %2, got %3"_s.arg(name, expected, shownValue(key, value)));
+            warnings.append(userText("datasources.unsupportedSetting", u"jsonData.%1 is not supported and has no effect"_s, name));
+        else if (const UserText expected = expectationOfSetting(*known, value); !expected.isEmpty())
+            warnings.append(withLabel(u"jsonData.%1"_s.arg(name),
+                                      userText("validation.expectedGot", u"expected %1, got %2"_s, expected, shownValue(key, value))));
     }
     return warnings;
 }

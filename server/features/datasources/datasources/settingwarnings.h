@@ -6,8 +6,8 @@
 
 namespace mdash {
 
-/// One warning for each field of @p jsonData that has no effect on a data source of @p type: it is unknown or unsupported, or its value
-/// cannot be read. None for fields that are empty or off, for those that only concern Grafana's UI, and for types that cannot be queried.
-[[nodiscard]] QStringList settingWarningsOf(const QString &type, std::string_view jsonData);
+/// Returns a warning for each field of @p jsonData that has no effect on a data source of @p type, because it is unknown, unsupported or
+/// invalid. Ignores empty and disabled fields, fields that only affect Grafana's UI, and types that cannot be queried.
+[[nodiscard]] UserTextList settingWarningsOf(const QString &type, std::string_view jsonData);
 
 } // namespace mdash

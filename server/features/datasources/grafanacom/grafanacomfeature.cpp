@@ -1,4 +1,4 @@
-#include "features/grafanacom/grafanacomfeature.h"
+#include "features/datasources/grafanacom/grafanacomfeature.h"
 
 #include "model/failurereason.h"
 #include "platform/work/continuation.h"
@@ -13,19 +13,19 @@ namespace {
 Result<Response> sharedDashboardOf(const EgressResponse &response, const QString &host, qint64 id)
 {
     if (response.status == 404)
-        return fail(ErrorCode::NotFound, u"%1 has no dashboard with the ID %2"_s.arg(host).arg(id));
+        return fail(ErrorCode::NotFound, userText("grafanaCom.dashboardNotFound", u"%1 has no dashboard with the ID %2"_s, host, id));
     if (response.status != 200)
-        return fail(ErrorCode::BadGateway, u"%1 responded with status %2"_s.arg(host).arg(response.status));
+        return fail(ErrorCode::BadGateway, userText("grafanaCom.errorStatus", u"%1 responded with status %2"_s, host, response.status));
     const auto document = JsonDocument::parse(response.body);
     if (!document || !document->root()["json"].isObject())
-        return fail(ErrorCode::BadGateway, u"The response of %1 is not a dashboard"_s.arg(host));
+        return fail(ErrorCode::BadGateway, userText("grafanaCom.invalidResponse", u"The response from %1 is not a dashboard"_s, host));
     return Response::json(response.body);
 }
 
 } // namespace
 
-GrafanaComWorker::GrafanaComWorker(WorkerBase &worker, Needs needs)
-    : m_egress(needs.get<QueriesNode>().egress()), m_executor(worker.node.workers.executor()),
+GrafanaComWorker::GrafanaComWorker(WorkerBase &worker, Dependencies deps)
+    : m_egress(deps.get<QueriesNode>().egress()), m_executor(worker.node.workers.executor()),
       m_isEnabled(worker.node.settings->boolean(u"grafana_com"_s, u"enabled"_s)),
       m_url(worker.node.settings->text(u"grafana_com"_s, u"url"_s))
 {
@@ -45,11 +45,12 @@ Reply GrafanaComWorker::dashboard(const Request &request, const Principal &calle
     if (!id)
         return Result<Response>(tl::unexpected(id.error()));
     if (!m_isEnabled)
-        return Result<Response>(fail(ErrorCode::NotFound, u"Import by ID is turned off: see [grafana_com] enabled"_s));
+        return Result<Response>(
+            fail(ErrorCode::NotFound, userText("grafanaCom.disabled", u"Import by ID is disabled: see [grafana_com] enabled"_s)));
     const QString host = QUrl(m_url).host();
     EgressRequest fetch;
     fetch.url = m_url.toStdString() + "/api/dashboards/" + std::to_string(*id);
-    fetch.server = host.toStdString();
+    fetch.server = host;
     fetch.maxBody = 16_MiB;
     fetch.redirects = EgressRequest::Redirects::SameOrigin;
     fetch.isUnwanted = request.isUnwanted;

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/queries/queriesfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
 
 namespace mdash {
 
-/// Fetches shared dashboards from grafana.com, or from the mirror in [grafana_com], for the import page. Nothing of the caller's request
-/// is passed on but the dashboard's number, and the address policy of data sources applies.
-class GrafanaComWorker
+/// Fetches community dashboards for the import page from grafana.com, or from the mirror in [grafana_com]. Only the dashboard's number is
+/// forwarded from the caller's request. The address policy for data sources applies.
+class GrafanaComWorker final : public WorkerPart
 {
 public:
-    using Needs = Uses<QueriesNode>;
-    GrafanaComWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<QueriesNode>;
+    GrafanaComWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
 
 private:
     Reply dashboard(const Request &request, const Principal &caller);
@@ -19,7 +19,7 @@ private:
     Egress &m_egress;
     Executor m_executor;
     bool m_isEnabled;
-    QString m_url; // without a slash at the end
+    QString m_url; // no trailing slash
 };
 
 } // namespace mdash

@@ -3,7 +3,7 @@ find_package(PostgreSQL REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libmariadb REQUIRED IMPORTED_TARGET libmariadb)
 mdash_add_library(mdash_queries HOT
-    SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp csvrow.cpp datasourcehttp.cpp proxyrules.cpp queryservice.cpp
+    SOURCES answeredqueries.cpp builtinbackend.cpp countedbackend.cpp datasourcehttp.cpp proxyrules.cpp queryservice.cpp
         expressions/classicconditions.cpp expressions/expressionengine.cpp expressions/mathparser.cpp expressions/mathvalue.cpp
         expressions/comparison.cpp expressions/expressioncommand.cpp expressions/labeljoin.cpp expressions/expressionfield.cpp
         expressions/querymath.cpp expressions/reduction.cpp
@@ -13,11 +13,11 @@ mdash_add_library(mdash_queries HOT
         prometheus/promanswer.cpp prometheus/promformats.cpp prometheus/promframes.cpp prometheus/promtarget.cpp prometheus/promvariable.cpp
         prometheus/prometheusbackend.cpp
         testdata/csvframe.cpp testdata/csvtable.cpp testdata/series.cpp testdata/tables.cpp testdata/testdatabackend.cpp
-        answerlimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp resultmemory.cpp sparsetable.cpp
+        responselimits.cpp framevalues.cpp modelreader.cpp querymodel.cpp resultmemory.cpp sparsetable.cpp
         elastic/elasticbackend.cpp elastic/elasticbuckets.cpp elastic/elasticdocuments.cpp elastic/elasticoptions.cpp
         elastic/elasticsearchbody.cpp elastic/elastictarget.cpp
-        graphite/graphiteanswer.cpp graphite/graphitebackend.cpp
-        sql/postgresconnection.cpp sql/socketwatch.cpp sql/sqlbackend.cpp sql/sqlconnection.cpp sql/sqlframes.cpp sql/sqlmacros.cpp
+        graphite/graphiteresponse.cpp graphite/graphitebackend.cpp
+        sql/postgresconnection.cpp sql/socketwatchdog.cpp sql/sqlbackend.cpp sql/sqlconnection.cpp sql/sqlframes.cpp sql/sqlmacros.cpp
         sql/sqlpool.cpp sql/sqlrows.cpp sql/sqlsource.cpp sql/sqlstatements.cpp sql/mysqlconnection.cpp
         runningqueries.cpp sourceloads.cpp
     LINKS mdash_api mdash_frames mdash_model mdash_net

@@ -1,8 +1,10 @@
-#include "features/queries/answeredqueries.h"
+#include "features/datasources/queries/answeredqueries.h"
 
-#include "features/queries/answerlimits.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/resultmemory.h"
 #include "platform/work/continuation.h"
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -27,7 +29,7 @@ Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::func
         return tl::unexpected(response.error());
     const bool isCut = response->isCut;
     if (isCut)
-        closeCutAnswer(response->body);
+        closeTruncatedResponse(response->body);
     const MemoryCharge memory = response->memory;
     const std::size_t body = response->body.size(), parsing = sizeOfParsing(response->body);
     if (const auto room = memory.add(parsing); !room) {
@@ -39,11 +41,12 @@ Result<Frames> framesOfResponse(Result<EgressResponse> response, const std::func
     if (const auto room = memory.add(frames ? sizeOf(*frames) : 0); !room)
         return tl::unexpected(room.error());
     if (isCut && !frames)
-        return fail(ErrorCode::TooLarge, QStringLiteral("The answer is larger than the 64 MiB that are accepted"),
+        return fail(ErrorCode::TooLarge, userText("queries.responseOver64MiB", u"The response exceeds the limit of 64 MiB"_s),
                     QStringLiteral("egress.tooLarge"));
     if (isCut)
         addWarning(*frames,
-                   "The answer is larger than 64 MiB, so only its beginning is shown: choose a shorter time range or fewer series.");
+                   userText("queries.responseTruncated",
+                            u"The response is larger than 64 MiB and was truncated: choose a shorter time range or fewer series."_s));
     return frames;
 }
 

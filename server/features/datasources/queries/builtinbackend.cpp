@@ -1,4 +1,4 @@
-#include "features/queries/builtinbackend.h"
+#include "features/datasources/queries/builtinbackend.h"
 
 #include "api/framejson.h"
 #include "base/utf8.h"
@@ -52,7 +52,11 @@ QFuture<QueryResults> BuiltInBackend::query(const DataSourceSettings &source, st
             query.queryType = "random_walk";
             walks.push_back(std::move(query));
         } else {
-            results[query.refId].error = Error{ErrorCode::InvalidInput, u"unknown query type \"%1\": expected randomWalk or snapshot"_s.arg(fromUtf8(type)), {}, {}};
+            results[query.refId].error =
+                Error{ErrorCode::InvalidInput,
+                      userText("queries.unknownBuiltinType", u"unknown query type \"%1\": expected randomWalk or snapshot"_s, type),
+                      {},
+                      {}};
         }
     }
     if (walks.empty())
@@ -63,14 +67,16 @@ QFuture<QueryResults> BuiltInBackend::query(const DataSourceSettings &source, st
     });
 }
 
-QFuture<Result<std::string>> BuiltInBackend::checkHealth(const DataSourceSettings &)
+QFuture<Result<UserText>> BuiltInBackend::checkHealth(const DataSourceSettings &)
 {
-    return readyFuture(Result<std::string>("The built-in data source is working"));
+    return readyFuture(Result<UserText>(userText("queries.builtinHealthy", u"The built-in data source is working"_s)));
 }
 
 QFuture<Result<std::vector<std::string>>> BuiltInBackend::variableValues(const DataSourceSettings &, std::string, TimeRange)
 {
-    return readyFuture(Result<std::vector<std::string>>(fail(ErrorCode::InvalidInput, u"The built-in data source has no values for variables"_s)));
+    return readyFuture(Result<std::vector<std::string>>(
+        fail(ErrorCode::InvalidInput,
+             userText("queries.builtinHasNoVariables", u"The built-in data source does not support variable queries"_s))));
 }
 
 } // namespace mdash

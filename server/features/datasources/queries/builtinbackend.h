@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 
 namespace mdash {
 
@@ -12,9 +12,8 @@ public:
     explicit BuiltInBackend(std::shared_ptr<DataSourceBackend> testData) : m_testData(std::move(testData)) {}
 
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
-    QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query,
-                                                             TimeRange range) override;
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override;
+    QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query, TimeRange range) override;
 
 private:
     std::shared_ptr<DataSourceBackend> m_testData;

@@ -1,7 +1,7 @@
-#include "features/queries/countedbackend.h"
+#include "features/datasources/queries/countedbackend.h"
 
-#include "features/queries/resultmemory.h"
-#include "features/queries/runningqueries.h"
+#include "features/datasources/queries/resultmemory.h"
+#include "features/datasources/queries/runningqueries.h"
 #include "platform/work/executor.h"
 
 namespace mdash {
@@ -13,7 +13,7 @@ void count(QueryCounters &counters, OrgId orgId, const std::string &uid, const Q
         counters.queries += 1;
         counters.errors += result.error ? 1 : 0;
         counters.milliseconds += result.took.count();
-        counters.bySource.note(orgId, uid, result.took, static_cast<bool>(result.error));
+        counters.bySource.record(orgId, uid, result.took, static_cast<bool>(result.error));
     }
 }
 
@@ -58,7 +58,7 @@ QFuture<QueryResults> CountedBackend::query(const DataSourceSettings &source, st
     return answer.isFinished() ? readyFuture(finish(answer)) : whenFinished(answer, std::move(finish));
 }
 
-QFuture<Result<std::string>> CountedBackend::checkHealth(const DataSourceSettings &source)
+QFuture<Result<UserText>> CountedBackend::checkHealth(const DataSourceSettings &source)
 {
     return m_inner->checkHealth(source);
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
-#include "features/queries/querycounters.h"
+#include "features/datasources/queries/datasourcequery.h"
+#include "features/datasources/queries/querycounters.h"
 
 #include <memory>
 
@@ -16,7 +16,7 @@ public:
     CountedBackend(std::shared_ptr<DataSourceBackend> inner, QueryCounters &counters, RunningQueries &running);
 
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override;
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query,
                                                              TimeRange range) override;
 

@@ -1,8 +1,8 @@
-#include "features/queries/datasourcehttp.h"
+#include "features/datasources/queries/datasourcehttp.h"
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -114,19 +114,20 @@ FormText &FormText::addEncoded(std::string_view pairs)
 Result<EgressRequest> requestTo(const DataSourceSettings &source, std::string_view path, std::string_view query)
 {
     if (source.url.empty())
-        return fail(ErrorCode::InvalidInput,
-                    u"Data source \"%1\" has no URL: expected one like http://localhost:9090"_s.arg(fromUtf8(source.name)));
+        return fail(
+            ErrorCode::InvalidInput,
+            userText("queries.urlMissing", u"Data source \"%1\" has no URL: expected a URL such as http://localhost:9090"_s, source.name));
     const auto document = JsonDocument::parse(source.jsonData);
     const JsonValue json = document ? document->root() : JsonValue();
     EgressRequest request;
-    request.server = "Data source \"" + source.name + '"';
+    request.server = userText("queries.namedDataSource", u"Data source \"%1\""_s, source.name);
     const bool hasScheme = source.url.find("://") != std::string::npos;
     request.url = joined(hasScheme ? source.url : "http://" + source.url, path, query);
     if (source.basicAuth) {
         request.basicUser = source.basicAuthUser;
         request.basicPassword = secretOf(source, "basicAuthPassword");
     }
-    if (const qint64 seconds = wholeSetting(json["timeout"]); seconds > 0)
+    if (const qint64 seconds = integerSetting(json["timeout"]); seconds > 0)
         request.timeout = std::chrono::seconds(std::min(seconds, mostSeconds));
     addOwnHeaders(request, source, json);
     addProductCredentials(request, source, json);
@@ -149,11 +150,16 @@ tl::unexpected<Error> upstreamFailure(const QString &product, int status, std::s
 {
     const QString id = u"query.upstream"_s;
     if (status == 401 || (status == 403 && words.empty()))
-        return fail(ErrorCode::BadGateway, u"%1 refused our credentials (HTTP status %2)"_s.arg(product).arg(status), id);
+        return fail(ErrorCode::BadGateway,
+                    userText("queries.credentialsRejected", u"%1 rejected the credentials (HTTP status %2)"_s, product, status), id);
     if (words.empty() && status >= 500)
-        return fail(ErrorCode::BadGateway, u"%1 failed with HTTP status %2: its log may say why"_s.arg(product).arg(status), id);
+        return fail(ErrorCode::BadGateway,
+                    userText("queries.serverError", u"%1 failed with HTTP status %2: check its log"_s, product, status), id);
     if (words.empty())
-        return fail(ErrorCode::BadGateway, u"The data source's answer is not that of %1 (HTTP status %2)"_s.arg(product).arg(status), id);
+        return fail(ErrorCode::BadGateway,
+                    userText("queries.unexpectedResponse", u"The data source did not return a valid %1 response (HTTP status %2)"_s,
+                             product, status),
+                    id);
     return fail(status < 500 ? ErrorCode::InvalidInput : ErrorCode::BadGateway, product + u": "_s + fromUtf8(words.substr(0, 500)), id);
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/percentencoding.h"
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 #include "platform/net/egress.h"
 
 namespace mdash {

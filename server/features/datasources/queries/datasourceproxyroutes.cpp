@@ -1,10 +1,10 @@
-#include "features/queries/datasourceproxyroutes.h"
+#include "features/datasources/queries/datasourceproxyroutes.h"
 
-#include "features/queries/datasourcehttp.h"
-#include "features/queries/elastic/elasticoptions.h"
-#include "features/queries/proxyrules.h"
-#include "features/queries/queriesroutes.h"
-#include "features/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/elastic/elasticoptions.h"
+#include "features/datasources/queries/proxyrules.h"
+#include "features/datasources/queries/queriesroutes.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
 #include "panels/queries/datasourcelist.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/work/bodystream.h"
@@ -133,7 +133,7 @@ Reply DataSourceProxyRoutes::proxy(const Request &request, const Principal &call
     if (!source) {
         Error error = source.error();
         if (error.code == ErrorCode::NotFound)
-            error.detail = u"Unable to find datasource"_s;
+            error.detail = userText("queries.dataSourceNotFound", u"Unable to find datasource"_s);
         return Result<Response>(tl::unexpected(error));
     }
     const bool isByUid = !ref->id.isSet();
@@ -160,7 +160,7 @@ Reply DataSourceProxyRoutes::resource(const Request &request, const Principal &c
     if (queryLanguageOf(type) == QueryLanguage::Lucene || type == "graphite")
         return forward(request, caller, **source, rest);
     if (!forwardsResources(type))
-        return Result<Response>(fail(ErrorCode::NotFound, u"Not found"_s));
+        return Result<Response>(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
     return forward(request, caller, **source, resourcePath(type, rest));
 }
 
@@ -173,8 +173,8 @@ Reply DataSourceProxyRoutes::ownAlerting(const Request &request, const Principal
     const std::string &type = (*source)->type;
     if (!forwardsResources(type))
         return Result<Response>(
-            fail(ErrorCode::InvalidInput,
-                 u"expected a data source of type prometheus or loki, got one of type %1"_s.arg(QString::fromStdString(type))));
+            fail(ErrorCode::InvalidInput, userText("queries.wrongDataSourceType",
+                                                   u"expected a data source of type prometheus or loki, got one of type %1"_s, type)));
     const std::string path = request.path.substr(request.path.rfind("api/v1/"));
     return forward(request, caller, **source, type == "loki" ? "prometheus/" + path : path);
 }
@@ -184,7 +184,7 @@ Reply DataSourceProxyRoutes::labels(const Request &request, const DataSourceSett
 {
     const auto question = labelQuestion(path, request.query("match[]").value_or(QString()));
     if (!question)
-        return Result<Response>(fail(ErrorCode::NotFound, u"Not found"_s));
+        return Result<Response>(fail(ErrorCode::NotFound, userText("common.notFound", u"Not found"_s)));
     return whenFinished(m_queries.variableValues(source.orgId, {{}, source.uid}, *question, labelRange(request, m_clock.now())),
                         [](const Result<std::vector<std::string>> &values) {
                             return values.map([](const std::vector<std::string> &found) { return Response::json(labelsJson(found)); });

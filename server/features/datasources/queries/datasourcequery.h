@@ -5,7 +5,7 @@
 #include "base/json.h"
 #include "base/memorybudget.h"
 #include "base/timerange.h"
-#include "features/datasources/datasourceregistry.h"
+#include "features/datasources/datasources/datasourceregistry.h"
 #include "frames/frame.h"
 
 #include <QFuture>
@@ -65,7 +65,7 @@ public:
     /// All queries belong to @p source.
     [[nodiscard]] virtual QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) = 0;
     /// "Is it there and does it understand us": answers a sentence.
-    [[nodiscard]] virtual QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) = 0;
+    [[nodiscard]] virtual QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) = 0;
     /// Values of a query variable (`label_values(up, job)` …): @p query is the variable's query as JSON text or string.
     [[nodiscard]] virtual QFuture<Result<std::vector<std::string>>>
     variableValues(const DataSourceSettings &source, std::string query, TimeRange range) = 0;

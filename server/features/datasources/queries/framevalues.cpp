@@ -1,4 +1,4 @@
-#include "features/queries/framevalues.h"
+#include "features/datasources/queries/framevalues.h"
 
 #include "base/utf8.h"
 #include "frames/numbertext.h"
@@ -49,8 +49,8 @@ Result<std::vector<std::string>> optionsInTable(const Frame &table, const JsonVa
         for (const Field &field : table.fields)
             appendColumnOptions(options, field.values, field.values);
     } else if (table.rows() > 0) {
-        return fail(ErrorCode::InvalidInput,
-                    u"The variable's query: the result has no column \"%1\""_s.arg(fromUtf8(valueField.empty() ? textField : valueField)));
+        return fail(ErrorCode::InvalidInput, userText("queries.variableColumnMissing", u"Variable query: the result has no column \"%1\""_s,
+                                                      valueField.empty() ? textField : valueField));
     }
     return options;
 }

@@ -5,14 +5,14 @@
 
 namespace mdash {
 
-/// A cell as a variable's option has it: times in epoch milliseconds, booleans as `true` and `false`. The cell is not null.
+/// Formats a cell as a variable option: times as epoch milliseconds, booleans as `true` and `false`. The cell must not be null.
 [[nodiscard]] std::string optionTextAt(const Column &column, std::size_t row);
 
-/// The options of a variable, each a NamedValue: of the columns that @p meta names as `textField` and `valueField`, else of `__text` and
-/// `__value`, else all cells. Fails with InvalidInput if @p table has none of the columns that @p meta names.
+/// Returns a variable's options, each a NamedValue. Uses the columns that @p meta names in `textField` and `valueField`, otherwise `__text`
+/// and `__value`, otherwise all cells. Fails with InvalidInput if @p table has none of the columns that @p meta names.
 [[nodiscard]] Result<std::vector<std::string>> optionsInTable(const Frame &table, const JsonValue &meta);
 
-/// Whether the last fields of two frames have the same labels, so that a rule cannot tell them apart.
+/// Whether the last fields of any two frames have the same labels, so that an alert rule cannot distinguish them.
 [[nodiscard]] bool hasSeriesWithEqualLabels(const Frames &frames);
 
 } // namespace mdash

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/datasourcequery.h"
+#include "features/datasources/queries/resultmemory.h"
 #include "platform/net/egress.h"
 #include "platform/work/executor.h"
 

@@ -1,4 +1,4 @@
-#include "features/queries/modelreader.h"
+#include "features/datasources/queries/modelreader.h"
 
 #include "api/bodyreader.h"
 #include "base/asciitext.h"
@@ -19,7 +19,7 @@ bool isUnsetInModel(const JsonValue &value)
 std::string ModelReader::text(std::string_view path, const JsonValue &value)
 {
     if (value.isArray() || value.isObject())
-        refuse(path, value, u"a string"_s);
+        reject(path, value, userText("expected.string", u"a string"_s));
     return value.isNumber() || value.isBool() ? value.json() : std::string(value.string());
 }
 
@@ -27,7 +27,7 @@ std::optional<double> ModelReader::number(std::string_view path, const JsonValue
 {
     const auto number = asNumber(value);
     if (!number && !isUnsetInModel(value))
-        refuse(path, value, u"a number"_s);
+        reject(path, value, userText("expected.number", u"a number"_s));
     return number;
 }
 
@@ -35,7 +35,7 @@ bool ModelReader::flag(std::string_view path, const JsonValue &value)
 {
     const auto flag = asBoolean(value);
     if (!flag && !isUnsetInModel(value))
-        refuse(path, value, u"true or false"_s);
+        reject(path, value, userText("expected.boolean", u"true or false"_s));
     return flag.value_or(false);
 }
 
@@ -47,14 +47,15 @@ std::string_view ModelReader::choice(std::string_view path, const JsonValue &val
         return *found;
     QStringList names;
     std::ranges::transform(choices, std::back_inserter(names), fromUtf8);
-    refuse(path, value, u"one of "_s + names.join(u", "_s));
+    reject(path, value, userText("expected.oneOf", u"one of %1"_s, names.join(u", "_s)));
     return {};
 }
 
-void ModelReader::refuse(std::string_view path, const JsonValue &value, const QString &expected)
+void ModelReader::reject(std::string_view path, const JsonValue &value, const UserText &expected)
 {
     if (m_problem.isEmpty())
-        m_problem = u"Query %1: %2: expected %3, got %4"_s.arg(fromUtf8(m_refId), fromUtf8(path), expected, shownValue(path, value));
+        m_problem =
+            userText("queries.invalidField", u"Query %1: %2: expected %3, got %4"_s, m_refId, path, expected, shownValue(path, value));
 }
 
 Result<void> ModelReader::done() const

@@ -17,16 +17,16 @@ public:
     std::string text(std::string_view path, const JsonValue &value);
     std::optional<double> number(std::string_view path, const JsonValue &value);
     bool flag(std::string_view path, const JsonValue &value);
-    /// The one of @p choices that @p value is in any letter case; empty if it is not set.
+    /// The entry of @p choices that equals @p value, ignoring case. Empty if the value is not set.
     std::string_view choice(std::string_view path, const JsonValue &value, std::initializer_list<std::string_view> choices);
 
-    void refuse(std::string_view path, const JsonValue &value, const QString &expected);
+    void reject(std::string_view path, const JsonValue &value, const UserText &expected);
     /// Fails with InvalidInput.
     [[nodiscard]] Result<void> done() const;
 
 private:
     std::string m_refId;
-    QString m_problem;
+    UserText m_problem;
 };
 
 /// Grafana leaves the `queryType` of its built-in data source in a query when another data source is chosen.

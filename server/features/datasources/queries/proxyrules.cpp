@@ -1,6 +1,7 @@
-#include "features/queries/proxyrules.h"
+#include "features/datasources/queries/proxyrules.h"
 
-#include "features/queries/datasourcehttp.h"
+#include "base/commontexts.h"
+#include "features/datasources/queries/datasourcehttp.h"
 #include "panels/queries/datasourcelist.h"
 
 #include <array>
@@ -62,8 +63,9 @@ bool isRulesApi(std::string_view path)
 
 Result<void> refuseWrite(std::string_view method, QStringView product)
 {
-    return fail(ErrorCode::Forbidden, u"non allow-listed %1s not allowed on proxied %2 datasource"_s.arg(
-                                          QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())), product));
+    return fail(ErrorCode::Forbidden,
+                userText("queries.proxyMethodNotAllowed", u"non allow-listed %1s not allowed on proxied %2 datasource"_s,
+                         QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())), product));
 }
 
 bool isPrometheusLike(std::string_view type)
@@ -96,7 +98,8 @@ Result<void> checkProxyCall(std::string_view type, std::string_view method, std:
 {
     std::string path = decoded(encodedPath);
     if (leavesBase(path) || leavesBase(decoded(path)) || path.find('\0') != std::string::npos)
-        return fail(ErrorCode::InvalidInput, u"path: expected one without . and .. parts"_s);
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"path"_s, userText("queries.invalidProxyPath", u"expected a path without . and .. segments"_s)));
     while (path.ends_with('/'))
         path.pop_back();
     path.erase(0, path.find_first_not_of('/')); // as requestTo() joins it
@@ -108,7 +111,8 @@ Result<void> checkProxyCall(std::string_view type, std::string_view method, std:
     if (type == "elasticsearch" && isWrite && !(method == "POST" && path.ends_with("_msearch")))
         return refuseWrite(method, u"Elasticsearch");
     if (role < OrgRole::Editor && !isReading(type, method, path))
-        return fail(ErrorCode::Forbidden, u"Calls that change a data source need the role Editor"_s);
+        return fail(ErrorCode::Forbidden,
+                    userText("queries.proxyWriteNeedsEditor", u"Requests that modify a data source require the Editor role"_s));
     return {};
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 #include "model/roles.h"
 #include "platform/net/egress.h"
 

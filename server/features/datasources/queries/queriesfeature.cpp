@@ -1,15 +1,15 @@
-#include "features/queries/queriesfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
 
-#include "features/queries/builtinbackend.h"
-#include "features/queries/countedbackend.h"
-#include "features/queries/elastic/elasticbackend.h"
-#include "features/queries/graphite/graphitebackend.h"
-#include "features/queries/influx/influxbackend.h"
-#include "features/queries/loki/lokibackend.h"
-#include "features/queries/prometheus/prometheusbackend.h"
-#include "features/queries/runningqueries.h"
-#include "features/queries/sql/sqlbackend.h"
-#include "features/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/builtinbackend.h"
+#include "features/datasources/queries/countedbackend.h"
+#include "features/datasources/queries/elastic/elasticbackend.h"
+#include "features/datasources/queries/graphite/graphitebackend.h"
+#include "features/datasources/queries/influx/influxbackend.h"
+#include "features/datasources/queries/loki/lokibackend.h"
+#include "features/datasources/queries/prometheus/prometheusbackend.h"
+#include "features/datasources/queries/runningqueries.h"
+#include "features/datasources/queries/sql/sqlbackend.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
 #include "platform/feature/registeredmetrics.h"
 
 #include <QRandomGenerator>
@@ -31,7 +31,7 @@ EgressOptions egressOptions(const Settings &settings)
     return egress;
 }
 
-bool answersMultiStatus(const Settings &settings)
+bool returnsMultiStatus(const Settings &settings)
 {
     return featureToggles(settings).contains("datasourceQueryMultiStatus"_L1);
 }
@@ -41,25 +41,26 @@ bool answersMultiStatus(const Settings &settings)
 QueriesNode::QueriesNode(NodeBase &node)
     : m_running(std::make_shared<RunningQueries>([this] {
           QMetaObject::invokeMethod(
-              &m_timers, [this] { followAskers(); }, Qt::QueuedConnection);
+              &m_timers, [this] { trackCallers(); }, Qt::QueuedConnection);
       })),
       m_egress(egressOptions(*node.settings)),
       m_sql(std::make_shared<SqlPool>(egressOptions(*node.settings),
                                       static_cast<std::size_t>(node.settings->integer(u"dataproxy"_s, u"row_limit"_s)))),
-      m_queries(registeredCounter(*node.registry, "md_queries_total", "Queries to data sources.")),
-      m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Queries to data sources that failed.")),
-      m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Time that data sources took, summed.")),
-      m_memory(registeredGauge(*node.registry, "md_memory_budget_used_bytes", "Memory that counts toward [memory] node_limit_mb."))
+      m_queries(registeredCounter(*node.registry, "md_queries_total", "Data source queries.")),
+      m_errors(registeredCounter(*node.registry, "md_query_errors_total", "Data source queries that failed.")),
+      m_seconds(registeredCounter(*node.registry, "md_query_seconds_total", "Total duration of data source queries, in seconds.")),
+      m_memory(
+          registeredGauge(*node.registry, "md_memory_budget_used_bytes", "Memory that counts toward [memory] node_limit_mb, in bytes."))
 {
     const auto bytes = [&node](const QString &key) { return static_cast<std::size_t>(node.settings->integer(u"memory"_s, key)) << 20; };
     MemoryBudget::setLimits({bytes(u"request_limit_mb"_s), bytes(u"node_limit_mb"_s)});
 }
 
-void QueriesNode::followAskers()
+void QueriesNode::trackCallers()
 {
     QTimer::singleShot(std::chrono::milliseconds(100), &m_timers, [this] {
-        if (m_running->passOnUnwanted())
-            followAskers();
+        if (m_running->propagateCancellations())
+            trackCallers();
     });
 }
 
@@ -87,18 +88,18 @@ QueryBackends QueriesNode::backendsOn(const Executor &executor)
     add({"influxdb"}, std::make_shared<InfluxBackend>(m_egress, executor));
     add({"graphite"}, std::make_shared<GraphiteBackend>(m_egress, executor));
     add({"elasticsearch", "opensearch", "grafana-opensearch-datasource"}, std::make_shared<ElasticBackend>(m_egress, executor));
-    add({"postgres", "grafana-postgresql-datasource"}, std::make_shared<SqlBackend>(SqlFlavour::Postgres, *m_sql, executor));
-    add({"mysql", "mariadb", "grafana-mysql-datasource"}, std::make_shared<SqlBackend>(SqlFlavour::MySql, *m_sql, executor));
+    add({"postgres", "grafana-postgresql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::Postgres, *m_sql, executor));
+    add({"mysql", "mariadb", "grafana-mysql-datasource"}, std::make_shared<SqlBackend>(SqlDialect::MySql, *m_sql, executor));
     add({"testdata", "grafana-testdata-datasource"}, testData);
     add({"datasource", "grafana"}, std::make_shared<BuiltInBackend>(testData));
     return backends;
 }
 
-QueriesWorker::QueriesWorker(WorkerBase &worker, Needs needs)
-    : backends(needs.get<QueriesNode>().backendsOn(worker.node.workers.executor())),
-      service(needs.get<DataSourcesWorker>().service, backends, worker.node.workers.executor()),
-      routes(service, worker.node.workers.executor(), worker.node.clock, answersMultiStatus(*worker.node.settings)),
-      proxyRoutes(service, needs.get<QueriesNode>().egress(), worker.node.workers.executor(), worker.node.clock)
+QueriesWorker::QueriesWorker(WorkerBase &worker, Dependencies deps)
+    : backends(deps.get<QueriesNode>().backendsOn(worker.node.workers.executor())),
+      service(deps.get<DataSourcesWorker>().service, backends, worker.node.workers.executor()),
+      routes(service, worker.node.workers.executor(), worker.node.clock, returnsMultiStatus(*worker.node.settings)),
+      proxyRoutes(service, deps.get<QueriesNode>().egress(), worker.node.workers.executor(), worker.node.clock)
 {}
 
 void QueriesWorker::declare(Router &router)

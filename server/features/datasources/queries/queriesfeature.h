@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/datasources/datasourcesfeature.h"
-#include "features/queries/datasourceproxyroutes.h"
-#include "features/queries/queriesroutes.h"
-#include "features/queries/querycounters.h"
+#include "features/datasources/datasources/datasourcesfeature.h"
+#include "features/datasources/queries/datasourceproxyroutes.h"
+#include "features/datasources/queries/queriesroutes.h"
+#include "features/datasources/queries/querycounters.h"
 #include "platform/net/egress.h"
 
 #include <QObject>
@@ -13,24 +13,24 @@ namespace mdash {
 class RunningQueries;
 class SqlPool;
 
-/// What a node has to ask data sources: the thread of outgoing requests, and the backends. Thread-safe.
-class QueriesNode
+/// The node's resources for querying data sources: the egress thread and the backends. Thread-safe.
+class QueriesNode final : public NodePart
 {
 public:
     explicit QueriesNode(NodeBase &node);
-    void tick();
+    void tick() override;
 
     [[nodiscard]] Egress &egress() { return m_egress; }
     [[nodiscard]] QueryCounters &counters() { return m_counters; }
     [[nodiscard]] RunningQueries &running() { return *m_running; }
-    /// Backends whose answers are read on @p executor; they do not outlive this object.
+    /// Backends that parse their responses on @p executor. They must not outlive this object.
     [[nodiscard]] QueryBackends backendsOn(const Executor &executor);
 
 private:
-    void followAskers();
+    void trackCallers();
 
     QueryCounters m_counters;
-    QObject m_timers; // context of delays, on the main thread
+    QObject m_timers; // context for timers, on the main thread
     std::shared_ptr<RunningQueries> m_running;
     Egress m_egress;
     std::shared_ptr<SqlPool> m_sql;
@@ -38,13 +38,13 @@ private:
     prometheus::Gauge &m_memory;
 };
 
-struct QueriesWorker
+struct QueriesWorker final : WorkerPart
 {
-    using Needs = Uses<QueriesNode, DataSourcesWorker>;
-    QueriesWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<QueriesNode, DataSourcesWorker>;
+    QueriesWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
 
-    QueryBackends backends; // a feature with a kind of source of its own adds it here
+    QueryBackends backends; // features with their own data source type add it here
     QueryService service;
     QueriesRoutes routes;
     DataSourceProxyRoutes proxyRoutes;

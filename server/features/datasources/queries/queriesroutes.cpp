@@ -1,9 +1,10 @@
-#include "features/queries/queriesroutes.h"
+#include "features/datasources/queries/queriesroutes.h"
 
 #include "api/warnings.h"
+#include "base/usertextjson.h"
 #include "base/utf8.h"
-#include "features/datasources/settingwarnings.h"
-#include "features/queries/queryjson.h"
+#include "features/datasources/datasources/settingwarnings.h"
+#include "features/datasources/queries/queryjson.h"
 #include "model/failurereason.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -23,16 +24,16 @@ Result<Response> toAnswer(const QueryResults &results, int statusOfFailure, bool
     return chargedResponse(writeQueryResults(results, isServerAdmin), *memory, hasError(results) ? statusOfFailure : 200);
 }
 
-Result<Response> healthAnswer(const Result<std::string> &health, const QStringList &warnings, int statusOfFailure, bool isServerAdmin)
+Result<Response> healthAnswer(const Result<UserText> &health, const UserTextList &warnings, int statusOfFailure, bool isServerAdmin)
 {
     if (!health && health.error().code == ErrorCode::NotFound)
         return tl::unexpected(health.error());
     return Response::json(jsonBody([&](JsonWriter &json) {
                               json.beginObject().member("status", health ? "OK" : "ERROR");
                               if (health)
-                                  json.member("message", *health);
+                                  writeUserText(json, "message", *health);
                               else
-                                  json.member("message", withFailureReason(health.error(), isServerAdmin).detail);
+                                  writeUserText(json, "message", withFailureReason(health.error(), isServerAdmin).detail);
                               writeWarnings(json, warnings);
                               json.endObject();
                           }),
@@ -89,9 +90,9 @@ Reply QueriesRoutes::health(const Request &request, const Principal &caller)
         return Result<Response>(tl::unexpected(ref.error()));
     const int statusOfFailure = request.queryBoolean("quiet") ? 200 : 400;
     const auto source = m_queries.source(caller.orgId, *ref);
-    const QStringList warnings = source ? settingWarningsOf(fromUtf8((*source)->type), (*source)->jsonData) : QStringList();
+    const UserTextList warnings = source ? settingWarningsOf(fromUtf8((*source)->type), (*source)->jsonData) : UserTextList();
     return thenOn(m_executor, m_queries.checkHealth(caller.orgId, *ref),
-                  [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<std::string> &health) {
+                  [warnings, statusOfFailure, isServerAdmin = caller.isServerAdmin](const Result<UserText> &health) {
                       return healthAnswer(health, warnings, statusOfFailure, isServerAdmin);
                   });
 }

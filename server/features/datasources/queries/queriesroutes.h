@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "features/queries/queryservice.h"
+#include "features/datasources/queries/queryservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 
 #include <initializer_list>
 #include <memory>

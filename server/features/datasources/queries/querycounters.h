@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/sourceloads.h"
+#include "features/datasources/queries/sourceloads.h"
 
 #include <atomic>
 #include <cstdint>

@@ -1,7 +1,8 @@
-#include "features/queries/queryjson.h"
+#include "features/datasources/queries/queryjson.h"
 
 #include "api/framejson.h"
-#include "features/queries/resultmemory.h"
+#include "base/usertextjson.h"
+#include "features/datasources/queries/resultmemory.h"
 #include "model/failurereason.h"
 #include "platform/http/response.h"
 
@@ -44,7 +45,9 @@ Result<DataQuery> readQuery(const JsonValue &json, const TimeRange &range, TimeP
     query.datasourceType = source.member("type").string();
     query.datasourceId = DataSourceId{json.member("datasourceId").integer()};
     if (query.datasourceUid.empty() && !query.datasourceId.isSet())
-        return fail(ErrorCode::InvalidInput, u"Query does not contain a valid data source identifier"_s, u"query.invalidDatasourceId"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("queries.dataSourceMissing", u"Query does not contain a valid data source identifier"_s),
+                    u"query.invalidDatasourceId"_s);
     query.model = json.json();
     query.queryType = json.member("queryType").string();
     query.range = json.member("timeRange").isObject() ? readRange(json.member("timeRange"), now) : range;
@@ -65,9 +68,11 @@ Result<std::vector<DataQuery>> readQueryRequest(const JsonValue &body, TimePoint
 {
     const auto elements = body.member("queries").elements();
     if (elements.empty())
-        return fail(ErrorCode::InvalidInput, u"No queries found"_s, u"query.noQueries"_s);
+        return fail(ErrorCode::InvalidInput, userText("queries.noneGiven", u"No queries found"_s), u"query.noQueries"_s);
     if (elements.size() > mostQueries)
-        return fail(ErrorCode::InvalidInput, u"%1 queries: at most %2 are accepted"_s.arg(elements.size()).arg(mostQueries), u"query.tooManyQueries"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("queries.tooMany", u"%1 queries: at most %2 are accepted"_s, elements.size(), mostQueries),
+                    u"query.tooManyQueries"_s);
     const TimeRange range = readRange(body, now);
     std::vector<DataQuery> queries;
     for (const JsonValue &element : elements) {
@@ -112,7 +117,7 @@ std::string writeQueryResults(const QueryResults &results, bool isServerAdmin)
         for (const auto &[refId, result] : results) {
             json.key(refId).beginObject();
             if (result.error)
-                json.member("error", withFailureReason(*result.error, isServerAdmin).detail);
+                writeUserText(json, "error", withFailureReason(*result.error, isServerAdmin).detail);
             json.member("status", result.error ? httpStatus(result.error->code) : 200);
             json.key("frames").beginArray();
             for (const Frame &frame : result.frames)

@@ -1,4 +1,4 @@
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 
 #include "api/bodyreader.h"
 #include "base/asciitext.h"
@@ -22,7 +22,7 @@ std::optional<double> numberInText(std::string_view text)
     return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
 }
 
-qint64 wholeSetting(const JsonValue &value, qint64 fallback)
+qint64 integerSetting(const JsonValue &value, qint64 fallback)
 {
     const double number = value.number(numberInText(value.string()).value_or(NAN));
     return std::abs(number) < 9e15 ? static_cast<qint64>(number) : fallback;

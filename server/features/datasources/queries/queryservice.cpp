@@ -1,8 +1,8 @@
-#include "features/queries/queryservice.h"
+#include "features/datasources/queries/queryservice.h"
 
 #include "base/utf8.h"
-#include "features/queries/answeredqueries.h"
-#include "features/queries/expressions/expressionengine.h"
+#include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/expressions/expressionengine.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -31,7 +31,7 @@ Result<DataSourceRegistry::Settings> QueryService::source(OrgId orgId, const Dat
 {
     auto found = m_registry.find(orgId, ref);
     if (found && !*found)
-        return fail(ErrorCode::NotFound, u"Data source not found"_s, u"query.dataSourceNotFound"_s);
+        return fail(ErrorCode::NotFound, userText("datasources.notFound", u"Data source not found"_s), u"query.dataSourceNotFound"_s);
     return found;
 }
 
@@ -39,7 +39,8 @@ Result<DataSourceBackend *> QueryService::backendOf(const DataSourceSettings &so
 {
     if (DataSourceBackend *backend = m_backends.find(source.type))
         return backend;
-    return fail(ErrorCode::NotImplemented, u"Data sources of type \"%1\" cannot be queried by this server"_s.arg(fromUtf8(source.type)),
+    return fail(ErrorCode::NotImplemented,
+                userText("queries.unsupportedType", u"Data sources of type \"%1\" cannot be queried by this server"_s, source.type),
                 u"query.unsupportedType"_s);
 }
 
@@ -79,7 +80,12 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
 {
     QueryResults results;
     if (queries.size() > mostQueries) {
-        setError(results, queries, {ErrorCode::TooLarge, u"%1 queries in one request: at most %2 are accepted"_s.arg(queries.size()).arg(mostQueries), {}, {}});
+        setError(
+            results, queries,
+            {ErrorCode::TooLarge,
+             userText("queries.tooManyInRequest", u"%1 queries in one request: at most %2 are accepted"_s, queries.size(), mostQueries),
+             {},
+             {}});
         return readyFuture(std::move(results));
     }
     const auto firstExpression = std::stable_partition(queries.begin(), queries.end(), [](const DataQuery &query) { return !isExpression(query); });
@@ -111,9 +117,9 @@ QFuture<QueryResults> QueryService::run(OrgId orgId, std::vector<DataQuery> quer
     });
 }
 
-QFuture<Result<std::string>> QueryService::checkHealth(OrgId orgId, const DataSourceRef &ref)
+QFuture<Result<UserText>> QueryService::checkHealth(OrgId orgId, const DataSourceRef &ref)
 {
-    using Answer = Result<std::string>;
+    using Answer = Result<UserText>;
     const auto found = source(orgId, ref);
     if (!found)
         return readyFuture(Answer(tl::unexpected(found.error())));

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/datasources/datasourceregistry.h"
-#include "features/queries/querybackends.h"
+#include "features/datasources/datasources/datasourceregistry.h"
+#include "features/datasources/queries/querybackends.h"
 #include "platform/work/executor.h"
 
 namespace mdash {
@@ -22,7 +22,7 @@ public:
     /// A missing source is NotFound with messageId "query.dataSourceNotFound".
     [[nodiscard]] QFuture<QueryResults> run(OrgId orgId, std::vector<DataQuery> queries);
 
-    [[nodiscard]] QFuture<Result<std::string>> checkHealth(OrgId orgId, const DataSourceRef &ref);
+    [[nodiscard]] QFuture<Result<UserText>> checkHealth(OrgId orgId, const DataSourceRef &ref);
     /// Values of a query variable; see DataSourceBackend.
     [[nodiscard]] QFuture<Result<std::vector<std::string>>> variableValues(OrgId orgId, const DataSourceRef &ref, std::string query,
                                                                            TimeRange range);

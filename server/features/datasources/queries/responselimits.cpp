@@ -1,4 +1,4 @@
-#include "features/queries/answerlimits.h"
+#include "features/datasources/queries/responselimits.h"
 
 #include "base/utf8.h"
 
@@ -6,12 +6,12 @@ using namespace Qt::StringLiterals;
 
 namespace mdash {
 
-tl::unexpected<Error> tooManySeries(std::size_t most)
+tl::unexpected<Error> tooManySeries(std::size_t limit)
 {
-    return fail(ErrorCode::TooLarge, u"The answer has more than the %1 series that are accepted"_s.arg(most));
+    return fail(ErrorCode::TooLarge, userText("queries.tooManySeries", u"The response exceeds the limit of %1 series"_s, limit));
 }
 
-void closeCutAnswer(std::string &body)
+void closeTruncatedResponse(std::string &body)
 {
     if (!trimmed(body).starts_with('{') && !trimmed(body).starts_with('[')) {
         body.resize(body.rfind('\n') + 1);
@@ -39,7 +39,7 @@ void closeCutAnswer(std::string &body)
     body.append(open.rbegin(), open.rend());
 }
 
-void addWarning(Frames &frames, std::string text)
+void addWarning(Frames &frames, UserText text)
 {
     (frames.empty() ? frames.emplace_back() : frames.front()).meta.notices.push_back({"warning", std::move(text)});
 }

@@ -1,25 +1,26 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 
 namespace mdash {
 
-// What becomes of answers that are too large: people are shown their beginning and told so, alert rules fail.
+// Handling of oversized responses: users get a truncated result with a warning, and alert rules fail.
 
-[[nodiscard]] inline bool needsWholeAnswer(const DataQuery &query)
+[[nodiscard]] inline bool needsCompleteResponse(const DataQuery &query)
 {
     return query.mostSeries != SIZE_MAX;
 }
 
-[[nodiscard]] tl::unexpected<Error> tooManySeries(std::size_t most);
+[[nodiscard]] tl::unexpected<Error> tooManySeries(std::size_t limit);
 
-/// Makes a whole text of the beginning of one: of JSON, up to its last closing bracket, what is open there closed; else whole lines.
-void closeCutAnswer(std::string &body);
+/// Repairs a truncated body. JSON is cut after its last closing bracket, and the open brackets are closed. Other text is cut after its last
+/// complete line.
+void closeTruncatedResponse(std::string &body);
 
-/// To the first frame, which is made if there is none.
-void addWarning(Frames &frames, std::string text);
+/// Adds the warning to the first frame, creating a frame if there is none.
+void addWarning(Frames &frames, UserText text);
 
-/// Gives all their refId, and the first what was sent.
+/// Sets the refId on all frames and the executed query on the first.
 void signFrames(Frames &frames, const std::string &refId, const std::string &executed);
 
 } // namespace mdash

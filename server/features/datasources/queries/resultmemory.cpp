@@ -1,4 +1,4 @@
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/resultmemory.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t bytesOfLabel = 112; // a node of the map
+constexpr std::size_t bytesOfLabel = 112; // one map node
 
 std::size_t sizeOfCells(const Column &column)
 {
@@ -34,7 +34,7 @@ std::size_t sizeOfFrameHead(const Frame &frame)
 
 std::size_t sizeOfJsonCells(const Column &column)
 {
-    constexpr std::size_t time = 14, number = 20, escape = 5; // with their commas
+    constexpr std::size_t time = 14, number = 20, escape = 5; // including commas
     if (column.type() != FieldType::String)
         return column.size() * (column.type() == FieldType::Number ? number : time);
     std::size_t bytes = 0;
@@ -88,7 +88,7 @@ std::size_t sizeOfParsing(std::string_view body)
     std::size_t bytes = 2 * body.size();
     if (body.size() < worthSearching)
         return bytes;
-    // Many short series take thirty times their text. These keys begin one in Prometheus, Loki, Graphite and InfluxDB.
+    // Many short series need thirty times the size of their text. These keys start a series in Prometheus, Loki, Graphite and InfluxDB.
     std::size_t series = 0;
     for (const std::string_view key : {"metric\":{", "stream\":{", "datapoints\":", "columns\":"})
         series += occurrencesIn(body, key);

@@ -1,7 +1,7 @@
-#include "features/queries/runningqueries.h"
+#include "features/datasources/queries/runningqueries.h"
 
 #include "base/utf8.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 #include "platform/work/executor.h"
 
 #include <QDateTime>
@@ -11,10 +11,10 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostKeptModelBytes = 16u << 10; // of all queries of one batch
-constexpr qsizetype longestReportedQuery = 1'000;
+constexpr std::size_t maxKeptModelBytes = 16u << 10; // total for one batch of queries
+constexpr qsizetype maxReportedQueryLength = 1'000;
 
-/// The text that people wrote, where the model has one and is whole; else its JSON.
+/// The query text that the user wrote, if the model has one and is not truncated. Otherwise the model's JSON.
 QString writtenTextOf(const std::string &model)
 {
     const JsonDocument document = jsonOrEmpty(model);
@@ -27,10 +27,10 @@ QString writtenTextOf(const std::string &model)
 
 } // namespace
 
-/// Only copies are made when it begins: texts are read when somebody looks.
+/// Starting a query only copies its models. They are parsed when a report is requested.
 struct RunningQueries::Query
 {
-    [[nodiscard]] Millis age() const { return std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - begun); }
+    [[nodiscard]] Millis age() const { return std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - started); }
     [[nodiscard]] QueryReport report(const char *state) const
     {
         QStringList texts;
@@ -45,20 +45,20 @@ struct RunningQueries::Query
                 .state = QString::fromLatin1(state),
                 .sourceUid = fromUtf8(sourceUid),
                 .sourceName = fromUtf8(sourceName),
-                .text = texts.join(u'\n').left(longestReportedQuery)};
+                .text = texts.join(u'\n').left(maxReportedQueryLength)};
     }
 
     qint64 id = 0;
     OrgId orgId;
     std::string sourceUid, sourceName, sourceType;
     std::vector<std::string> refIds, models;
-    const std::chrono::steady_clock::time_point begun = std::chrono::steady_clock::now();
-    std::shared_ptr<const std::atomic<bool>> isAskerGone; // may be null
-    const std::shared_ptr<std::atomic<bool>> isUnwanted = std::make_shared<std::atomic<bool>>(false); // what the backend heeds
-    std::optional<QPromise<QueryResults>> promise; // finished by who takes the query out of the running ones
+    const std::chrono::steady_clock::time_point started = std::chrono::steady_clock::now();
+    std::shared_ptr<const std::atomic<bool>> isCallerGone; // may be null
+    const std::shared_ptr<std::atomic<bool>> isUnwanted = std::make_shared<std::atomic<bool>>(false); // the flag that the backend checks
+    std::optional<QPromise<QueryResults>> promise; // finished by the code that removes the query from the running set
 };
 
-/// Of a query among the running ones; also given up when its answer is dropped.
+/// A query's entry in the running set. It is also removed if the result is discarded.
 class RunningQueries::Place
 {
 public:
@@ -88,17 +88,17 @@ RunningQueries::RunningQueries(std::function<void()> onBusy)
 QFuture<QueryResults> RunningQueries::run(DataSourceBackend &backend, const DataSourceSettings &source, std::vector<DataQuery> queries)
 {
     const auto query = std::make_shared<Query>();
-    std::size_t room = mostKeptModelBytes;
+    std::size_t remaining = maxKeptModelBytes;
     for (DataQuery &each : queries) {
         query->refIds.push_back(each.refId);
-        if (room > 0)
-            room -= query->models.emplace_back(each.model, 0, room).size();
-        query->isAskerGone = std::exchange(each.isUnwanted, query->isUnwanted); // all have the same asker
+        if (remaining > 0)
+            remaining -= query->models.emplace_back(each.model, 0, remaining).size();
+        query->isCallerGone = std::exchange(each.isUnwanted, query->isUnwanted); // all have the same requester
     }
-    *query->isUnwanted = query->isAskerGone && *query->isAskerGone;
-    const auto answer = backend.query(source, std::move(queries));
-    if (answer.isFinished())
-        return answer;
+    *query->isUnwanted = query->isCallerGone && *query->isCallerGone;
+    const auto result = backend.query(source, std::move(queries));
+    if (result.isFinished())
+        return result;
     query->orgId = source.orgId;
     query->sourceUid = source.uid;
     query->sourceName = source.name;
@@ -106,7 +106,7 @@ QFuture<QueryResults> RunningQueries::run(DataSourceBackend &backend, const Data
     QPromise<QueryResults> &promise = query->promise.emplace();
     promise.start();
     const auto future = promise.future();
-    whenFinished(answer, [place = std::make_unique<Place>(shared_from_this(), add(query))](const QFuture<QueryResults> &done) {
+    whenFinished(result, [place = std::make_unique<Place>(shared_from_this(), add(query))](const QFuture<QueryResults> &done) {
         place->finish(takeResultOf(done));
     });
     return future;
@@ -131,11 +131,11 @@ std::shared_ptr<RunningQueries::Query> RunningQueries::take(qint64 id)
 
 void RunningQueries::finish(const std::shared_ptr<Query> &query, const char *state, QueryResults results)
 {
-    if (query->age() >= slowFrom || std::string_view(state) == "cancelled") {
+    if (query->age() >= slowThreshold || std::string_view(state) == "cancelled") {
         QueryReport ended = query->report(state);
         const std::lock_guard lock(m_mutex);
         m_slow.push_back(std::move(ended));
-        if (m_slow.size() > mostReported)
+        if (m_slow.size() > maxReported)
             m_slow.pop_front();
     }
     query->promise->addResult(std::move(results));
@@ -150,17 +150,21 @@ bool RunningQueries::cancel(qint64 id)
     *query->isUnwanted = true;
     QueryResults results;
     for (const std::string &refId : query->refIds)
-        results[refId] = {
-            {}, Error{ErrorCode::BadGateway, u"An administrator cancelled the query"_s, u"query.cancelled"_s, {}}, query->age()};
+        results[refId] = {{},
+                          Error{ErrorCode::BadGateway,
+                                userText("queries.cancelledByAdmin", u"An administrator cancelled the query"_s),
+                                u"query.cancelled"_s,
+                                {}},
+                          query->age()};
     finish(query, "cancelled", std::move(results));
     return true;
 }
 
-bool RunningQueries::passOnUnwanted()
+bool RunningQueries::propagateCancellations()
 {
     const std::lock_guard lock(m_mutex);
     for (const auto &[id, query] : m_running) {
-        if (query->isAskerGone && *query->isAskerGone)
+        if (query->isCallerGone && *query->isCallerGone)
             *query->isUnwanted = true;
     }
     m_isBusy = !m_running.empty();
@@ -175,7 +179,7 @@ NodeQueries RunningQueries::report(OrgId reader) const
         const std::lock_guard lock(m_mutex);
         all.runningCount = std::ssize(m_running);
         all.slow.assign(m_slow.begin(), m_slow.end());
-        for (auto each = m_running.begin(); each != m_running.end() && oldest.size() < mostReported; ++each)
+        for (auto each = m_running.begin(); each != m_running.end() && oldest.size() < maxReported; ++each)
             oldest.push_back(each->second);
     }
     for (const auto &query : oldest)

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/queryreports.h"
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 
 #include <deque>
 #include <functional>
@@ -9,23 +9,23 @@
 
 namespace mdash {
 
-/// The queries that data sources owe this node an answer to, and the slow ones that ended last. Thread-safe.
+/// Tracks this node's running data source queries and the most recent slow ones. Thread-safe.
 class RunningQueries : public std::enable_shared_from_this<RunningQueries>
 {
 public:
-    static constexpr std::size_t mostReported = 50;
-    static constexpr Millis slowFrom{1'000};
+    static constexpr std::size_t maxReported = 50;
+    static constexpr Millis slowThreshold{1'000};
 
-    /// @p onBusy is called on any thread when passOnUnwanted() has work again.
+    /// @p onBusy is called, on any thread, when propagateCancellations() has work again.
     explicit RunningQueries(std::function<void()> onBusy);
 
-    /// What @p backend answers, unless it is cancelled before.
+    /// Returns the result of @p backend, unless the query is cancelled first.
     [[nodiscard]] QFuture<QueryResults> run(DataSourceBackend &backend, const DataSourceSettings &source, std::vector<DataQuery> queries);
-    /// Who waits for it gets an error at once, and its request to the data source ends. False if it does not run.
+    /// Fails the query for its caller immediately and aborts the request to the data source. Returns false if it is not running.
     bool cancel(qint64 id);
-    /// Ends the requests of queries whose askers have gone. To be called again soon while it answers true.
-    bool passOnUnwanted();
-    /// Names and texts are those of @p reader only.
+    /// Aborts the requests of queries whose requesters have gone. Call again soon as long as it returns true.
+    bool propagateCancellations();
+    /// Includes names and query texts only for the organisation @p reader.
     [[nodiscard]] NodeQueries report(OrgId reader) const;
 
 private:
@@ -37,7 +37,7 @@ private:
     void finish(const std::shared_ptr<Query> &query, const char *state, QueryResults results);
 
     const std::function<void()> m_onBusy;
-    mutable std::mutex m_mutex; // guards what follows
+    mutable std::mutex m_mutex; // guards the members below
     qint64 m_lastId;
     bool m_isBusy = false;
     std::map<qint64, std::shared_ptr<Query>> m_running;

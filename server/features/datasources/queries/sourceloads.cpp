@@ -1,4 +1,4 @@
-#include "features/queries/sourceloads.h"
+#include "features/datasources/queries/sourceloads.h"
 
 #include <algorithm>
 #include <cmath>
@@ -17,7 +17,7 @@ void SourceLoads::advanceTo(Time now)
     std::erase_if(m_sources, [](const auto &entry) { return entry.second.empty(); });
 }
 
-void SourceLoads::note(OrgId orgId, const std::string &uid, std::chrono::milliseconds took, bool hasFailed, Time now)
+void SourceLoads::record(OrgId orgId, const std::string &uid, std::chrono::milliseconds took, bool hasFailed, Time now)
 {
     const auto bucket = static_cast<std::size_t>(std::ceil(4 * std::log2(std::max(1.0, static_cast<double>(took.count())))));
     const std::lock_guard lock(m_mutex);
@@ -28,7 +28,7 @@ void SourceLoads::note(OrgId orgId, const std::string &uid, std::chrono::millise
     Minute &newest = minutes.back();
     ++newest.counts.at(std::min(bucket, bucketCount - 1));
     newest.errors += hasFailed ? 1 : 0;
-    newest.longestMs = std::max<qint64>(newest.longestMs, took.count());
+    newest.maxMs = std::max<qint64>(newest.maxMs, took.count());
 }
 
 SourceLoads::Load SourceLoads::of(OrgId orgId, const std::string &uid, Time now)
@@ -39,15 +39,15 @@ SourceLoads::Load SourceLoads::of(OrgId orgId, const std::string &uid, Time now)
     if (found == m_sources.end())
         return {};
     std::array<qint64, bucketCount> upTo{};
-    qint64 errors = 0, longestMs = 0;
+    qint64 errors = 0, maxMs = 0;
     for (const Minute &minute : found->second) {
         std::ranges::transform(upTo, minute.counts, upTo.begin(), std::plus());
         errors += minute.errors;
-        longestMs = std::max(longestMs, minute.longestMs);
+        maxMs = std::max(maxMs, minute.maxMs);
     }
     std::partial_sum(upTo.begin(), upTo.end(), upTo.begin());
     const auto bucket = std::ranges::lower_bound(upTo, (upTo.back() * 95 + 99) / 100) - upTo.begin();
-    return {upTo.back(), errors, std::min(longestMs, static_cast<qint64>(std::exp2(static_cast<double>(bucket) / 4)))};
+    return {upTo.back(), errors, std::min(maxMs, static_cast<qint64>(std::exp2(static_cast<double>(bucket) / 4)))};
 }
 
 } // namespace mdash

@@ -1,13 +1,15 @@
-#include "features/queries/sparsetable.h"
+#include "features/datasources/queries/sparsetable.h"
 
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 #include "frames/numbertext.h"
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
 namespace {
 
-constexpr std::size_t mostSparseCells = 2'000'000, mostSparseColumns = 1'000;
+constexpr std::size_t maxSparseCells = 2'000'000, maxSparseColumns = 1'000;
 
 Column sparseTexts(const Column &column)
 {
@@ -25,19 +27,19 @@ Column sparseTexts(const Column &column)
 
 bool SparseTable::isFull() const
 {
-    return m_rows * m_columns.size() >= mostSparseCells;
+    return m_rows * m_columns.size() >= maxSparseCells;
 }
 
 Column *SparseTable::columnFor(const std::string &name, FieldType type)
 {
-    if (isFull() || (m_columns.size() >= mostSparseColumns && !m_columns.contains(name))) {
+    if (isFull() || (m_columns.size() >= maxSparseColumns && !m_columns.contains(name))) {
         m_isCut = true;
         return nullptr;
     }
-    const auto [place, isNew] = m_columns.emplace(name, m_columns.size());
+    const auto [it, isNew] = m_columns.emplace(name, m_columns.size());
     if (isNew)
         m_frame.fields.push_back(plainField(name, Column(type)));
-    Column &column = m_frame.fields[place->second].values;
+    Column &column = m_frame.fields[it->second].values;
     if (column.size() > m_rows)
         return nullptr;
     if (column.size() == 0)
@@ -53,7 +55,7 @@ void SparseTable::set(const std::string &name, const JsonValue &value)
 {
     if (value.isNull()) {
         if (m_rows == 0 && !m_columns.contains(name))
-            std::ignore = columnFor(name, FieldType::Number); // keeps its place
+            std::ignore = columnFor(name, FieldType::Number); // reserves the column's position
         return;
     }
     Column *column = columnFor(name, value.isNumber() ? FieldType::Number : value.isBool() ? FieldType::Boolean : FieldType::String);
@@ -88,7 +90,8 @@ Frame SparseTable::take()
             field.values.appendNull();
     }
     if (m_isCut)
-        m_frame.meta.notices.push_back({"warning", "Only the first 1,000 columns and 2,000,000 cells are shown."});
+        m_frame.meta.notices.push_back(
+            {"warning", userText("queries.tableTruncated", u"Only the first 1,000 columns and 2,000,000 cells are shown."_s)});
     return std::move(m_frame);
 }
 

@@ -5,12 +5,12 @@
 
 namespace mdash {
 
-/// Makes a frame of rows that each have columns of their own. A column has the type of its values, or texts if they differ.
-/// At most 2,000,000 cells and 1,000 columns; the frame says if there were more.
+/// Builds a frame from rows with differing columns. A column has the type of its values, or string if the types differ. Limited to
+/// 2,000,000 cells and 1,000 columns. The frame has a notice if it was truncated.
 class SparseTable
 {
 public:
-    /// Of a cell that is set twice the first value counts.
+    /// If a cell is set twice, the first value wins.
     void set(const std::string &name, const JsonValue &value);
     void setText(const std::string &name, std::string text);
     void setTime(const std::string &name, std::optional<std::int64_t> millis);
@@ -20,7 +20,7 @@ public:
     [[nodiscard]] Frame take();
 
 private:
-    /// The column, with nulls up to this row; nullptr if the cell cannot be set.
+    /// The column, padded with nulls up to this row. nullptr if the cell cannot be set.
     [[nodiscard]] Column *columnFor(const std::string &name, FieldType type);
     [[nodiscard]] bool isFull() const;
 

@@ -1,4 +1,4 @@
-#include "features/queryhistory/queryhistoryroutes.h"
+#include "features/datasources/queryhistory/queryhistoryroutes.h"
 
 #include "api/bodyreader.h"
 #include "base/timerange.h"
@@ -44,9 +44,9 @@ Result<QueryHistoryEntry> readEntry(const JsonValue &value, const QString &place
     entry.createdAt = std::clamp<qint64>(body.integer("createdAt"), 0, 100'000'000'000) * millisOfSecond;
     entry.isStarred = body.boolean("starred");
     if (body.elements("queries").empty())
-        body.refuse("queries", u"a list of queries"_s);
+        body.refuse("queries", userText("expected.queryList", u"a list of queries"_s));
     if (entry.dataSourceUid.size() > longestUid)
-        body.refuse("datasourceUid", u"at most 40 characters"_s);
+        body.refuse("datasourceUid", userText("expected.max40Characters", u"at most 40 characters"_s));
     entry.queries = value.member("queries").json();
     return body.done().map([&] { return entry; });
 }
@@ -156,7 +156,7 @@ Result<QueryHistoryEntry> QueryHistoryRoutes::named(const Request &request, cons
         .and_then([&](const QueryHistoryOwner &owner) { return m_history.find(owner, request.param("uid")); })
         .and_then([](std::optional<QueryHistoryEntry> found) -> Result<QueryHistoryEntry> {
             if (!found)
-                return fail(ErrorCode::NotFound, u"Query in query history not found"_s);
+                return fail(ErrorCode::NotFound, userText("queryHistory.notFound", u"Query in query history not found"_s));
             return *std::move(found);
         });
 }

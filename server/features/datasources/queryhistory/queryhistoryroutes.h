@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "features/queryhistory/queryhistorystore.h"
+#include "features/datasources/queryhistory/queryhistorystore.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/queryhistory/queryhistorystore.h"
+#include "features/datasources/queryhistory/queryhistorystore.h"
 
 #include "platform/storage/dialect.h"
 

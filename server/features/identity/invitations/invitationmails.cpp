@@ -1,6 +1,6 @@
-#include "features/invitations/invitationmails.h"
+#include "features/identity/invitations/invitationmails.h"
 
-#include "features/mail/letter.h"
+#include "platform/mail/letter.h"
 
 namespace mdash {
 namespace {
@@ -24,20 +24,21 @@ QFuture<Result<void>> InvitationMails::invite(const Invitation &invitation, cons
     const QString inviter = invitation.inviterName.isEmpty() ? invitation.inviterLogin : invitation.inviterName;
     const QString invites =
         inviter.isEmpty()
-            ? language.translate("Mail", "You are invited to look at the dashboards of %1 at %2.").arg(organisation, m_rootUrl)
-            : language.translate("Mail", "%1 invites you to look at the dashboards of %2 at %3.").arg(inviter, organisation, m_rootUrl);
+            ? language.translate("Mail", "You are invited to view the dashboards of %1 at %2.").arg(organisation, m_rootUrl)
+            : language.translate("Mail", "%1 invited you to view the dashboards of %2 at %3.").arg(inviter, organisation, m_rootUrl);
     return m_mailer.send(letter({offer.email, offer.name}, language.translate("Mail", "Invitation to %1").arg(organisation),
                                 {{greeting(language, offer.name)},
                                  {invites},
                                  {language.translate("Mail", "Choose a password to accept the invitation"), linkOf(invitation)},
-                                 {language.translate("Mail", "The link works once, for whoever has it.")}},
+                                 {language.translate("Mail", "Anyone who has this link can use it, but only once.")}},
                                 language.tag()));
 }
 
 void InvitationMails::tellMember(const User &user, const QString &organisation, const QString &inviter)
 {
     const Language language = m_languages.of(user.orgId, user.id);
-    const QString added = language.translate("Mail", "%1 added you to the organisation %2. Sign in as before to look at its dashboards.");
+    const QString added =
+        language.translate("Mail", "%1 added you to the organisation %2. Sign in with your existing account to view its dashboards.");
     static_cast<void>(m_mailer.send(letter({user.email, nameOf(user)}, language.translate("Mail", "You were added to %1").arg(organisation),
                                            {{greeting(language, nameOf(user))},
                                             {added.arg(inviter, organisation)},
@@ -52,7 +53,7 @@ void InvitationMails::greet(const User &user)
     const Language language = m_languages.of(user.orgId, user.id);
     static_cast<void>(m_mailer.send(letter({user.email, nameOf(user)}, language.translate("Mail", "Welcome"),
                                            {{greeting(language, nameOf(user))},
-                                            {language.translate("Mail", "you can sign in now. Your user name is %1.").arg(user.login)},
+                                            {language.translate("Mail", "You can now sign in. Your user name is %1.").arg(user.login)},
                                             {language.translate("Mail", "Open the dashboards"), m_rootUrl}},
                                            language.tag())));
 }

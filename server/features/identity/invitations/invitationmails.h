@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/invitations/invitation.h"
-#include "features/people/user.h"
-#include "features/preferences/preferredlanguages.h"
+#include "features/identity/invitations/invitation.h"
+#include "features/identity/people/user.h"
+#include "features/identity/preferences/preferredlanguages.h"
 #include "platform/net/mailer.h"
 
 namespace mdash {

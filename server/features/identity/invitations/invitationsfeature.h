@@ -1,24 +1,24 @@
 #pragma once
 
-#include "features/invitations/invitationsroutes.h"
-#include "features/sessions/sessionsfeature.h"
+#include "features/identity/invitations/invitationsroutes.h"
+#include "features/identity/sessions/sessionsfeature.h"
 
 namespace mdash {
 
-struct InvitationsWorker
+struct InvitationsWorker final : WorkerPart
 {
-    using Needs = Uses<UsersNode, SessionsNode, OrganisationsWorker, UsersWorker, SessionsWorker>;
-    InvitationsWorker(WorkerBase &worker, Needs needs)
+    using Dependencies = Uses<UsersNode, SessionsNode, OrganisationsWorker, UsersWorker, SessionsWorker>;
+    InvitationsWorker(WorkerBase &worker, Dependencies deps)
         : store(worker.database,
                 worker.node.settings->duration(QStringLiteral("users"), QStringLiteral("user_invite_max_lifetime_duration"))),
-          service(store, needs.get<UsersWorker>().service, needs.get<OrganisationsWorker>().service),
+          service(store, deps.get<UsersWorker>().service, deps.get<OrganisationsWorker>().service),
           languages(worker.database, *worker.node.settings),
-          routes(service, needs.get<OrganisationsWorker>().service,
+          routes(service, deps.get<OrganisationsWorker>().service,
                  {worker.node.mailer, languages, worker.node.rootUrl.toString(QUrl::FullyEncoded),
                   worker.node.settings->boolean(QStringLiteral("emails"), QStringLiteral("welcome_email_on_sign_up"))},
-                 needs.get<SessionsWorker>().service, needs.get<SessionsNode>().cookies, needs.get<UsersNode>().hasher, worker.worker)
+                 deps.get<SessionsWorker>().service, deps.get<SessionsNode>().cookies, deps.get<UsersNode>().hasher, worker.worker)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     InvitationsStore store;
     InvitationsService service;

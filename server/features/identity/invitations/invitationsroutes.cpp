@@ -1,9 +1,9 @@
-#include "features/invitations/invitationsroutes.h"
+#include "features/identity/invitations/invitationsroutes.h"
 
 #include "api/bodyreader.h"
 #include "base/timestamp.h"
-#include "features/people/listrequest.h"
-#include "features/sessions/sessionauthenticator.h"
+#include "features/identity/people/listrequest.h"
+#include "features/identity/sessions/sessionauthenticator.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -65,12 +65,16 @@ Reply InvitationsRoutes::invite(const Request &request, const Principal &caller)
     const QString loginOrEmail = body.requiredText("loginOrEmail"), name = body.text("name");
     const auto role = parseRole(body.text("role"));
     if (!role)
-        body.refuse("role", u"Viewer, Editor, Admin or None"_s);
+        body.refuse("role", userText("expected.orgRole", u"Viewer, Editor, Admin or None"_s));
     const bool sendsEmail = body.boolean("sendEmail");
     if (const auto readable = body.done(); !readable)
         return refusedInvitation(readable.error());
     if (sendsEmail && !m_mails.areSent())
-        return refusedInvitation({ErrorCode::PreconditionFailed, u"SMTP not configured, check [smtp] in the configuration, or pass the link on yourself"_s, u"mail.off"_s, {}});
+        return refusedInvitation({ErrorCode::PreconditionFailed,
+                                  userText("invitations.smtpNotConfigured",
+                                           u"SMTP not configured, check [smtp] in the configuration, or share the link yourself"_s),
+                                  u"mail.off"_s,
+                                  {}});
     const auto outcome = m_invitations.invite(caller, loginOrEmail, name, *role);
     const auto organisation = m_organisations.find(caller.orgId);
     if (!outcome || !organisation)
@@ -94,11 +98,12 @@ Reply InvitationsRoutes::mail(const Invitation &invitation, const QString &organ
 {
     return continueOn(m_worker, m_mails.invite(invitation, organisation), [this, invitation](const Result<void> &sent) -> Result<Response> {
         if (!sent)
-            return tl::unexpected(Error{ErrorCode::BadGateway,
-                                        u"The invitation is made, but not sent: %1"_s.arg(sent.error().detail),
-                                        sent.error().messageId,
-                                        {},
-                                        sent.error().reason});
+            return tl::unexpected(
+                Error{ErrorCode::BadGateway,
+                      userText("invitations.notSent", u"The invitation was created but not sent: %1"_s, sent.error().detail),
+                      sent.error().messageId,
+                      {},
+                      sent.error().reason});
         return m_invitations.noteMailed(invitation.code).map([&] { return Response::message("Sent invite to " + invitation.offer.email.toStdString()); });
     });
 }
@@ -131,8 +136,9 @@ Reply InvitationsRoutes::accept(const Request &request, const Principal &)
     if (const auto readable = body.done(); !readable)
         return refusedInvitation(readable.error());
     if (!again.isEmpty() && again.reveal() != password.reveal())
-        return refusedInvitation({ErrorCode::InvalidInput, u"Passwords do not match"_s, {}, {}});
-    if (const auto good = UsersService::checkPassword(password, u"Password is missing or too short"_s); !good)
+        return refusedInvitation({ErrorCode::InvalidInput, userText("users.passwordMismatch", u"Passwords do not match"_s), {}, {}});
+    if (const auto good = UsersService::checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s));
+        !good)
         return refusedInvitation(good.error());
     const auto invitation = m_invitations.find(code);
     const auto profile = UsersService::checkedProfile(wanted);

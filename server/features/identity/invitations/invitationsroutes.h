@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/invitations/invitationmails.h"
-#include "features/invitations/invitationsservice.h"
-#include "features/sessions/sessioncookies.h"
-#include "features/sessions/sessionsservice.h"
+#include "features/identity/invitations/invitationmails.h"
+#include "features/identity/invitations/invitationsservice.h"
+#include "features/identity/sessions/sessioncookies.h"
+#include "features/identity/sessions/sessionsservice.h"
 #include "platform/crypto/passwordhasher.h"
 #include "platform/http/router.h"
 #include "platform/work/workers.h"

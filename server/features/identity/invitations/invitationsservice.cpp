@@ -1,5 +1,6 @@
-#include "features/invitations/invitationsservice.h"
+#include "features/identity/invitations/invitationsservice.h"
 
+#include "base/commontexts.h"
 #include "platform/crypto/random.h"
 #include "platform/net/mailmessage.h"
 
@@ -13,15 +14,19 @@ constexpr std::size_t CodeLength = 32;
 
 tl::unexpected<Error> noSuchInvitation()
 {
-    return fail(ErrorCode::NotFound, u"Invite not found"_s);
+    return fail(ErrorCode::NotFound, userText("invitations.notFound", u"Invite not found"_s));
 }
 
 Result<void> checkOffer(const QString &email, const QString &name)
 {
     if (!mailAddressOf(email) || email.size() > longestInvitedName)
-        return fail(ErrorCode::InvalidInput, u"loginOrEmail: expected a user, or an e-mail address of at most %1 characters"_s.arg(longestInvitedName));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"loginOrEmail"_s,
+                              userText("invitations.invalidInvitee", u"expected a user, or an e-mail address of at most %1 characters"_s,
+                                       longestInvitedName)));
     if (name.size() > longestInvitedName)
-        return fail(ErrorCode::InvalidInput, u"name must have at most %1 characters"_s.arg(longestInvitedName));
+        return fail(ErrorCode::InvalidInput,
+                    userText("invitations.nameTooLong", u"name must have at most %1 characters"_s, longestInvitedName));
     return {};
 }
 

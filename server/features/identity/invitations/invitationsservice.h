@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/invitations/invitationsstore.h"
-#include "features/users/usersservice.h"
+#include "features/identity/invitations/invitationsstore.h"
+#include "features/identity/users/usersservice.h"
 
 #include <variant>
 

@@ -1,6 +1,6 @@
-#include "features/invitations/invitationsstore.h"
+#include "features/identity/invitations/invitationsstore.h"
 
-#include "features/people/namesstore.h"
+#include "features/identity/people/namesstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/invitations/invitation.h"
-#include "features/people/listpage.h"
+#include "features/identity/invitations/invitation.h"
+#include "features/identity/people/listpage.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,10 +1,10 @@
-#include "features/organisations/membersroutes.h"
+#include "features/identity/organisations/membersroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/organisations/organisationsjson.h"
-#include "features/organisations/organisationsroutes.h"
-#include "features/people/avatar.h"
-#include "features/people/listrequest.h"
+#include "features/identity/organisations/organisationsjson.h"
+#include "features/identity/organisations/organisationsroutes.h"
+#include "features/identity/people/avatar.h"
+#include "features/identity/people/listrequest.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -16,7 +16,7 @@ std::optional<OrgRole> roleOf(BodyReader &body)
 {
     const auto role = parseRole(body.text("role"));
     if (!role)
-        body.refuse("role", u"Viewer, Editor, Admin or None"_s);
+        body.refuse("role", userText("expected.orgRole", u"Viewer, Editor, Admin or None"_s));
     return role;
 }
 

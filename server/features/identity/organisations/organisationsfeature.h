@@ -1,20 +1,20 @@
 #pragma once
 
-#include "features/organisations/membersroutes.h"
-#include "features/organisations/organisationsroutes.h"
-#include "features/people/peoplefeature.h"
+#include "features/identity/organisations/membersroutes.h"
+#include "features/identity/organisations/organisationsroutes.h"
+#include "features/identity/people/peoplefeature.h"
 
 namespace mdash {
 
-struct OrganisationsWorker
+struct OrganisationsWorker final : WorkerPart
 {
-    using Needs = Uses<PeopleWorker>;
-    OrganisationsWorker(WorkerBase &worker, Needs needs)
-        : service(needs.get<PeopleWorker>().organisations, needs.get<PeopleWorker>().members, needs.get<PeopleWorker>().users),
+    using Dependencies = Uses<PeopleWorker>;
+    OrganisationsWorker(WorkerBase &worker, Dependencies deps)
+        : service(deps.get<PeopleWorker>().organisations, deps.get<PeopleWorker>().members, deps.get<PeopleWorker>().users),
           routes(service, worker.node.settings->boolean(QStringLiteral("users"), QStringLiteral("allow_org_create"))),
           membersRoutes(service, worker.node.clock)
     {}
-    void declare(Router &router)
+    void declare(Router &router) override
     {
         routes.declare(router);
         membersRoutes.declare(router);

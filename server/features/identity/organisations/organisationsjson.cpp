@@ -1,8 +1,8 @@
-#include "features/organisations/organisationsjson.h"
+#include "features/identity/organisations/organisationsjson.h"
 
 #include "base/json.h"
-#include "features/people/avatar.h"
-#include "features/people/lastseen.h"
+#include "features/identity/people/avatar.h"
+#include "features/identity/people/lastseen.h"
 #include "platform/http/response.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/people/organisation.h"
+#include "features/identity/people/organisation.h"
 
 #include "base/clock.h"
 

@@ -1,10 +1,10 @@
-#include "features/organisations/organisationsroutes.h"
+#include "features/identity/organisations/organisationsroutes.h"
 
 #include "api/administration.h"
 #include "api/bodyreader.h"
 #include "api/describedjson.h"
-#include "features/organisations/organisationsjson.h"
-#include "features/people/listrequest.h"
+#include "features/identity/organisations/organisationsjson.h"
+#include "features/identity/people/listrequest.h"
 #include "model/accessdenied.h"
 #include "platform/http/paging.h"
 
@@ -18,7 +18,7 @@ Result<OrgId> organisationOf(const Request &request, const Principal &caller)
         return caller.orgId;
     return request.idParam("orgId").and_then([&](qint64 id) -> Result<OrgId> {
         if (id != caller.orgId.value && !caller.isServerAdmin)
-            return tl::unexpected(accessDenied(u"server administrator"_s));
+            return tl::unexpected(accessDenied(userText("access.serverAdmin", u"server administrator"_s)));
         return OrgId{id};
     });
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/organisations/organisationsservice.h"
+#include "features/identity/organisations/organisationsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
-#include "features/organisations/organisationsservice.h"
+#include "features/identity/organisations/organisationsservice.h"
 
-#include "features/people/usersstore.h"
+#include "features/identity/people/usersstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,13 +12,13 @@ constexpr qsizetype longestName = 190;
 Result<void> checkName(const QString &name)
 {
     if (name.isEmpty() || name.size() > longestName)
-        return fail(ErrorCode::InvalidInput, u"name must have 1 to %1 characters"_s.arg(longestName));
+        return fail(ErrorCode::InvalidInput, userText("orgs.invalidNameLength", u"name must have 1 to %1 characters"_s, longestName));
     return {};
 }
 
 tl::unexpected<Error> noSuchOrganisation()
 {
-    return fail(ErrorCode::NotFound, u"Organization not found"_s);
+    return fail(ErrorCode::NotFound, userText("orgs.notFound", u"Organization not found"_s));
 }
 
 Result<void> foundOrNot(bool found)
@@ -33,7 +33,7 @@ Result<void> foundOrNot(bool found)
 Result<void> mayAssign(const Principal &caller, OrgRole role)
 {
     if (!caller.isServerAdmin && role > caller.role)
-        return fail(ErrorCode::Forbidden, u"Cannot assign a role higher than user's role"_s);
+        return fail(ErrorCode::Forbidden, userText("orgs.roleTooHigh", u"Cannot assign a role higher than user's role"_s));
     return {};
 }
 
@@ -61,7 +61,7 @@ Result<OrgId> OrganisationsService::create(const Principal &caller, const QStrin
         return tl::unexpected(good.error());
     auto id = m_organisations.insert(name, caller.isUser() ? caller.userId : UserId{});
     if (!id && id.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::Conflict, u"Organization name taken"_s);
+        return fail(ErrorCode::Conflict, userText("orgs.nameTaken", u"Organization name taken"_s));
     return id;
 }
 
@@ -71,7 +71,7 @@ Result<void> OrganisationsService::rename(OrgId id, const QString &name)
         return good;
     const auto renamed = m_organisations.rename(id, name);
     if (!renamed && renamed.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::InvalidInput, u"Organization name taken"_s);
+        return fail(ErrorCode::InvalidInput, userText("orgs.nameTaken", u"Organization name taken"_s));
     return renamed.and_then(foundOrNot);
 }
 
@@ -83,7 +83,7 @@ Result<void> OrganisationsService::setAddress(OrgId id, const Address &address)
     };
     for (const auto &[name, value, longest] : fields) {
         if (value.size() > longest)
-            return fail(ErrorCode::InvalidInput, u"%1 must have at most %2 characters"_s.arg(name).arg(longest));
+            return fail(ErrorCode::InvalidInput, userText("orgs.fieldTooLong", u"%1 must have at most %2 characters"_s, name, longest));
     }
     return m_organisations.setAddress(id, address).and_then(foundOrNot);
 }
@@ -91,10 +91,10 @@ Result<void> OrganisationsService::setAddress(OrgId id, const Address &address)
 Result<void> OrganisationsService::remove(const Principal &caller, OrgId id)
 {
     if (caller.orgId == id)
-        return fail(ErrorCode::InvalidInput, u"Can not delete org for current user"_s);
+        return fail(ErrorCode::InvalidInput, userText("orgs.deleteCurrent", u"Can not delete org for current user"_s));
     return m_organisations.remove(id).and_then([](bool found) -> Result<void> {
         if (!found)
-            return fail(ErrorCode::NotFound, u"Failed to delete organization. ID not found"_s);
+            return fail(ErrorCode::NotFound, userText("orgs.deleteNotFound", u"Failed to delete organization. ID not found"_s));
         return {};
     });
 }
@@ -109,11 +109,12 @@ Result<UserId> OrganisationsService::addMember(const Principal &caller, OrgId or
     if (!user)
         return tl::unexpected(user.error());
     if (!*user)
-        return fail(ErrorCode::NotFound, u"User not found"_s);
+        return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
     const UserId id = (*user)->id;
     const auto added = m_members.add(orgId, id, role);
     if (!added && added.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::Conflict, u"User is already member of this organization"_s, {}, "\"userId\":" + std::to_string(id.value));
+        return fail(ErrorCode::Conflict, userText("orgs.alreadyMember", u"User is already member of this organization"_s), {},
+                    "\"userId\":" + std::to_string(id.value));
     return added.map([id] { return id; });
 }
 
@@ -124,9 +125,10 @@ Result<void> OrganisationsService::setMemberRole(const Principal &caller, OrgId 
     return m_members.setRole(orgId, userId, role).and_then([](MembersStore::Change change) -> Result<void> {
         switch (change) {
         case MembersStore::Change::Done: return {};
-        case MembersStore::Change::NoMember: return fail(ErrorCode::NotFound, u"User not found"_s);
+        case MembersStore::Change::NoMember: return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
         case MembersStore::Change::LastAdministrator:
-            return fail(ErrorCode::InvalidInput, u"Cannot change role so that there is no organization admin left"_s);
+            return fail(ErrorCode::InvalidInput,
+                        userText("orgs.lastAdminRole", u"Cannot change role so that there is no organization admin left"_s));
         }
         return {};
     });
@@ -138,9 +140,9 @@ Result<OrganisationsService::Removal> OrganisationsService::removeMember(OrgId o
     if (!change)
         return tl::unexpected(change.error());
     if (*change == MembersStore::Change::NoMember)
-        return fail(ErrorCode::NotFound, u"User not found"_s);
+        return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
     if (*change == MembersStore::Change::LastAdministrator)
-        return fail(ErrorCode::InvalidInput, u"Cannot remove last organization admin"_s);
+        return fail(ErrorCode::InvalidInput, userText("orgs.lastAdminRemoval", u"Cannot remove last organization admin"_s));
     if (!deleteOrphan)
         return Removal::Membership;
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/people/membersstore.h"
-#include "features/people/organisationsstore.h"
+#include "features/identity/people/membersstore.h"
+#include "features/identity/people/organisationsstore.h"
 #include "model/principal.h"
 
 namespace mdash {

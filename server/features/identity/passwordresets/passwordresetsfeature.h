@@ -1,20 +1,20 @@
 #pragma once
 
-#include "features/passwordresets/passwordresetsroutes.h"
-#include "features/sessions/sessionsfeature.h"
+#include "features/identity/passwordresets/passwordresetsroutes.h"
+#include "features/identity/sessions/sessionsfeature.h"
 
 namespace mdash {
 
-struct PasswordResetsWorker
+struct PasswordResetsWorker final : WorkerPart
 {
-    using Needs = Uses<UsersNode, UsersWorker, SessionsWorker>;
-    PasswordResetsWorker(WorkerBase &worker, Needs needs)
+    using Dependencies = Uses<UsersNode, UsersWorker, SessionsWorker>;
+    PasswordResetsWorker(WorkerBase &worker, Dependencies deps)
         : store(worker.database), languages(worker.database, *worker.node.settings),
-          service(store, needs.get<UsersWorker>().service, needs.get<SessionsWorker>().throttle, worker.node.mailer, languages,
+          service(store, deps.get<UsersWorker>().service, deps.get<SessionsWorker>().throttle, worker.node.mailer, languages,
                   worker.node.rootUrl.toString(QUrl::FullyEncoded)),
-          routes(service, needs.get<UsersNode>().hasher, worker.worker)
+          routes(service, deps.get<UsersNode>().hasher, worker.worker)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     PasswordResetsStore store;
     PreferredLanguages languages;

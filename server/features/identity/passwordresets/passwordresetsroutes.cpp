@@ -1,4 +1,4 @@
-#include "features/passwordresets/passwordresetsroutes.h"
+#include "features/identity/passwordresets/passwordresetsroutes.h"
 
 #include "api/bodyreader.h"
 
@@ -44,8 +44,9 @@ Reply PasswordResetsRoutes::reset(const Request &request, const Principal &)
     if (const auto serves = m_resets.check(code); !serves)
         return refused(serves.error());
     if (password.reveal() != again.reveal())
-        return refused({ErrorCode::InvalidInput, u"Passwords do not match"_s, {}, {}});
-    if (const auto good = UsersService::checkPassword(password, u"New password is too short"_s); !good)
+        return refused({ErrorCode::InvalidInput, userText("users.passwordMismatch", u"Passwords do not match"_s), {}, {}});
+    if (const auto good = UsersService::checkPassword(password, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
+        !good)
         return refused(good.error());
     return continueOn(m_worker, m_hasher.hash(password), [this, code, address = request.clientAddress](const Result<QString> &hash) -> Result<Response> {
         return hash.and_then([&](const QString &phc) { return m_resets.reset(code, phc, address); }).map([] {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/passwordresets/passwordresetsservice.h"
+#include "features/identity/passwordresets/passwordresetsservice.h"
 #include "platform/crypto/passwordhasher.h"
 #include "platform/http/router.h"
 #include "platform/work/workers.h"

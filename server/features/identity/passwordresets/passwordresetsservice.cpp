@@ -1,7 +1,7 @@
-#include "features/passwordresets/passwordresetsservice.h"
+#include "features/identity/passwordresets/passwordresetsservice.h"
 
-#include "features/mail/letter.h"
 #include "platform/crypto/random.h"
+#include "platform/mail/letter.h"
 
 #include <QLoggingCategory>
 
@@ -22,7 +22,8 @@ QString hashOf(const QString &code)
 
 tl::unexpected<Error> badCode()
 {
-    return fail(ErrorCode::InvalidInput, u"Invalid or expired reset password code"_s, u"password.code"_s);
+    return fail(ErrorCode::InvalidInput, userText("passwordReset.invalidCode", u"Invalid or expired reset password code"_s),
+                u"password.code"_s);
 }
 
 Mail resetLetter(const User &user, const Language &language, const QString &rootUrl, const QString &code)
@@ -32,10 +33,11 @@ Mail resetLetter(const User &user, const Language &language, const QString &root
     return letter(
         {user.email, name}, choose,
         {{language.translate("Mail", "Hello %1,").arg(name)},
-         {language.translate("Mail", "somebody asked for a new password for the user %1 at %2.").arg(user.login, rootUrl)},
+         {language.translate("Mail", "A password reset was requested for the user %1 at %2.").arg(user.login, rootUrl)},
          {choose, rootUrl + u"user/password/reset?code="_s + code},
-         {language.translate("Mail", "The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked,"
-                                     " there is nothing to do: the old password stays.")}},
+         {language.translate(
+             "Mail",
+             "The link is valid for 20 minutes and can be used once. Resetting your password signs you out everywhere. If you did not request this, ignore this e-mail. Your password stays the same.")}},
         language.tag());
 }
 
@@ -44,10 +46,14 @@ Mail resetLetter(const User &user, const Language &language, const QString &root
 Result<void> PasswordResetsService::admit(const QString &loginOrEmail, const std::string &address)
 {
     if (!m_mailer.isOn())
-        return fail(ErrorCode::PreconditionFailed, u"SMTP not configured, check [smtp] in the configuration"_s, u"mail.off"_s);
+        return fail(ErrorCode::PreconditionFailed,
+                    userText("passwordReset.smtpNotConfigured", u"SMTP not configured, check [smtp] in the configuration"_s),
+                    u"mail.off"_s);
     return m_throttle.admitReset(loginOrEmail, address).and_then([](bool isAdmitted) -> Result<void> {
         if (!isAdmitted)
-            return fail(ErrorCode::TooManyRequests, u"Too many e-mails were asked for, try again in some minutes"_s, u"password.throttled"_s);
+            return fail(ErrorCode::TooManyRequests,
+                        userText("passwordReset.rateLimited", u"Too many e-mails were requested, try again in a few minutes"_s),
+                        u"password.throttled"_s);
         return {};
     });
 }
@@ -57,7 +63,8 @@ void PasswordResetsService::send(const QString &loginOrEmail)
     const auto user = m_users.findByIdentifier(loginOrEmail);
     const auto done = user.and_then([this](const User &found) { return found.isDisabled ? Result<void>() : mailCode(found); });
     if (!done && done.error().code != ErrorCode::NotFound)
-        qCWarning(lcPasswordResets) << "no code sent" << "reason" << done.error().detail;
+        qCWarning(lcPasswordResets) << "password reset code not sent"
+                                    << "reason" << done.error().detail;
 }
 
 Result<void> PasswordResetsService::mailCode(const User &user)

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/passwordresets/passwordresetsstore.h"
-#include "features/preferences/preferredlanguages.h"
-#include "features/sessions/loginthrottle.h"
-#include "features/users/usersservice.h"
+#include "features/identity/passwordresets/passwordresetsstore.h"
+#include "features/identity/preferences/preferredlanguages.h"
+#include "features/identity/sessions/loginthrottle.h"
+#include "features/identity/users/usersservice.h"
 #include "platform/net/mailer.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
-#include "features/passwordresets/passwordresetsstore.h"
+#include "features/identity/passwordresets/passwordresetsstore.h"
 
-#include "features/people/usersstore.h"
+#include "features/identity/people/usersstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

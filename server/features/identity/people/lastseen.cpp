@@ -1,4 +1,4 @@
-#include "features/people/lastseen.h"
+#include "features/identity/people/lastseen.h"
 
 #include "base/timeformat.h"
 

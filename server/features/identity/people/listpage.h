@@ -8,7 +8,7 @@ namespace mdash {
 
 struct ListFilter
 {
-    QString query{}; // part of a name, in any letter case
+    QString query{}; // case-insensitive substring of a name
     qint64 offset = 0;
     qint64 limit = 1'000'000'000;
 };
@@ -17,7 +17,7 @@ template<class Entry>
 struct ListPage
 {
     std::vector<Entry> rows;
-    qint64 total = 0; // of all pages
+    qint64 total = 0; // across all pages
 };
 
 } // namespace mdash

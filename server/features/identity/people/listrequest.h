@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/people/listpage.h"
+#include "features/identity/people/listpage.h"
 #include "platform/http/paging.h"
 
 namespace mdash {
@@ -10,7 +10,7 @@ namespace mdash {
     return {request.query("query").value_or(QString()), paging.offset(), paging.perPage};
 }
 
-/// `query`, `limit` and `page` of a list that is whole unless a limit is asked for.
+/// Reads the parameters `query`, `limit` and `page`. Without a limit, the whole list is returned.
 [[nodiscard]] inline ListFilter listFilterOf(const Request &request)
 {
     const qint64 limit = request.queryInteger("limit", 0);

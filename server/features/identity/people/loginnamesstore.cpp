@@ -1,4 +1,4 @@
-#include "features/people/loginnamesstore.h"
+#include "features/identity/people/loginnamesstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,4 +1,4 @@
-#include "features/people/membersstore.h"
+#include "features/identity/people/membersstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -57,7 +57,7 @@ Result<void> MembersStore::add(OrgId orgId, UserId userId, OrgRole role)
         if (!activated)
             return tl::unexpected(activated.error());
         transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
-        return m_names.noteChange();
+        return m_names.recordChange();
     });
 }
 
@@ -115,7 +115,7 @@ Result<MembersStore::Change> MembersStore::remove(OrgId orgId, UserId userId)
                 return tl::unexpected(done.error());
         }
         transaction.publish(u"permission"_s, u"user %1"_s.arg(userId.value));
-        return m_names.noteChange().map([] { return Change::Done; });
+        return m_names.recordChange().map([] { return Change::Done; });
     });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/people/namesstore.h"
-#include "features/people/organisation.h"
+#include "features/identity/people/namesstore.h"
+#include "features/identity/people/organisation.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -10,7 +10,7 @@ namespace mdash {
 class MembersStore
 {
 public:
-    explicit MembersStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
+    explicit MembersStore(Database &database, NameIndexCache *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     /// By login, e-mail address or name, in order of login.
     [[nodiscard]] Result<ListPage<OrgMember>> list(OrgId orgId, const ListFilter &filter);

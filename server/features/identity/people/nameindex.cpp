@@ -1,4 +1,4 @@
-#include "features/people/nameindex.h"
+#include "features/identity/people/nameindex.h"
 
 #include <algorithm>
 
@@ -6,9 +6,9 @@ namespace mdash {
 namespace {
 
 constexpr std::size_t trigramLength = 3;
-constexpr std::size_t mostKeptNameIndexes = 256;
-/// Nodes of the release before delete without a trace.
-constexpr std::chrono::minutes longestKeptNames{1};
+constexpr std::size_t maxCachedNameIndexes = 256;
+/// Indexes expire, because nodes of the previous release delete rows without updating the change mark.
+constexpr std::chrono::minutes maxCachedNamesLength{1};
 
 ListPage<qint64> pageOfIds(const std::vector<qint64> &ids, const ListFilter &filter)
 {
@@ -41,22 +41,22 @@ std::size_t NameIndex::bucketOf(std::string_view trigram) const
 std::vector<qint64> NameIndex::idsWith(std::string_view part) const
 {
     std::vector<qint64> ids;
-    const auto look = [&](std::size_t place) {
-        if (m_names[place].find(part) != std::string::npos)
-            ids.push_back(m_ids[place]);
+    const auto style = [&](std::size_t position) {
+        if (m_names[position].find(part) != std::string::npos)
+            ids.push_back(m_ids[position]);
     };
-    const std::vector<quint32> *fewest = nullptr;
+    const std::vector<quint32> *minCount = nullptr;
     for (std::size_t at = 0; at + trigramLength <= part.size(); ++at) {
         const std::vector<quint32> &places = m_places[bucketOf(part.substr(at, trigramLength))];
-        if (!fewest || places.size() < fewest->size())
-            fewest = &places;
+        if (!minCount || places.size() < minCount->size())
+            minCount = &places;
     }
-    if (fewest) {
-        std::ranges::for_each(*fewest, look);
+    if (minCount) {
+        std::ranges::for_each(*minCount, style);
         return ids;
     }
-    for (std::size_t place = 0; place < m_ids.size(); ++place)
-        look(place);
+    for (std::size_t position = 0; position < m_ids.size(); ++position)
+        style(position);
     return ids;
 }
 
@@ -73,22 +73,22 @@ ListPage<qint64> NameIndex::find(const ListFilter &filter) const
     return pageOfIds(m_found, filter);
 }
 
-bool KeptNameIndexes::isCurrent(const QString &stamp) const
+bool NameIndexCache::isCurrent(const QString &stamp) const
 {
-    return stamp == m_stamp && std::chrono::steady_clock::now() - m_since < longestKeptNames;
+    return stamp == m_stamp && std::chrono::steady_clock::now() - m_since < maxCachedNamesLength;
 }
 
-std::shared_ptr<const NameIndex> KeptNameIndexes::find(const QString &stamp, const QString &key)
+std::shared_ptr<const NameIndex> NameIndexCache::find(const QString &stamp, const QString &key)
 {
     const std::scoped_lock lock(m_mutex);
     const auto found = m_indexes.find(key);
     return found != m_indexes.end() && isCurrent(stamp) ? found->second : nullptr;
 }
 
-void KeptNameIndexes::keep(const QString &stamp, const QString &key, std::shared_ptr<const NameIndex> index)
+void NameIndexCache::keep(const QString &stamp, const QString &key, std::shared_ptr<const NameIndex> index)
 {
     const std::scoped_lock lock(m_mutex);
-    if (!isCurrent(stamp) || m_indexes.size() >= mostKeptNameIndexes) {
+    if (!isCurrent(stamp) || m_indexes.size() >= maxCachedNameIndexes) {
         m_indexes.clear();
         m_stamp = stamp;
         m_since = std::chrono::steady_clock::now();

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/people/listpage.h"
+#include "features/identity/people/listpage.h"
 
 #include <chrono>
 #include <map>
@@ -10,14 +10,15 @@
 
 namespace mdash {
 
-/// The ids of a list in its order, found by any part of their names: no index that all three databases have does that. Thread-safe.
+/// The ordered ids of a list, searchable by any substring of their names. No index type common to all three databases can do that.
+/// Thread-safe.
 class NameIndex
 {
 public:
     struct Entry
     {
         qint64 id = 0;
-        QString names; // a line each
+        QString names; // one per line
     };
     explicit NameIndex(const std::vector<Entry> &entries);
 
@@ -29,19 +30,19 @@ private:
 
     std::vector<qint64> m_ids;
     std::vector<std::string> m_names; // folded
-    std::vector<std::vector<quint32>> m_places; // by bucket: the entries that have one of its trigrams
+    std::vector<std::vector<quint32>> m_places; // by bucket: the entries that contain one of its trigrams
 
-    // The newest search, whose other pages are asked for next.
+    // Caches the last search, because its other pages are likely to be requested next.
     mutable std::mutex m_mutex;
     mutable std::string m_searched;
     mutable std::vector<qint64> m_found;
 };
 
-/// The indexes that a node keeps, all of one state of the database. Thread-safe.
-class KeptNameIndexes
+/// A node's cached name indexes, all from the same database state. Thread-safe.
+class NameIndexCache
 {
 public:
-    /// Null unless it was kept under this @p stamp, at most a minute ago.
+    /// Null unless the index was cached with this @p stamp at most a minute ago.
     [[nodiscard]] std::shared_ptr<const NameIndex> find(const QString &stamp, const QString &key);
     void keep(const QString &stamp, const QString &key, std::shared_ptr<const NameIndex> index);
 

@@ -1,5 +1,6 @@
-#include "features/people/namesstore.h"
+#include "features/identity/people/namesstore.h"
 
+#include "base/try.h"
 #include "platform/crypto/random.h"
 
 #include <QStringList>
@@ -12,27 +13,26 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostIdsOfAStatement = 256;
+constexpr std::size_t maxIdsPerStatement = 256;
 
 } // namespace
 
-Result<void> NamesStore::noteChange()
+Result<void> NamesStore::recordChange()
 {
-    // Not a number that grows: a database that lost its newest commits would count to the same one again.
-    return m_database.execute(u"UPDATE name_change SET mark = ? WHERE one = 1"_s, {randomUid()}).map([](qint64) {});
+    // The mark is random rather than a counter, because a database that lost its latest commits would repeat a counter value.
+    TRY(m_database.execute(u"UPDATE name_change SET mark = ? WHERE one = 1"_s, {randomUid()}));
+    return {};
 }
 
 Result<std::shared_ptr<const NameIndex>> NamesStore::readIndex(const NamedList &list)
 {
-    const auto entries = m_database.select(list.namesSql, list.namesValues, [&](const Row &row) {
+    const auto entries = TRY(m_database.select(list.namesSql, list.namesValues, [&](const Row &row) {
         NameIndex::Entry entry{row.integer(0), row.text(1)};
         for (int column = 2; column <= list.nameColumns; ++column)
             entry.names.append(u'\n').append(row.text(column));
         return entry;
-    });
-    if (!entries)
-        return tl::unexpected(entries.error());
-    return std::make_shared<const NameIndex>(*entries);
+    }));
+    return std::make_shared<const NameIndex>(entries);
 }
 
 Result<std::shared_ptr<const NameIndex>> NamesStore::currentIndex(const NamedList &list)
@@ -40,16 +40,14 @@ Result<std::shared_ptr<const NameIndex>> NamesStore::currentIndex(const NamedLis
     if (!m_kept || list.key.isEmpty())
         return readIndex(list);
     QString stamp;
-    const auto looked = m_database.forEach(
+    TRY(m_database.forEach(
         u"SELECT mark, (SELECT MAX(updated_at) FROM user_account), (SELECT MAX(updated_at) FROM org_user),"
         " (SELECT MAX(updated_at) FROM team), (SELECT MAX(created_at) FROM team_member) FROM name_change WHERE one = 1"_s,
         {}, [&](const Row &row) {
             stamp = row.text(0);
             for (const int column : {1, 2, 3, 4})
                 stamp += QString::number(row.optionalInteger(column).value_or(0));
-        });
-    if (!looked)
-        return tl::unexpected(looked.error());
+        }));
     if (auto kept = m_kept->find(stamp, list.key))
         return kept;
     auto index = readIndex(list);
@@ -61,26 +59,22 @@ Result<std::shared_ptr<const NameIndex>> NamesStore::currentIndex(const NamedLis
 Result<qint64> NamesStore::forEachOnPage(const NamedList &list, const ListFilter &filter,
                                          const std::function<void(std::size_t, const Row &)> &read)
 {
-    const auto index = currentIndex(list);
-    if (!index)
-        return tl::unexpected(index.error());
-    const ListPage<qint64> ids = (*index)->find(filter);
-    for (std::size_t first = 0; first < ids.rows.size(); first += mostIdsOfAStatement) {
-        const std::size_t count = std::min(mostIdsOfAStatement, ids.rows.size() - first);
+    const auto index = TRY(currentIndex(list));
+    const ListPage<qint64> ids = index->find(filter);
+    for (std::size_t first = 0; first < ids.rows.size(); first += maxIdsPerStatement) {
+        const std::size_t count = std::min(maxIdsPerStatement, ids.rows.size() - first);
         SqlValues values = list.rowsValues;
         QStringList marks;
         std::unordered_map<qint64, std::size_t> places;
-        // The last id is repeated up to a power of two, since each other text is one more prepared statement.
+        // Pads the list to a power of two by repeating the last id, because each distinct SQL text is another prepared statement.
         for (std::size_t each = 0; each < std::bit_ceil(count); ++each) {
-            const std::size_t place = first + std::min(each, count - 1);
-            places[ids.rows[place]] = place;
-            values.emplace_back(ids.rows[place]);
+            const std::size_t position = first + std::min(each, count - 1);
+            places[ids.rows[position]] = position;
+            values.emplace_back(ids.rows[position]);
             marks += u"?"_s;
         }
-        const auto done = m_database.forEach(list.rowsSql + u" IN (%1)"_s.arg(marks.join(u',')), values,
-                                             [&](const Row &row) { read(places[row.integer(0)], row); });
-        if (!done)
-            return tl::unexpected(done.error());
+        TRY(m_database.forEach(list.rowsSql + u" IN (%1)"_s.arg(marks.join(u',')), values,
+                               [&](const Row &row) { read(places[row.integer(0)], row); }));
     }
     return ids.total;
 }

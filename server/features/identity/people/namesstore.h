@@ -1,44 +1,45 @@
 #pragma once
 
-#include "features/people/nameindex.h"
+#include "base/try.h"
+#include "features/identity/people/nameindex.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// How a list is read. Both statements select the id first.
+/// The SQL for a list. Both statements select the id first.
 struct NamedList
 {
-    QString key; // under which its names are kept; empty for a list that changes without NamesStore::noteChange()
-    QString namesSql; // all of the list, in order
+    QString key; // cache key; empty for a list that changes without NamesStore::recordChange()
+    QString namesSql; // selects the whole list, in order
     SqlValues namesValues;
-    int nameColumns = 1; // that follow the id
-    QString rowsSql; // ends with the column of the id; `IN (…)` is added
+    int nameColumns = 1; // number of columns after the id
+    QString rowsSql; // ends with the id column; `IN (…)` is appended
     SqlValues rowsValues{};
 };
 
-/// Pages of lists that are searched by name. Who is on a page is found in memory, after one look at whether that is as the database
-/// has it; the rows are always read.
+/// Paginates lists that are searched by name. The ids on a page come from memory, after one query has checked that the cache is current.
+/// The rows are always read from the database.
 class NamesStore
 {
 public:
-    /// Without @p kept each page reads all names of its list.
-    NamesStore(Database &database, KeptNameIndexes *kept) : m_database(database), m_kept(kept) {}
+    /// Without @p kept, each page reads all names of its list.
+    NamesStore(Database &database, NameIndexCache *kept) : m_database(database), m_kept(kept) {}
 
     template<class Entry, class Read>
     [[nodiscard]] Result<ListPage<Entry>> page(const NamedList &list, const ListFilter &filter, Read read)
     {
         std::map<std::size_t, Entry> found;
-        const auto total = forEachOnPage(list, filter, [&](std::size_t place, const Row &row) { found.emplace(place, read(row)); });
-        if (!total)
-            return tl::unexpected(total.error());
-        ListPage<Entry> ordered{{}, *total};
+        const auto total =
+            TRY(forEachOnPage(list, filter, [&](std::size_t position, const Row &row) { found.emplace(position, read(row)); }));
+        ListPage<Entry> ordered{{}, total};
         for (auto &each : found)
             ordered.rows.push_back(std::move(each.second));
         return ordered;
     }
 
-    /// The last statement of a transaction that adds to a kept list, takes from it or renames: all of them need this one row.
-    Result<void> noteChange();
+    /// Call as the last statement of a transaction that adds, removes or renames an entry of a cached list. All such transactions lock this
+    /// one row.
+    Result<void> recordChange();
 
 private:
     Result<qint64> forEachOnPage(const NamedList &list, const ListFilter &filter,
@@ -47,7 +48,7 @@ private:
     Result<std::shared_ptr<const NameIndex>> readIndex(const NamedList &list);
 
     Database &m_database;
-    KeptNameIndexes *m_kept;
+    NameIndexCache *m_kept;
 };
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/people/organisationsstore.h"
+#include "features/identity/people/organisationsstore.h"
 
 #include "platform/storage/dialect.h"
 
@@ -152,7 +152,7 @@ Result<OrgId> OrganisationsStore::insert(const QString &name, UserId administrat
         const auto id = insertRow(name);
         if (!id)
             return id;
-        const auto noted = [&] { return m_names.noteChange().map([&] { return *id; }); };
+        const auto noted = [&] { return m_names.recordChange().map([&] { return *id; }); };
         if (!administrator.isSet())
             return noted();
         const auto member = m_database.execute(
@@ -168,7 +168,7 @@ Result<bool> OrganisationsStore::rename(OrgId id, const QString &name)
 {
     return m_database.transact([&](Transaction &) {
         return m_database.execute(u"UPDATE org SET name = ?, updated_at = DBNOW WHERE id = ?"_s, {name, id}).and_then([this](qint64 rows) {
-            return m_names.noteChange().map([rows] { return rows > 0; });
+            return m_names.recordChange().map([rows] { return rows > 0; });
         });
     });
 }
@@ -199,7 +199,7 @@ Result<bool> OrganisationsStore::remove(OrgId id)
         if (!moved)
             return tl::unexpected(moved.error());
         transaction.publish(u"org"_s, QString::number(id.value));
-        return m_names.noteChange().map([] { return true; });
+        return m_names.recordChange().map([] { return true; });
     });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/people/namesstore.h"
-#include "features/people/organisation.h"
+#include "features/identity/people/namesstore.h"
+#include "features/identity/people/organisation.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -10,7 +10,7 @@ namespace mdash {
 class OrganisationsStore
 {
 public:
-    explicit OrganisationsStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
+    explicit OrganisationsStore(Database &database, NameIndexCache *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     [[nodiscard]] Result<std::optional<Organisation>> find(OrgId id);
     [[nodiscard]] Result<std::optional<Organisation>> findByName(const QString &name);

@@ -1,29 +1,29 @@
 #pragma once
 
-#include "features/people/membersstore.h"
-#include "features/people/organisationsstore.h"
-#include "features/people/usersstore.h"
+#include "features/identity/people/membersstore.h"
+#include "features/identity/people/organisationsstore.h"
+#include "features/identity/people/usersstore.h"
 #include "platform/feature/workerbase.h"
 
 namespace mdash {
 
-struct PeopleNode
+struct PeopleNode final : NodePart
 {
     explicit PeopleNode(NodeBase &) {}
 
-    KeptNameIndexes indexes;
+    NameIndexCache indexes;
 };
 
-/// Rows of users, organisations and memberships, for the features that have rules for them.
-struct PeopleWorker
+/// The user, organisation and membership stores, shared by the features that implement their business logic.
+struct PeopleWorker final : WorkerPart
 {
-    using Needs = Uses<PeopleNode>;
-    PeopleWorker(WorkerBase &worker, Needs needs)
-        : indexes(needs.get<PeopleNode>().indexes), users(worker.database, &indexes), organisations(worker.database, &indexes),
+    using Dependencies = Uses<PeopleNode>;
+    PeopleWorker(WorkerBase &worker, Dependencies deps)
+        : indexes(deps.get<PeopleNode>().indexes), users(worker.database, &indexes), organisations(worker.database, &indexes),
           members(worker.database, &indexes)
     {}
 
-    KeptNameIndexes &indexes;
+    NameIndexCache &indexes;
     UsersStore users;
     OrganisationsStore organisations;
     MembersStore members;

@@ -1,4 +1,4 @@
-#include "features/people/usersstore.h"
+#include "features/identity/people/usersstore.h"
 
 #include "platform/crypto/random.h"
 
@@ -62,7 +62,7 @@ Result<UserId> UsersStore::idOf(const QString &idOrUid)
     if (!found)
         return tl::unexpected(found.error());
     if (!*found)
-        return fail(ErrorCode::InvalidInput, u"id is invalid"_s);
+        return fail(ErrorCode::InvalidInput, userText("validation.invalidId", u"id is invalid"_s));
     return **found;
 }
 
@@ -89,7 +89,7 @@ Result<UserId> UsersStore::insertRows(const NewUser &user)
         if (!member)
             return tl::unexpected(member.error());
     }
-    return m_names.noteChange().map([&] { return UserId{*id}; });
+    return m_names.recordChange().map([&] { return UserId{*id}; });
 }
 
 Result<void> UsersStore::insertIdentifiers(UserId id, const UserProfile &profile)
@@ -117,7 +117,7 @@ Result<bool> UsersStore::setProfile(UserId id, const UserProfile &profile)
             return false;
         if (const auto gone = m_database.execute(u"DELETE FROM user_identifier WHERE user_id = ?"_s, {id}); !gone)
             return tl::unexpected(gone.error());
-        return insertIdentifiers(id, profile).and_then([this] { return m_names.noteChange(); }).map([] { return true; });
+        return insertIdentifiers(id, profile).and_then([this] { return m_names.recordChange(); }).map([] { return true; });
     });
 }
 
@@ -237,7 +237,7 @@ Result<UsersStore::Change> UsersStore::remove(UserId id)
         if (const auto gone = m_database.execute(u"DELETE FROM user_account WHERE id = ?"_s, {id}); !gone)
             return tl::unexpected(gone.error());
         transaction.publish(u"session"_s, u"user %1"_s.arg(id.value));
-        return m_names.noteChange().map([] { return Change::Done; });
+        return m_names.recordChange().map([] { return Change::Done; });
     });
 }
 

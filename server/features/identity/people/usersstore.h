@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/people/namesstore.h"
-#include "features/people/user.h"
+#include "features/identity/people/namesstore.h"
+#include "features/identity/people/user.h"
 #include "platform/storage/database.h"
 
 #include <vector>
@@ -12,7 +12,7 @@ namespace mdash {
 class UsersStore
 {
 public:
-    explicit UsersStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
+    explicit UsersStore(Database &database, NameIndexCache *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     /// People and service accounts.
     [[nodiscard]] Result<std::optional<User>> find(UserId id);

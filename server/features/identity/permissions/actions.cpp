@@ -1,4 +1,4 @@
-#include "features/permissions/actions.h"
+#include "features/identity/permissions/actions.h"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@ namespace mdash {
 namespace {
 
 using enum HeldBy;
-constexpr auto member = Action::Team::Member;
+constexpr auto teamMember = Action::Team::Member;
 constexpr auto administrator = Action::Team::Administrator;
 
 constexpr Action actions[] = {
@@ -104,7 +104,7 @@ constexpr Action actions[] = {
     {"teams.permissions:write", Admin, "teams:*", Right::None, administrator},
     {"teams:create", Admin, ""},
     {"teams:delete", Admin, "teams:*", Right::None, administrator},
-    {"teams:read", Admin, "teams:*", Right::None, member},
+    {"teams:read", Admin, "teams:*", Right::None, teamMember},
     {"teams:write", Admin, "teams:*", Right::None, administrator},
     {"users.authtoken:read", ServerAdmin, "global.users:*"},
     {"users.authtoken:write", ServerAdmin, "global.users:*"},

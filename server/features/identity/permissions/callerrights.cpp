@@ -1,4 +1,4 @@
-#include "features/permissions/callerrights.h"
+#include "features/identity/permissions/callerrights.h"
 
 namespace mdash {
 

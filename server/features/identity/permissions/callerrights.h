@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/permissions/permissionsstore.h"
+#include "features/identity/permissions/permissionsstore.h"
 
 #include <map>
 

@@ -1,19 +1,19 @@
 #pragma once
 
-#include "features/permissions/permissionsservice.h"
-#include "features/permissions/roleauthorizer.h"
-#include "features/quotas/quotasfeature.h"
+#include "features/identity/permissions/permissionsservice.h"
+#include "features/identity/permissions/roleauthorizer.h"
+#include "features/identity/quotas/quotasfeature.h"
 
 namespace mdash {
 
-struct PermissionsWorker
+struct PermissionsWorker final : WorkerPart
 {
-    using Needs = Uses<QuotasWorker>;
-    PermissionsWorker(WorkerBase &worker, Needs needs)
+    using Dependencies = Uses<QuotasWorker>;
+    PermissionsWorker(WorkerBase &worker, Dependencies deps)
         : store(worker.database),
           service(store, worker.node.settings->boolean(QStringLiteral("users"), QStringLiteral("editors_can_admin")),
                   worker.node.settings->boolean(QStringLiteral("users"), QStringLiteral("viewers_can_edit"))),
-          roleAuthorizer(service, needs.get<QuotasWorker>().service)
+          roleAuthorizer(service, deps.get<QuotasWorker>().service)
     {}
     [[nodiscard]] Authorizer &authorizer() { return roleAuthorizer; }
 

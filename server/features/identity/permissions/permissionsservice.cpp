@@ -1,4 +1,4 @@
-#include "features/permissions/permissionsservice.h"
+#include "features/identity/permissions/permissionsservice.h"
 
 #include "model/accessdenied.h"
 
@@ -151,11 +151,12 @@ Result<void> PermissionsService::check(OrgId orgId, const Grantee &grantee, Righ
 {
     const int named = int(grantee.userId.isSet()) + int(grantee.teamId.isSet()) + int(grantee.role != OrgRole::None);
     if (named != 1)
-        return fail(ErrorCode::InvalidInput, u"a permission needs exactly one of userId, teamId and role"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("permissions.ambiguousSubject", u"a permission needs exactly one of userId, teamId and role"_s));
     if (grantee.role == OrgRole::Admin) {
         if (right == Right::Admin)
             return {};
-        return fail(ErrorCode::InvalidInput, u"the role Admin always has the permission Admin"_s);
+        return fail(ErrorCode::InvalidInput, userText("permissions.adminRoleFixed", u"the role Admin always has the permission Admin"_s));
     }
     if (grantee.role != OrgRole::None)
         return {};
@@ -163,8 +164,10 @@ Result<void> PermissionsService::check(OrgId orgId, const Grantee &grantee, Righ
     if (!member)
         return tl::unexpected(member.error());
     if (!*member && right != Right::None)
-        return fail(ErrorCode::InvalidInput, grantee.userId.isSet() ? u"user %1 is no member of this organization"_s.arg(grantee.userId.value)
-                                                                    : u"team %1 does not exist"_s.arg(grantee.teamId.value));
+        return fail(ErrorCode::InvalidInput,
+                    grantee.userId.isSet()
+                        ? userText("permissions.userNotMember", u"user %1 is not a member of this organization"_s, grantee.userId.value)
+                        : userText("permissions.teamNotFound", u"team %1 does not exist"_s, grantee.teamId.value));
     return {};
 }
 
@@ -190,7 +193,7 @@ Result<void> PermissionsService::replace(OrgId orgId, const SecuredObject &objec
         if (auto checked = check(orgId, grantee, right); !checked)
             return checked;
         if (!seen.insert(grantee).second)
-            return fail(ErrorCode::InvalidInput, u"permission already exists"_s);
+            return fail(ErrorCode::InvalidInput, userText("permissions.exists", u"permission already exists"_s));
     }
     std::erase_if(grants, [](const auto &grant) { return grant.first.role == OrgRole::Admin || grant.second == Right::None; });
     if (object.folders.empty()) {
@@ -210,10 +213,10 @@ Result<void> PermissionsService::grantCreator(const Principal &creator, const Se
     return m_store.insert(creator.orgId, object.kind, object.id, {creator.userId, TeamId{}, OrgRole::None}, Right::Admin);
 }
 
-Result<RoleRights> PermissionsService::roleRightsOn(OrgId orgId, const SecuredObject &object)
+Result<RolePermissions> PermissionsService::roleRightsOn(OrgId orgId, const SecuredObject &object)
 {
     return grantsOn(orgId, object).map([](const std::vector<ObjectGrant> &grants) {
-        RoleRights roles;
+        RolePermissions roles;
         for (const ObjectGrant &grant : grants) {
             if (grant.grantee.role == OrgRole::Viewer)
                 roles.viewer = std::max(roles.viewer, grant.right);
@@ -224,7 +227,7 @@ Result<RoleRights> PermissionsService::roleRightsOn(OrgId orgId, const SecuredOb
     });
 }
 
-Result<void> PermissionsService::setRoleRights(OrgId orgId, const SecuredObject &object, RoleRights roles)
+Result<void> PermissionsService::setRoleRights(OrgId orgId, const SecuredObject &object, RolePermissions roles)
 {
     for (const OrgRole role : rolesWithDefaults) {
         const auto row = roles.of(role) == defaultRight(role) ? std::nullopt : std::optional(roles.of(role));
@@ -236,18 +239,18 @@ Result<void> PermissionsService::setRoleRights(OrgId orgId, const SecuredObject 
 
 Result<void> PermissionsService::keepRoles(OrgId orgId, const SecuredObject &object)
 {
-    return roleRightsOn(orgId, object).and_then([&](RoleRights roles) { return setRoleRights(orgId, object, roles); });
+    return roleRightsOn(orgId, object).and_then([&](RolePermissions roles) { return setRoleRights(orgId, object, roles); });
 }
 
-Result<RoleRights> PermissionsService::suspend(OrgId orgId, const SecuredObject &object)
+Result<RolePermissions> PermissionsService::suspend(OrgId orgId, const SecuredObject &object)
 {
-    return roleRightsOn(orgId, object).and_then([&](RoleRights roles) {
+    return roleRightsOn(orgId, object).and_then([&](RolePermissions roles) {
         roles.editor = std::max(roles.editor, roles.viewer); // an editor is a viewer too
         return m_store.setSuspended(orgId, object.kind, object.id, true).map([&] { return roles; });
     });
 }
 
-Result<void> PermissionsService::restoreRoles(const Principal &caller, const SecuredObject &object, RoleRights roles)
+Result<void> PermissionsService::restoreRoles(const Principal &caller, const SecuredObject &object, RolePermissions roles)
 {
     return setRoleRights(caller.orgId, object, roles).and_then([&] { return rightOn(caller, object); }).and_then([&](Right right) {
         if (right >= Right::Edit || !caller.userId.isSet())
@@ -256,7 +259,7 @@ Result<void> PermissionsService::restoreRoles(const Principal &caller, const Sec
     });
 }
 
-Result<bool> PermissionsService::inheritsMoreThan(const Principal &caller, const SecuredObject &object, RoleRights before)
+Result<bool> PermissionsService::inheritsMoreThan(const Principal &caller, const SecuredObject &object, RolePermissions before)
 {
     return grantsOn(caller.orgId, object).map([&](const std::vector<ObjectGrant> &grants) {
         std::set<Grantee> couldSee{Grantee{caller.userId, TeamId{}, OrgRole::None}};

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/permissions/actions.h"
-#include "features/permissions/callerrights.h"
+#include "features/identity/permissions/actions.h"
+#include "features/identity/permissions/callerrights.h"
 #include "model/principal.h"
-#include "model/rolerights.h"
+#include "model/rolepermissions.h"
 
 namespace mdash {
 
@@ -51,19 +51,19 @@ public:
     Result<void> keepRoles(OrgId orgId, const SecuredObject &object);
     /// Call in the transaction that deletes @p object, before the folders that hold it: its grants give nothing until resume().
     /// Returns what the roles could do with it.
-    Result<RoleRights> suspend(OrgId orgId, const SecuredObject &object);
+    Result<RolePermissions> suspend(OrgId orgId, const SecuredObject &object);
     Result<void> resume(OrgId orgId, const SecuredObject &object) { return m_store.setSuspended(orgId, object.kind, object.id, false); }
     /// Call in the transaction that restores @p object to the root without the folder that held it: the roles may do what they could
     /// before, and the caller may edit it.
-    Result<void> restoreRoles(const Principal &caller, const SecuredObject &object, RoleRights roles);
+    Result<void> restoreRoles(const Principal &caller, const SecuredObject &object, RolePermissions roles);
     /// Whether the folders that hold @p object give a role more than @p before, or show the object to a user or team that could not
     /// see it. The caller does not count.
-    [[nodiscard]] Result<bool> inheritsMoreThan(const Principal &caller, const SecuredObject &object, RoleRights before);
+    [[nodiscard]] Result<bool> inheritsMoreThan(const Principal &caller, const SecuredObject &object, RolePermissions before);
 
 private:
-    Result<RoleRights> roleRightsOn(OrgId orgId, const SecuredObject &object);
+    Result<RolePermissions> roleRightsOn(OrgId orgId, const SecuredObject &object);
     /// For an object at the root.
-    Result<void> setRoleRights(OrgId orgId, const SecuredObject &object, RoleRights roles);
+    Result<void> setRoleRights(OrgId orgId, const SecuredObject &object, RolePermissions roles);
     Result<void> check(OrgId orgId, const Grantee &grantee, Right right);
     [[nodiscard]] bool holdsByRole(const Action &action, const Principal &caller) const;
     /// False for a viewer whose organisation has taken that from viewers, unless he may edit something: editing is querying.

@@ -1,4 +1,4 @@
-#include "features/permissions/permissionsstore.h"
+#include "features/identity/permissions/permissionsstore.h"
 
 #include "platform/storage/dialect.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/permissions/securedobject.h"
+#include "features/identity/permissions/securedobject.h"
 #include "platform/storage/database.h"
 
 #include <optional>

@@ -1,4 +1,4 @@
-#include "features/permissions/roleauthorizer.h"
+#include "features/identity/permissions/roleauthorizer.h"
 
 namespace mdash {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/permissions/permissionsservice.h"
-#include "features/quotas/quotasservice.h"
+#include "features/identity/permissions/permissionsservice.h"
+#include "features/identity/quotas/quotasservice.h"
 #include "platform/http/authenticator.h"
 
 namespace mdash {

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/preferences/preferencesroutes.h"
-#include "features/teams/teamsfeature.h"
+#include "features/identity/preferences/preferencesroutes.h"
+#include "features/identity/teams/teamsfeature.h"
 
 namespace mdash {
 
-struct PreferencesWorker
+struct PreferencesWorker final : WorkerPart
 {
-    using Needs = Uses<TeamsWorker>;
-    PreferencesWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), service(store), routes(service, needs.get<TeamsWorker>().service)
+    using Dependencies = Uses<TeamsWorker>;
+    PreferencesWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database), service(store), routes(service, deps.get<TeamsWorker>().service)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     PreferencesStore store;
     PreferencesService service;

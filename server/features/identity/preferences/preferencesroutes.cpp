@@ -1,7 +1,7 @@
-#include "features/preferences/preferencesroutes.h"
+#include "features/identity/preferences/preferencesroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/teams/teamsservice.h"
+#include "features/identity/teams/teamsservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/preferences/preferencesservice.h"
+#include "features/identity/preferences/preferencesservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/preferences/preferencesservice.h"
+#include "features/identity/preferences/preferencesservice.h"
 
 #include "base/timezone.h"
 
@@ -11,7 +11,7 @@ Result<void> checkTheme(const QString &theme)
 {
     static const QStringList themes{u""_s, u"light"_s, u"dark"_s, u"system"_s, u"contrast"_s};
     if (!themes.contains(theme))
-        return fail(ErrorCode::InvalidInput, u"Invalid theme"_s);
+        return fail(ErrorCode::InvalidInput, userText("preferences.invalidTheme", u"Invalid theme"_s));
     return {};
 }
 
@@ -21,7 +21,9 @@ Result<void> checkTimezone(const QString &name)
     const bool isOnlyOfServers = QStringList{u"Local"_s, u"Factory"_s}.contains(name, Qt::CaseInsensitive);
     if (name.isEmpty() || name == "browser"_L1 || (!isOnlyOfServers && parseTimeZone(name.toStdString())))
         return {};
-    return fail(ErrorCode::InvalidInput, u"Invalid timezone \"%1\": expected utc, browser or a name such as Europe/Berlin"_s.arg(name));
+    return fail(
+        ErrorCode::InvalidInput,
+        userText("preferences.invalidTimeZone", u"Invalid timezone \"%1\": expected utc, browser or a name such as Europe/Berlin"_s, name));
 }
 
 Result<void> checkLengths(const Preferences &preferences)
@@ -30,7 +32,7 @@ Result<void> checkLengths(const Preferences &preferences)
                                                                  {u"language"_s, preferences.language.size(), 20}};
     for (const auto &[field, length, longest] : lengths) {
         if (length > longest)
-            return fail(ErrorCode::InvalidInput, u"%1 must have at most %2 characters"_s.arg(field).arg(longest));
+            return fail(ErrorCode::InvalidInput, userText("orgs.fieldTooLong", u"%1 must have at most %2 characters"_s, field, longest));
     }
     return {};
 }
@@ -92,7 +94,7 @@ Result<void> PreferencesService::store(const PreferenceOwner &owner, Preferences
 
 Result<void> PreferencesService::setHome(const PreferenceOwner &owner, Preferences &preferences, const PreferencesChange &change)
 {
-    const auto unknown = [] { return fail(ErrorCode::NotFound, u"Dashboard not found"_s); };
+    const auto unknown = [] { return fail(ErrorCode::NotFound, userText("dashboards.notFound", u"Dashboard not found"_s)); };
     if (change.homeDashboardUid) {
         preferences.homeDashboardId = {};
         if (change.homeDashboardUid->isEmpty())

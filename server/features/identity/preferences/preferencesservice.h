@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/preferences/preferencesstore.h"
+#include "features/identity/preferences/preferencesstore.h"
 #include "model/principal.h"
 
 namespace mdash {

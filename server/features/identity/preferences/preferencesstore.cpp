@@ -1,4 +1,4 @@
-#include "features/preferences/preferencesstore.h"
+#include "features/identity/preferences/preferencesstore.h"
 
 #include "platform/storage/dialect.h"
 

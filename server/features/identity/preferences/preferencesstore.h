@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/preferences/preferences.h"
+#include "features/identity/preferences/preferences.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/preferences/preferredlanguages.h"
+#include "features/identity/preferences/preferredlanguages.h"
 
 using namespace Qt::Literals::StringLiterals;
 

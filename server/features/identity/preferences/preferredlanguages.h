@@ -1,19 +1,19 @@
 #pragma once
 
-#include "features/preferences/preferencesservice.h"
+#include "features/identity/preferences/preferencesservice.h"
 #include "languages/language.h"
 #include "platform/config/settings.h"
 
 namespace mdash {
 
-/// In which language somebody is written to. One per worker.
+/// Chooses the language of the texts that are sent to a user. One per worker.
 class PreferredLanguages
 {
 public:
     PreferredLanguages(Database &database, const Settings &settings);
 
-    /// By the preferences, else `[users] default_language`, which also serves when those cannot be read. Without a user: the
-    /// organisation's.
+    /// Uses the preferences. Falls back to `[users] default_language`, also if they cannot be read. Without a user, returns the
+    /// organisation's language.
     [[nodiscard]] Language of(OrgId orgId, UserId userId = {});
 
 private:

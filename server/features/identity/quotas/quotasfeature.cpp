@@ -1,4 +1,4 @@
-#include "features/quotas/quotasfeature.h"
+#include "features/identity/quotas/quotasfeature.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,25 +1,25 @@
 #pragma once
 
-#include "features/quotas/quotasroutes.h"
+#include "features/identity/quotas/quotasroutes.h"
 #include "platform/feature/workerbase.h"
 
 namespace mdash {
 
 /// `[quota]`.
-struct QuotasNode
+struct QuotasNode final : NodePart
 {
     explicit QuotasNode(NodeBase &node);
 
     const QuotaSettings settings;
 };
 
-struct QuotasWorker
+struct QuotasWorker final : WorkerPart
 {
-    using Needs = Uses<QuotasNode>;
-    QuotasWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database), service(store, needs.get<QuotasNode>().settings), routes(service)
+    using Dependencies = Uses<QuotasNode>;
+    QuotasWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database), service(store, deps.get<QuotasNode>().settings), routes(service)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     QuotasStore store;
     QuotasService service;

@@ -1,4 +1,4 @@
-#include "features/quotas/quotasroutes.h"
+#include "features/identity/quotas/quotasroutes.h"
 
 #include "api/bodyreader.h"
 
@@ -60,7 +60,7 @@ Result<Response> QuotasRoutes::setLimit(const Request &request, const Principal 
     BodyReader body(document->root());
     const qint64 limit = body.integer("limit");
     if (limit < -1)
-        body.refuse("limit", u"a whole number from 0, or -1 for no limit"_s);
+        body.refuse("limit", userText("expected.quotaLimit", u"a whole number of 0 or more, or -1 for no limit"_s));
     if (const auto readable = body.done(); !readable)
         return tl::unexpected(readable.error());
     return m_quotas.setLimit(*owner, request.param("target"), limit).map([] { return Response::message("Organization quota updated"); });

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/quotas/quotasservice.h"
+#include "features/identity/quotas/quotasservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

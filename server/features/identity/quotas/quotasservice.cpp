@@ -1,4 +1,4 @@
-#include "features/quotas/quotasservice.h"
+#include "features/identity/quotas/quotasservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -7,10 +7,11 @@ namespace mdash {
 Result<void> QuotasService::requireOwner(const QuotaOwner &owner)
 {
     if (!m_settings.isEnabled)
-        return fail(ErrorCode::NotFound, u"Quotas not enabled"_s, u"quota.disabled"_s, R"("statusCode":404)");
+        return fail(ErrorCode::NotFound, userText("quotas.disabled", u"Quotas not enabled"_s), u"quota.disabled"_s, R"("statusCode":404)");
     return m_store.exists(owner).and_then([&](bool exists) -> Result<void> {
         if (!exists)
-            return fail(ErrorCode::NotFound, owner.orgId.isSet() ? u"Organization not found"_s : u"user not found"_s);
+            return fail(ErrorCode::NotFound, owner.orgId.isSet() ? userText("orgs.notFound", u"Organization not found"_s)
+                                                                 : userText("quotas.userNotFound", u"user not found"_s));
         return {};
     });
 }
@@ -50,7 +51,9 @@ Result<void> QuotasService::setLimit(const QuotaOwner &owner, const QString &tar
         return good;
     const QStringList known = limitsFor(owner).keys();
     if (!known.contains(target))
-        return fail(ErrorCode::NotFound, u"quota target \"%1\" is not known: expected one of %2"_s.arg(target, known.join(u", "_s)), u"quota.invalid-target"_s);
+        return fail(ErrorCode::NotFound,
+                    userText("quotas.unknownTarget", u"unknown quota target \"%1\": expected one of %2"_s, target, known.join(u", "_s)),
+                    u"quota.invalid-target"_s);
     return m_store.setLimit(owner, target, limit);
 }
 
@@ -67,7 +70,7 @@ Result<void> QuotasService::requireRoom(const Principal &caller, const QString &
         if (!quota)
             return tl::unexpected(quota.error());
         if (quota->isReached())
-            return fail(ErrorCode::Forbidden, u"%1 Quota reached"_s.arg(target), u"quota.reached"_s);
+            return fail(ErrorCode::Forbidden, userText("quotas.reached", u"%1 Quota reached"_s, target), u"quota.reached"_s);
     }
     return {};
 }

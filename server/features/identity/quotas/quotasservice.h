@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/quotas/quotasstore.h"
+#include "features/identity/quotas/quotasstore.h"
 #include "model/principal.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/quotas/quotasstore.h"
+#include "features/identity/quotas/quotasstore.h"
 
 #include "platform/storage/dialect.h"
 

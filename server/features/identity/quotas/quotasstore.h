@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/quotas/quota.h"
+#include "features/identity/quotas/quota.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

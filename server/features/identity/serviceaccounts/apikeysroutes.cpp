@@ -1,7 +1,7 @@
-#include "features/serviceaccounts/apikeysroutes.h"
+#include "features/identity/serviceaccounts/apikeysroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/serviceaccounts/serviceaccountsjson.h"
+#include "features/identity/serviceaccounts/serviceaccountsjson.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -34,7 +34,7 @@ Result<Response> ApiKeysRoutes::issue(const Request &request, const Principal &c
     if (const auto readable = body.done(); !readable)
         return tl::unexpected(readable.error());
     if (!role)
-        return fail(ErrorCode::InvalidInput, u"Invalid role specified"_s);
+        return fail(ErrorCode::InvalidInput, userText("apiKeys.invalidRole", u"Invalid role specified"_s));
     return m_tokens.issueKey(caller, name, *role, secondsToLive).map([](const IssuedApiToken &key) {
         return Response::json(issuedTokenJson(key));
     });

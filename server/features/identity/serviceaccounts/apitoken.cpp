@@ -1,7 +1,7 @@
-#include "features/serviceaccounts/apitoken.h"
+#include "features/identity/serviceaccounts/apitoken.h"
 
 #include "base/json.h"
-#include "features/serviceaccounts/importedtoken.h"
+#include "features/identity/serviceaccounts/importedtoken.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/grafanacrypto.h"
 #include "platform/crypto/random.h"

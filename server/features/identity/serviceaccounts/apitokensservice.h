@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/serviceaccounts/apitokensstore.h"
+#include "features/identity/serviceaccounts/apitokensstore.h"
 #include "model/principal.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/serviceaccounts/apitokensstore.h"
+#include "features/identity/serviceaccounts/apitokensstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/serviceaccounts/serviceaccount.h"
+#include "features/identity/serviceaccounts/serviceaccount.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -6,14 +6,14 @@
 
 namespace mdash {
 
-/// Whether @p token has the shape of a service account's, and its checksum in Grafana's order of bytes.
+/// Whether @p token has the format of a service account token, with its checksum in Grafana's byte order.
 [[nodiscard]] bool isGrafanaToken(std::string_view token);
 
-/// Begins what the table holds of an imported token until its first use, and sorts behind every tokenHash().
+/// Prefix of an imported token's stored hash until its first use. Sorts after every tokenHash().
 inline constexpr QLatin1StringView importedTokenMark("z");
-/// That text, of the hash which Grafana has stored.
+/// The stored form of a hash imported from Grafana.
 [[nodiscard]] QString importedTokenHash(const QByteArray &theirHash);
-/// The same of a token or legacy key itself; empty if Grafana cannot have made it. Takes about 10 ms.
+/// The same form, computed from a token or legacy API key. Empty if Grafana cannot have issued it. Takes about 10 ms.
 [[nodiscard]] QString importedHashOfToken(std::string_view token);
 
 } // namespace mdash

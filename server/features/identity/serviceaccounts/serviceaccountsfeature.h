@@ -1,23 +1,23 @@
 #pragma once
 
-#include "features/people/peoplefeature.h"
-#include "features/permissions/permissionsfeature.h"
-#include "features/serviceaccounts/apikeysroutes.h"
-#include "features/serviceaccounts/serviceaccountsroutes.h"
-#include "features/serviceaccounts/serviceaccounttokensroutes.h"
+#include "features/identity/people/peoplefeature.h"
+#include "features/identity/permissions/permissionsfeature.h"
+#include "features/identity/serviceaccounts/apikeysroutes.h"
+#include "features/identity/serviceaccounts/serviceaccountsroutes.h"
+#include "features/identity/serviceaccounts/serviceaccounttokensroutes.h"
 
 namespace mdash {
 
-struct ServiceAccountsWorker
+struct ServiceAccountsWorker final : WorkerPart
 {
-    using Needs = Uses<PeopleNode, PermissionsWorker>;
-    ServiceAccountsWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database, &needs.get<PeopleNode>().indexes), tokensStore(worker.database),
-          service(store, needs.get<PermissionsWorker>().service),
+    using Dependencies = Uses<PeopleNode, PermissionsWorker>;
+    ServiceAccountsWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database, &deps.get<PeopleNode>().indexes), tokensStore(worker.database),
+          service(store, deps.get<PermissionsWorker>().service),
           tokens(tokensStore, worker.node.settings->integer(QStringLiteral("auth"), QStringLiteral("api_key_max_seconds_to_live"))),
           routes(service), tokensRoutes(service, tokens), apiKeysRoutes(tokens)
     {}
-    void declare(Router &router)
+    void declare(Router &router) override
     {
         routes.declare(router);
         tokensRoutes.declare(router);

@@ -1,7 +1,7 @@
-#include "features/serviceaccounts/serviceaccountsjson.h"
+#include "features/identity/serviceaccounts/serviceaccountsjson.h"
 
 #include "base/timeformat.h"
-#include "features/people/avatar.h"
+#include "features/identity/people/avatar.h"
 #include "platform/http/response.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/serviceaccounts/apitokensservice.h"
+#include "features/identity/serviceaccounts/apitokensservice.h"
 
 #include <string>
 #include <vector>

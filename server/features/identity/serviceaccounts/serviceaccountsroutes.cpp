@@ -1,7 +1,7 @@
-#include "features/serviceaccounts/serviceaccountsroutes.h"
+#include "features/identity/serviceaccounts/serviceaccountsroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/serviceaccounts/serviceaccountsjson.h"
+#include "features/identity/serviceaccounts/serviceaccountsjson.h"
 #include "platform/http/paging.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -16,7 +16,7 @@ Result<std::optional<OrgRole>> roleIn(BodyReader &body)
         return std::nullopt;
     const auto role = parseRole(*name);
     if (!role)
-        return fail(ErrorCode::InvalidInput, u"invalid role specified"_s);
+        return fail(ErrorCode::InvalidInput, userText("serviceAccounts.invalidRole", u"invalid role specified"_s));
     return role;
 }
 

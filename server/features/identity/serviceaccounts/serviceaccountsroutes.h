@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/serviceaccounts/serviceaccountsservice.h"
+#include "features/identity/serviceaccounts/serviceaccountsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

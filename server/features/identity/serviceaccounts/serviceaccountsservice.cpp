@@ -1,6 +1,6 @@
-#include "features/serviceaccounts/serviceaccountsservice.h"
+#include "features/identity/serviceaccounts/serviceaccountsservice.h"
 
-#include "features/organisations/organisationsservice.h"
+#include "features/identity/organisations/organisationsservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -12,7 +12,8 @@ constexpr qsizetype longestAccountName = 150; // the login made of it must fit t
 Result<void> checkAccountName(const QString &name)
 {
     if (name.isEmpty() || name.size() > longestAccountName)
-        return fail(ErrorCode::InvalidInput, u"name must have 1 to %1 characters"_s.arg(longestAccountName));
+        return fail(ErrorCode::InvalidInput,
+                    userText("orgs.invalidNameLength", u"name must have 1 to %1 characters"_s, longestAccountName));
     return {};
 }
 
@@ -29,7 +30,7 @@ Result<ServiceAccount> ServiceAccountsService::find(const Principal &caller, Use
     if (!found)
         return tl::unexpected(found.error());
     if (!*found)
-        return fail(ErrorCode::NotFound, u"Failed to retrieve service account"_s);
+        return fail(ErrorCode::NotFound, userText("serviceAccounts.retrieveFailed", u"Failed to retrieve service account"_s));
     return m_permissions.require(caller, SecuredObject::serviceAccount(id), least, action).map([&] { return **found; });
 }
 
@@ -50,7 +51,8 @@ Result<ServiceAccount> ServiceAccountsService::create(const Principal &caller, c
         return tl::unexpected(allowed.error());
     const auto id = m_store.insert(caller.orgId, name, loginFor(caller.orgId, name), role, isDisabled);
     if (!id && id.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::InvalidInput, u"Failed to create service account: service account already exists"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("serviceAccounts.exists", u"Failed to create service account: service account already exists"_s));
     return id.and_then([&](UserId made) { return find(caller, made, u"serviceaccounts:read"_s); });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/permissions/permissionsservice.h"
-#include "features/serviceaccounts/serviceaccountsstore.h"
+#include "features/identity/permissions/permissionsservice.h"
+#include "features/identity/serviceaccounts/serviceaccountsstore.h"
 #include "model/principal.h"
 
 namespace mdash {

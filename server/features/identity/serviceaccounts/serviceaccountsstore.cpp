@@ -1,4 +1,4 @@
-#include "features/serviceaccounts/serviceaccountsstore.h"
+#include "features/identity/serviceaccounts/serviceaccountsstore.h"
 
 #include "platform/crypto/random.h"
 
@@ -70,7 +70,7 @@ Result<UserId> ServiceAccountsStore::idOf(OrgId orgId, const QString &idOrUid)
     return m_database.selectOne(accountColumns + accounts + u" AND u.uid = ?"_s, {orgId, idOrUid}, readAccount)
         .and_then([](const std::optional<ServiceAccount> &account) -> Result<UserId> {
             if (!account)
-                return fail(ErrorCode::InvalidInput, u"id is invalid"_s);
+                return fail(ErrorCode::InvalidInput, userText("validation.invalidId", u"id is invalid"_s));
             return account->id;
         });
 }
@@ -100,7 +100,7 @@ Result<UserId> ServiceAccountsStore::insert(OrgId orgId, const QString &name, co
         const auto named = m_database.execute(u"INSERT INTO user_identifier (name, user_id) VALUES (?, ?)"_s, {login.toLower(), *id});
         if (!member || !named)
             return tl::unexpected(!member ? member.error() : named.error());
-        return m_names.noteChange().map([&] { return UserId{*id}; });
+        return m_names.recordChange().map([&] { return UserId{*id}; });
     });
 }
 
@@ -115,7 +115,7 @@ Result<void> ServiceAccountsStore::update(const ServiceAccount &account)
         if (!changed || !promoted)
             return tl::unexpected(!changed ? changed.error() : promoted.error());
         transaction.publish(u"permission"_s, u"user %1"_s.arg(account.id.value));
-        return m_names.noteChange();
+        return m_names.recordChange();
     });
 }
 
@@ -136,7 +136,7 @@ Result<void> ServiceAccountsStore::remove(OrgId orgId, UserId id)
                 return tl::unexpected(gone.error());
         }
         transaction.publish(u"permission"_s, u"user %1"_s.arg(id.value));
-        return m_names.noteChange();
+        return m_names.recordChange();
     });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/people/namesstore.h"
-#include "features/serviceaccounts/serviceaccount.h"
+#include "features/identity/people/namesstore.h"
+#include "features/identity/serviceaccounts/serviceaccount.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -10,7 +10,7 @@ namespace mdash {
 class ServiceAccountsStore
 {
 public:
-    explicit ServiceAccountsStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
+    explicit ServiceAccountsStore(Database &database, NameIndexCache *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     [[nodiscard]] Result<std::optional<ServiceAccount>> find(OrgId orgId, UserId id);
 

@@ -1,7 +1,7 @@
-#include "features/serviceaccounts/serviceaccounttokensroutes.h"
+#include "features/identity/serviceaccounts/serviceaccounttokensroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/serviceaccounts/serviceaccountsjson.h"
+#include "features/identity/serviceaccounts/serviceaccountsjson.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/serviceaccounts/apitokensservice.h"
-#include "features/serviceaccounts/serviceaccountsservice.h"
+#include "features/identity/serviceaccounts/apitokensservice.h"
+#include "features/identity/serviceaccounts/serviceaccountsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

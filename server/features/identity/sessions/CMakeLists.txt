@@ -1,4 +1,4 @@
 mdash_add_feature(
     STORE authenticationstore.cpp loginthrottlestore.cpp sessionnoticesstore.cpp sessionsstore.cpp signincodesstore.cpp
-    SERVICE checkedsessions.cpp loginthrottle.cpp makesignincode.cpp passwordcheck.cpp sessionnotices.cpp sessionrules.cpp sessionsservice.cpp sessiontoken.cpp signinaddresses.cpp useragent.cpp verifiedpasswords.cpp
+    SERVICE checkedsessions.cpp loginthrottle.cpp createsignincode.cpp passwordcheck.cpp sessionnotices.cpp sessionrules.cpp sessionsservice.cpp sessiontoken.cpp signinaddresses.cpp useragent.cpp verifiedpasswords.cpp
     ROUTES basiccredentials.cpp loginroutes.cpp sessionauthenticator.cpp sessioncookies.cpp sessionsfeature.cpp sessionsroutes.cpp)

@@ -1,4 +1,4 @@
-#include "features/sessions/authenticationstore.h"
+#include "features/identity/sessions/authenticationstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

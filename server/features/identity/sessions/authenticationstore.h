@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/sessions/identity.h"
+#include "features/identity/sessions/identity.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

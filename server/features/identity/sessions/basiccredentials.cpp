@@ -1,7 +1,7 @@
-#include "features/sessions/basiccredentials.h"
+#include "features/identity/sessions/basiccredentials.h"
 
-#include "features/serviceaccounts/apitoken.h"
-#include "features/serviceaccounts/importedtoken.h"
+#include "features/identity/serviceaccounts/apitoken.h"
+#include "features/identity/serviceaccounts/importedtoken.h"
 
 #include <QByteArray>
 

@@ -1,4 +1,4 @@
-#include "features/sessions/checkedsessions.h"
+#include "features/identity/sessions/checkedsessions.h"
 
 namespace mdash {
 namespace {

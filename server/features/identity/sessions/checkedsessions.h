@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "features/sessions/identity.h"
+#include "features/identity/sessions/identity.h"
 
 #include <mutex>
 #include <optional>

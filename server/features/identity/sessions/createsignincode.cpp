@@ -1,7 +1,8 @@
-#include "features/sessions/makesignincode.h"
+#include "features/identity/sessions/createsignincode.h"
 
-#include "features/sessions/signincodesstore.h"
-#include "features/users/resetpassword.h"
+#include "base/try.h"
+#include "features/identity/sessions/signincodesstore.h"
+#include "features/identity/users/resetpassword.h"
 #include "platform/storage/migrator.h"
 #include "platform/storage/schemastore.h"
 
@@ -9,20 +10,18 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-Result<Secret> makeSignInCode(Database &database, const QString &login)
+Result<Secret> createSignInCode(Database &database, const QString &login)
 {
-    const auto schema = SchemaStore(database).state();
-    if (!schema)
-        return tl::unexpected(schema.error());
-    if (schema->expanded < schemaRelease)
+    const auto schema = TRY(SchemaStore(database).state());
+    if (schema.expanded < schemaRelease)
         return fail(ErrorCode::Conflict,
-                    u"the database is of release %1, this program of release %2: start a node of it first"_s.arg(schema->expanded)
+                    u"the database schema is from release %1, but this program is release %2: start a node of this release first"_s
+                        .arg(schema.expanded)
                         .arg(schemaRelease));
-    return userOrAdministrator(database, login).and_then([&](const User &user) -> Result<Secret> {
-        if (user.isDisabled)
-            return fail(ErrorCode::Conflict, u"%1 is disabled and cannot sign in"_s.arg(user.login));
-        return SignInCodesStore(database).make(user.id);
-    });
+    const User user = TRY(userOrAdministrator(database, login));
+    if (user.isDisabled)
+        return fail(ErrorCode::Conflict, u"%1 is disabled and cannot sign in"_s.arg(user.login));
+    return SignInCodesStore(database).create(user.id);
 }
 
 } // namespace mdash

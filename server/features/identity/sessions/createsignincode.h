@@ -5,8 +5,9 @@
 
 namespace mdash {
 
-/// `admin sign-in-code`: makes a code that signs in @p login, or the first server administrator if it is empty, once within 90 seconds, at
-/// any node. Fails with NotFound, or Conflict if the user is disabled or the database is of an older release.
-[[nodiscard]] Result<Secret> makeSignInCode(Database &database, const QString &login);
+/// Implements `admin sign-in-code`. Creates a single-use code for @p login, or for the first server administrator if that is empty. The
+/// code is valid for 90 seconds on any node. Fails with NotFound, or with Conflict if the user is disabled or the database is from an older
+/// release.
+[[nodiscard]] Result<Secret> createSignInCode(Database &database, const QString &login);
 
 } // namespace mdash

@@ -2,7 +2,7 @@
 
 #include "base/clock.h"
 #include "base/error.h"
-#include "features/serviceaccounts/importedtoken.h"
+#include "features/identity/serviceaccounts/importedtoken.h"
 
 #include <QCache>
 
@@ -12,22 +12,23 @@
 
 namespace mdash {
 
-/// Bounds the time that a node spends on importedHashOfToken(), which anybody can ask for with a made-up token. Each token is hashed
-/// once. In ten seconds, 20 hashes may be in vain; 80 more are kept for networks that have caused none, so that whoever floods a node
-/// holds up only his neighbours. One per node; thread-safe.
+/// Rate-limits importedHashOfToken(), which anyone can trigger with an invented token. Each token is hashed once. The limit is 20 failed
+/// hashes per ten seconds, plus 80 for networks without a failure, so a flood delays only clients in the attacker's network. One per node.
+/// Thread-safe.
 class ImportedTokenHashes
 {
 public:
     explicit ImportedTokenHashes(const Clock &clock) : m_clock(clock) {}
 
-    /// Of @p token, whose tokenHash() is @p ownHash. Fails with TooManyRequests.
+    /// The imported hash of @p token, whose tokenHash() is @p ownHash. Fails with TooManyRequests.
     [[nodiscard]] Result<QString> of(std::string_view token, const QString &ownHash, const QByteArray &network)
     {
         std::unique_lock lock(m_mutex);
         if (const QString *known = m_known.object(ownHash))
             return *known;
         if (!admit(network))
-            return fail(ErrorCode::TooManyRequests, QStringLiteral("Too many unknown tokens: try again in 10 seconds"),
+            return fail(ErrorCode::TooManyRequests,
+                        userText("auth.tooManyUnknownTokens", QStringLiteral("Too many unknown tokens: try again in 10 seconds")),
                         QStringLiteral("token.throttled"));
         lock.unlock();
         const QString hash = importedHashOfToken(token);
@@ -36,7 +37,7 @@ public:
         return hash;
     }
 
-    /// The hash was that of an imported token, so it does not count.
+    /// Call if the hash matched an imported token. It then does not count towards the limit.
     void wasFound(const QByteArray &network)
     {
         const std::lock_guard lock(m_mutex);
@@ -48,8 +49,8 @@ private:
     bool admit(const QByteArray &network)
     {
         constexpr std::size_t forAnybody = 20, forAll = 100;
-        if (const TimePoint now = m_clock.now(); std::chrono::abs(now - m_began) >= std::chrono::seconds(10)) {
-            m_began = now;
+        if (const TimePoint now = m_clock.now(); std::chrono::abs(now - m_started) >= std::chrono::seconds(10)) {
+            m_started = now;
             m_spentFor.clear();
         }
         if (m_spentFor.size() >= (std::ranges::count(m_spentFor, network) > 0 ? forAnybody : forAll))
@@ -59,10 +60,10 @@ private:
     }
 
     const Clock &m_clock;
-    std::mutex m_mutex; // guards the rest
-    QCache<QString, QString> m_known{4'096}; // by the own hash
-    TimePoint m_began{};
-    std::vector<QByteArray> m_spentFor; // a network for each hash since then
+    std::mutex m_mutex; // guards the members below
+    QCache<QString, QString> m_known{4'096}; // by tokenHash()
+    TimePoint m_started{};
+    std::vector<QByteArray> m_spentFor; // the network of each hash since m_started
 };
 
 } // namespace mdash

@@ -1,8 +1,8 @@
-#include "features/sessions/loginroutes.h"
+#include "features/identity/sessions/loginroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/people/usersstore.h"
-#include "features/sessions/sessionauthenticator.h"
+#include "features/identity/people/usersstore.h"
+#include "features/identity/sessions/sessionauthenticator.h"
 #include "platform/http/uri.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -12,7 +12,7 @@ namespace {
 
 tl::unexpected<Error> badLogin()
 {
-    return fail(ErrorCode::Unauthenticated, u"Invalid username or password"_s, u"login.invalid"_s);
+    return fail(ErrorCode::Unauthenticated, userText("auth.invalidCredentials", u"Invalid username or password"_s), u"login.invalid"_s);
 }
 
 /// Where the sign-in page was come from, if that is a place of ours.
@@ -58,14 +58,14 @@ void LoginRoutes::declare(Router &router)
     }
     router.add({Method::Post, "/api/login/console/end", Access::user(), 1_KiB, handler(this, &LoginRoutes::endSession)});
     router.add({Method::Post, "/api/login/code", Access::user(), 1_KiB,
-                [this](const Request &, const Principal &caller) -> Reply { return m_codes.make(caller.userId).map(answerWithCode); }});
+                [this](const Request &, const Principal &caller) -> Reply { return m_codes.create(caller.userId).map(answerWithCode); }});
     router.add({Method::Get, "/logout", Access::everyone(), 1_KiB, handler(this, &LoginRoutes::signOut)});
     router.add({Method::Get, "/api/login/ping", Access::signedIn(), 1_KiB, handler(this, &LoginRoutes::ping)});
 }
 
 Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
 {
-    const Result<Response> bad = fail(ErrorCode::InvalidInput, u"bad login data"_s);
+    const Result<Response> bad = fail(ErrorCode::InvalidInput, userText("auth.badLoginData", u"bad login data"_s));
     const auto document = request.json();
     if (!document)
         return bad;
@@ -77,7 +77,8 @@ Reply LoginRoutes::signIn(const Request &request, Keeper keeper)
     if (user.isEmpty() && password.isEmpty() && !code.isEmpty()) {
         return m_codes.use(code).and_then([&](const std::optional<Identity> &who) {
             return who ? begin(*who, request, keeper)
-                       : fail(ErrorCode::Unauthenticated, u"Invalid or expired sign-in code"_s, u"login.code"_s);
+                       : fail(ErrorCode::Unauthenticated, userText("auth.invalidSignInCode", u"Invalid or expired sign-in code"_s),
+                              u"login.code"_s);
         });
     }
     if (user.trimmed().isEmpty() || password.isEmpty())

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/sessions/passwordcheck.h"
-#include "features/sessions/sessioncookies.h"
-#include "features/sessions/sessionsservice.h"
-#include "features/sessions/signincodesstore.h"
+#include "features/identity/sessions/passwordcheck.h"
+#include "features/identity/sessions/sessioncookies.h"
+#include "features/identity/sessions/sessionsservice.h"
+#include "features/identity/sessions/signincodesstore.h"
 #include "platform/crypto/passwordhasher.h"
 #include "platform/http/router.h"
 #include "platform/work/workers.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/sessions/loginthrottlestore.h"
-#include "features/sessions/sessioncounters.h"
+#include "features/identity/sessions/loginthrottlestore.h"
+#include "features/identity/sessions/sessioncounters.h"
 #include "platform/crypto/digest.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/sessions/loginthrottlestore.h"
+#include "features/identity/sessions/loginthrottlestore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -19,7 +19,8 @@ Result<bool> LoginThrottleStore::admit(const std::vector<ThrottleBucket> &bucket
         if (const auto made = makeRows(buckets); !made)
             return tl::unexpected(made.error());
     }
-    return fail(ErrorCode::Unavailable, u"the counters of failed sign-ins are deleted as fast as they are made"_s);
+    return fail(ErrorCode::Unavailable, userText("auth.throttleUpdateFailed",
+                                                 u"failed to record the sign-in attempt, because its counter was deleted concurrently"_s));
 }
 
 /// Counts in all buckets or in none.

@@ -1,4 +1,4 @@
-#include "features/sessions/passwordcheck.h"
+#include "features/identity/sessions/passwordcheck.h"
 
 namespace mdash {
 

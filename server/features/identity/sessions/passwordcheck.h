@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/sessions/authenticationstore.h"
-#include "features/sessions/loginthrottle.h"
-#include "features/sessions/verifiedpasswords.h"
+#include "features/identity/sessions/authenticationstore.h"
+#include "features/identity/sessions/loginthrottle.h"
+#include "features/identity/sessions/verifiedpasswords.h"
 
 #include <functional>
 

@@ -1,9 +1,9 @@
-#include "features/sessions/sessionauthenticator.h"
+#include "features/identity/sessions/sessionauthenticator.h"
 
 #include "base/utf8.h"
-#include "features/serviceaccounts/apitoken.h"
-#include "features/sessions/basiccredentials.h"
-#include "features/users/usersservice.h"
+#include "features/identity/serviceaccounts/apitoken.h"
+#include "features/identity/sessions/basiccredentials.h"
+#include "features/identity/users/usersservice.h"
 #include "platform/http/dispatcher.h"
 
 #include <QLoggingCategory>
@@ -17,7 +17,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcSessions)
 namespace mdash {
 namespace {
 
-Authentication refused(const QString &sentence, const QString &messageId = {})
+Authentication refused(const UserText &sentence, const QString &messageId = {})
 {
     Authentication answer;
     answer.error = Error{ErrorCode::Unauthenticated, sentence, messageId, {}};
@@ -114,7 +114,8 @@ Result<std::optional<StoredToken>> SessionAuthenticator::findOwnOrImportedToken(
 
 Authentication SessionAuthenticator::byToken(std::string_view token, const Request &request)
 {
-    const QString invalid = u"invalid API key"_s, messageId = u"token.invalid"_s;
+    const UserText invalid = userText("auth.invalidApiKey", u"invalid API key"_s);
+    const QString messageId = u"token.invalid"_s;
     if (!looksLikeToken(token))
         return refused(invalid, messageId);
     const auto found = findOwnOrImportedToken(token, request);
@@ -124,13 +125,13 @@ Authentication SessionAuthenticator::byToken(std::string_view token, const Reque
         return refused(invalid, messageId);
     const StoredToken &stored = **found;
     if (stored.revokedAt)
-        return refused(u"Revoked token"_s, u"token.revoked"_s);
+        return refused(userText("auth.revokedToken", u"Revoked token"_s), u"token.revoked"_s);
     if (stored.expiresAt && *stored.expiresAt <= stored.now)
-        return refused(u"Expired API key"_s, u"token.expired"_s);
+        return refused(userText("auth.expiredApiKey", u"Expired API key"_s), u"token.expired"_s);
     if (!stored.isApiKey && !stored.owner.userId.isSet())
         return refused(invalid, messageId);
     if (stored.owner.isDisabled)
-        return refused(u"Service account is disabled"_s, u"token.disabled"_s);
+        return refused(userText("auth.serviceAccountDisabled", u"Service account is disabled"_s), u"token.disabled"_s);
 
     constexpr qint64 minute = 60'000;
     if (!stored.lastUsedAt || *stored.lastUsedAt < stored.now - minute)
@@ -152,7 +153,7 @@ Authentication SessionAuthenticator::byPassword(std::string_view authorization, 
 {
     const auto credentials = parseBasic(authorization);
     if (!credentials)
-        return refused(u"Invalid Basic Auth Header"_s);
+        return refused(userText("auth.invalidBasicAuth", u"Invalid Basic Auth Header"_s));
     if (credentials->user == "api_key"_L1)
         return byToken(std::string_view(credentials->password.reveal()), request);
     const auto outcome = m_passwords.check(credentials->user, credentials->password, wantedOrganisation(request), request.clientAddress);
@@ -164,7 +165,7 @@ Authentication SessionAuthenticator::byPassword(std::string_view authorization, 
         return answer;
     }
     if (!outcome->credentials)
-        return refused(u"Invalid username or password"_s, u"login.invalid"_s);
+        return refused(userText("auth.invalidCredentials", u"Invalid username or password"_s), u"login.invalid"_s);
     return signedIn(outcome->credentials->identity, Principal::Kind::User, outcome->credentials->now);
 }
 
@@ -240,7 +241,7 @@ void SessionAuthenticator::switchOrganisation(Authentication &answer, const Requ
         return;
     if (const auto switched = m_users.setActiveOrg(identity.userId, wanted); !switched) {
         const bool isStranger = switched.error().code == ErrorCode::Unauthenticated;
-        answer.error = isStranger ? Error{ErrorCode::NotFound, u"Not found"_s, {}, {}} : switched.error();
+        answer.error = isStranger ? Error{ErrorCode::NotFound, userText("common.notFound", u"Not found"_s), {}, {}} : switched.error();
         return;
     }
     answer.redirect = m_options.subUrl + request.rawPath + "?" + request.rawQuery;
@@ -254,7 +255,8 @@ Authentication SessionAuthenticator::anonymously(const Request &request)
     if (!orgId)
         return failed(orgId.error());
     if (!orgId->isSet())
-        qCWarning(lcSessions) << "nobody sees anything without signing in: [auth.anonymous] org_name names no organisation:" << m_options.anonymousOrg;
+        qCWarning(lcSessions) << "anonymous access does not work: the organisation in [auth.anonymous] org_name does not exist:"
+                              << m_options.anonymousOrg;
     const qint64 wanted = request.rawQuery.empty() ? 0 : request.queryInteger("orgId", 0);
     if (!orgId->isSet() || (wanted > 0 && wanted != orgId->value))
         return {};

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "features/sessions/authenticationstore.h"
-#include "features/sessions/importedtokenhashes.h"
-#include "features/sessions/passwordcheck.h"
-#include "features/sessions/sessioncookies.h"
-#include "features/sessions/sessionsservice.h"
+#include "features/identity/sessions/authenticationstore.h"
+#include "features/identity/sessions/importedtokenhashes.h"
+#include "features/identity/sessions/passwordcheck.h"
+#include "features/identity/sessions/sessioncookies.h"
+#include "features/identity/sessions/sessionsservice.h"
 #include "platform/http/authenticator.h"
 
 namespace mdash {

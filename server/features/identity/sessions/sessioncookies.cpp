@@ -1,4 +1,4 @@
-#include "features/sessions/sessioncookies.h"
+#include "features/identity/sessions/sessioncookies.h"
 
 #include "platform/http/request.h"
 
@@ -32,7 +32,8 @@ std::string_view SessionCookies::read(const Request &request) const
 std::vector<std::string> SessionCookies::write(const IssuedToken &token, const Request &request) const
 {
     if (m_options.isSecure && isSurelyPlain(request)) {
-        qCWarning(lcSessions) << "no login cookie over plain http: [security] cookie_secure is true or [server] root_url begins with https";
+        qCWarning(lcSessions) << "the login cookie is not sent over plain HTTP, because [security] cookie_secure is true or [server] "
+                                 "root_url starts with https";
         return {};
     }
     return {cookie(m_name, token.token, m_options.maxAge, true),

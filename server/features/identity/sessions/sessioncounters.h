@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/sessions/signinaddresses.h"
+#include "features/identity/sessions/signinaddresses.h"
 
 #include <atomic>
 #include <cstdint>

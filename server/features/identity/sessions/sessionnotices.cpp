@@ -1,9 +1,9 @@
-#include "features/sessions/sessionnotices.h"
+#include "features/identity/sessions/sessionnotices.h"
 
-#include "features/mail/letter.h"
-#include "features/preferences/preferredlanguages.h"
-#include "features/sessions/sessionnoticesstore.h"
-#include "features/sessions/useragent.h"
+#include "features/identity/preferences/preferredlanguages.h"
+#include "features/identity/sessions/sessionnoticesstore.h"
+#include "features/identity/sessions/useragent.h"
+#include "platform/mail/letter.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -34,17 +34,18 @@ QString timeOf(const SessionNotice &notice, const Language &language)
 
 Mail letterOf(const SessionNotice &notice, const Language &language, const QString &rootUrl)
 {
-    const QString what = language.translate("Mail", "an old key of a session of yours was used at %1. This happens when somebody has copied"
-                                                    " the session from a browser, so it was ended: whoever used it has to sign in again.");
-    const QString facts = language.translate("Mail", "When: %1 UTC\nAddress: %2\nBrowser: %3");
-    Mail mail = letter({notice.email, notice.name}, language.translate("Mail", "Your session was ended"),
-                       {{language.translate("Mail", "Hello %1,").arg(notice.name)},
-                        {what.arg(rootUrl)},
-                        {facts.arg(timeOf(notice, language), notice.clientIp, browserOf(notice.userAgent, language))},
-                        {language.translate("Mail", "What to do: change your password, which signs out all other browsers"),
-                         rootUrl + u"profile/password"_s},
-                        {language.translate("Mail", "Then look at who is signed in as you"), rootUrl + u"profile/sessions"_s}},
-                       language.tag());
+    const QString what = language.translate(
+        "Mail",
+        "An outdated token of one of your sessions was used at %1. This can mean that someone copied the session from your browser. The session was revoked, and anyone who used it must sign in again.");
+    const QString facts = language.translate("Mail", "Time: %1 UTC\nIP address: %2\nBrowser: %3");
+    Mail mail =
+        letter({notice.email, notice.name}, language.translate("Mail", "Your session was revoked"),
+               {{language.translate("Mail", "Hello %1,").arg(notice.name)},
+                {what.arg(rootUrl)},
+                {facts.arg(timeOf(notice, language), notice.clientIp, browserOf(notice.userAgent, language))},
+                {language.translate("Mail", "Change your password to sign out all other sessions"), rootUrl + u"profile/password"_s},
+                {language.translate("Mail", "Then review your active sessions"), rootUrl + u"profile/sessions"_s}},
+               language.tag());
     mail.id = u"session-notice-%1-%2"_s.arg(notice.id).arg(notice.endedAt);
     return mail;
 }

@@ -1,4 +1,4 @@
-#include "features/sessions/sessionnoticesstore.h"
+#include "features/identity/sessions/sessionnoticesstore.h"
 
 #include "platform/cluster/jobs.h"
 

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "features/sessions/answerdelay.h"
-#include "features/sessions/loginroutes.h"
-#include "features/sessions/sessionauthenticator.h"
-#include "features/sessions/sessionsroutes.h"
-#include "features/users/usersfeature.h"
+#include "features/identity/sessions/answerdelay.h"
+#include "features/identity/sessions/loginroutes.h"
+#include "features/identity/sessions/sessionauthenticator.h"
+#include "features/identity/sessions/sessionsroutes.h"
+#include "features/identity/users/usersfeature.h"
 #include "platform/cluster/jobs.h"
 #include "platform/cluster/mustmatch.h"
 
@@ -12,16 +12,16 @@ namespace mdash {
 
 class EventBus;
 
-struct SessionsNode
+struct SessionsNode final : NodePart, ChecksSettings, HasJobs
 {
-    using Needs = Uses<UsersNode>;
-    SessionsNode(NodeBase &node, Needs needs);
-    /// Fails for a rotation that could overtake a request, and for cookies that browsers would refuse.
+    using Dependencies = Uses<UsersNode>;
+    SessionsNode(NodeBase &node, Dependencies deps);
+    /// Fails if a token rotation could happen faster than a request, or if browsers would reject the cookie.
     [[nodiscard]] static Result<void> check(const Settings &settings);
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
-    void follow(EventBus &bus);
-    void tick();
-    [[nodiscard]] std::vector<MustMatch> mustMatch() const;
+    void follow(EventBus &bus) override;
+    void tick() override;
+    [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
 
     const SessionTokens tokens;
     const SessionLifetimes lifetimes;
@@ -35,20 +35,20 @@ struct SessionsNode
     AuthenticationOptions authentication;
 
 private:
-    void tellStrangeProxy();
+    void warnAboutUnknownProxy();
 
     const QString m_cookieName;
-    OwnFindings &m_findings;
+    OwnFindings &m_warnings;
     PasswordHasher &m_hasher;
     prometheus::Gauge &m_hashQueue, &m_active;
     std::vector<std::pair<prometheus::Counter *, const std::atomic<std::int64_t> *>> m_counts;
 };
 
-struct SessionsWorker
+struct SessionsWorker final : WorkerPart
 {
-    using Needs = Uses<SessionsNode, UsersNode, PeopleWorker, UsersWorker>;
-    SessionsWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<SessionsNode, UsersNode, PeopleWorker, UsersWorker>;
+    SessionsWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
     [[nodiscard]] Authenticator &authenticator() { return sessionAuthenticator; }
 
     SessionsStore store;

@@ -1,12 +1,12 @@
-#include "features/sessions/sessionsroutes.h"
+#include "features/identity/sessions/sessionsroutes.h"
 
 #include "api/access.h"
 #include "api/bodyreader.h"
 #include "api/describedjson.h"
 #include "base/timeformat.h"
-#include "features/sessions/loginroutes.h"
-#include "features/sessions/useragent.h"
-#include "features/users/usersservice.h"
+#include "features/identity/sessions/loginroutes.h"
+#include "features/identity/sessions/useragent.h"
+#include "features/identity/users/usersservice.h"
 #include "platform/http/paging.h"
 
 #include <map>
@@ -115,7 +115,7 @@ Result<Response> SessionsRoutes::endAllOf(const Request &request, const Principa
     if (!id)
         return tl::unexpected(id.error());
     if (caller.userId.value == *id)
-        return fail(ErrorCode::InvalidInput, u"You cannot logout yourself"_s);
+        return fail(ErrorCode::InvalidInput, userText("auth.logoutSelf", u"You cannot logout yourself"_s));
     return m_users.find(UserId{*id})
         .and_then([this](const User &user) { return m_sessions.revokeAll(user.id, u"administrator"_s); })
         .map([] { return Response::message("User logged out"); });
@@ -143,7 +143,7 @@ Result<Response> SessionsRoutes::revoke(const Request &request, UserId userId, S
     if (const auto readable = body.done(); !readable)
         return tl::unexpected(readable.error());
     if (id.isSet() && id == active)
-        return fail(ErrorCode::InvalidInput, u"Cannot revoke active user auth token"_s);
+        return fail(ErrorCode::InvalidInput, userText("auth.revokeActiveToken", u"Cannot revoke active user auth token"_s));
     return m_sessions.revoke(userId, id).map([] { return Response::message("User auth token revoked"); });
 }
 

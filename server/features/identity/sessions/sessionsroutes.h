@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/sessions/sessionsservice.h"
+#include "features/identity/sessions/sessionsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

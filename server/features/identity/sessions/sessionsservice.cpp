@@ -1,4 +1,4 @@
-#include "features/sessions/sessionsservice.h"
+#include "features/identity/sessions/sessionsservice.h"
 
 #include "base/failpoint.h"
 #include "platform/storage/sqlfailure.h"
@@ -12,7 +12,7 @@ Q_LOGGING_CATEGORY(lcSessions, "mdash.sessions")
 namespace mdash {
 namespace {
 
-SessionCheck refuseSession(const QString &sentence, const QString &messageId, bool clearsCookie = true)
+SessionCheck refuseSession(const UserText &sentence, const QString &messageId, bool clearsCookie = true)
 {
     SessionCheck check;
     check.refusal = Error{ErrorCode::Unauthenticated, sentence, messageId, {}};
@@ -40,7 +40,7 @@ SessionCheck servedTo(const StoredSession &session)
 
 SessionCheck revoked()
 {
-    return refuseSession(u"Token revoked"_s, u"session.revoked"_s);
+    return refuseSession(userText("auth.tokenRevoked", u"Token revoked"_s), u"session.revoked"_s);
 }
 
 } // namespace
@@ -54,7 +54,7 @@ Result<StoredSession> SessionsService::make(UserId userId, const std::string &si
     if (!made)
         return tl::unexpected(made.error());
     if (!*made)
-        return fail(ErrorCode::Unavailable, u"the new session is gone"_s);
+        return fail(ErrorCode::Unavailable, userText("auth.newSessionMissing", u"the new session no longer exists"_s));
     m_counters.signIns.note(client.address.toStdString(), client.isFromStrangeProxy);
     return **made;
 }
@@ -131,8 +131,8 @@ SessionCheck SessionsService::replayed(const StoredSession &session, const Clien
     if (!ended)
         return failed(ended.error());
     ++m_counters.replays;
-    qCWarning(lcSessions) << "a token two rotations old was replayed, the session is ended" << "session" << session.id.value << "user"
-                          << session.identity.userId.value << "address" << client.address;
+    qCWarning(lcSessions) << "session revoked, because a token from two rotations ago was reused"
+                          << "session" << session.id.value << "user" << session.identity.userId.value << "address" << client.address;
     return revoked();
 }
 
@@ -224,7 +224,7 @@ Result<void> SessionsService::revoke(UserId userId, SessionId id)
 {
     return m_store.revokeOf(userId, id, u"revoked"_s).and_then([](bool ended) -> Result<void> {
         if (!ended)
-            return fail(ErrorCode::NotFound, u"User auth token not found"_s);
+            return fail(ErrorCode::NotFound, userText("auth.tokenNotFound", u"User auth token not found"_s));
         return {};
     });
 }

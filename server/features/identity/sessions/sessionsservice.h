@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/sessions/checkedsessions.h"
-#include "features/sessions/sessioncounters.h"
-#include "features/sessions/sessionsstore.h"
-#include "features/sessions/sessiontoken.h"
+#include "features/identity/sessions/checkedsessions.h"
+#include "features/identity/sessions/sessioncounters.h"
+#include "features/identity/sessions/sessionsstore.h"
+#include "features/identity/sessions/sessiontoken.h"
 
 namespace mdash {
 

@@ -1,6 +1,6 @@
-#include "features/sessions/sessionsstore.h"
+#include "features/identity/sessions/sessionsstore.h"
 
-#include "features/sessions/sessionnoticesstore.h"
+#include "features/identity/sessions/sessionnoticesstore.h"
 #include "platform/cluster/clusterhistory.h"
 
 using namespace Qt::Literals::StringLiterals;

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "api/holdings.h"
-#include "features/people/listpage.h"
-#include "features/sessions/identity.h"
-#include "features/sessions/sessionrules.h"
+#include "api/accesssummaries.h"
+#include "features/identity/people/listpage.h"
+#include "features/identity/sessions/identity.h"
+#include "features/identity/sessions/sessionrules.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

@@ -1,4 +1,4 @@
-#include "features/sessions/sessiontoken.h"
+#include "features/identity/sessions/sessiontoken.h"
 
 #include "platform/crypto/random.h"
 

@@ -1,5 +1,6 @@
-#include "features/sessions/signincodesstore.h"
+#include "features/identity/sessions/signincodesstore.h"
 
+#include "base/try.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
 
@@ -9,7 +10,7 @@ namespace mdash {
 namespace {
 
 constexpr qint64 lifetimeMs = std::chrono::milliseconds(SignInCodesStore::lifetime).count();
-constexpr std::size_t codeLength = 32; // 190 random bits: nobody has to be slowed down
+constexpr std::size_t codeLength = 32; // 190 random bits, so no rate limit is needed
 
 QString hashOf(const Secret &code)
 {
@@ -18,15 +19,12 @@ QString hashOf(const Secret &code)
 
 } // namespace
 
-Result<Secret> SignInCodesStore::make(UserId userId)
+Result<Secret> SignInCodesStore::create(UserId userId)
 {
     const Secret code(QByteArray::fromStdString(randomAlphanumeric(codeLength)));
-    return m_database.execute(u"DELETE FROM sign_in_code WHERE created_at <= DBNOW - ?"_s, {lifetimeMs})
-        .and_then([&](qint64) {
-            return m_database.execute(u"INSERT INTO sign_in_code (code_hash, user_id, created_at) VALUES (?, ?, DBNOW)"_s,
-                                      {hashOf(code), userId});
-        })
-        .map([&](qint64) { return code; });
+    TRY(m_database.execute(u"DELETE FROM sign_in_code WHERE created_at <= DBNOW - ?"_s, {lifetimeMs}));
+    TRY(m_database.execute(u"INSERT INTO sign_in_code (code_hash, user_id, created_at) VALUES (?, ?, DBNOW)"_s, {hashOf(code), userId}));
+    return code;
 }
 
 Result<std::optional<Identity>> SignInCodesStore::use(const Secret &code)
@@ -40,10 +38,8 @@ Result<std::optional<Identity>> SignInCodesStore::use(const Secret &code)
                                                });
         if (!user || !*user)
             return user;
-        const auto taken = m_database.execute(u"DELETE FROM sign_in_code WHERE code_hash = ?"_s, {hash});
-        if (!taken)
-            return tl::unexpected(taken.error());
-        return *taken > 0 ? *user : std::nullopt; // of several who try at once, one deletes the row
+        const auto taken = TRY(m_database.execute(u"DELETE FROM sign_in_code WHERE code_hash = ?"_s, {hash}));
+        return taken > 0 ? *user : std::nullopt; // only one of several concurrent attempts deletes the row
     });
 }
 

@@ -1,12 +1,12 @@
 #pragma once
 
 #include "base/secret.h"
-#include "features/sessions/identity.h"
+#include "features/identity/sessions/identity.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// Rows of sign_in_code. A code signs its user in once, on any node; the table holds its SHA-256 only.
+/// Accesses the table sign_in_code. A code signs its user in once, on any node. Only its SHA-256 is stored.
 class SignInCodesStore
 {
 public:
@@ -14,9 +14,9 @@ public:
 
     explicit SignInCodesStore(Database &database) : m_database(database) {}
 
-    /// Makes a code for the user, and deletes those that are too old.
-    Result<Secret> make(UserId userId);
-    /// Whom @p code signs in, by id and login; nobody if it is unknown, used or too old, or he may not sign in.
+    /// Creates a code for the user and deletes expired codes.
+    Result<Secret> create(UserId userId);
+    /// The id and login of the user that @p code signs in. Empty if the code is unknown, used or expired, or if the user may not sign in.
     Result<std::optional<Identity>> use(const Secret &code);
 
 private:

@@ -1,4 +1,4 @@
-#include "features/sessions/useragent.h"
+#include "features/identity/sessions/useragent.h"
 
 #include <QRegularExpression>
 

@@ -1,4 +1,4 @@
-#include "features/sessions/verifiedpasswords.h"
+#include "features/identity/sessions/verifiedpasswords.h"
 
 #include "platform/crypto/random.h"
 #include "platform/work/continuation.h"

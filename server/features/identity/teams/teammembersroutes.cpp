@@ -1,8 +1,8 @@
-#include "features/teams/teammembersroutes.h"
+#include "features/identity/teams/teammembersroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/people/listrequest.h"
-#include "features/teams/teamsjson.h"
+#include "features/identity/people/listrequest.h"
+#include "features/identity/teams/teamsjson.h"
 
 using namespace Qt::Literals::StringLiterals;
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/teams/teamsservice.h"
+#include "features/identity/teams/teamsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

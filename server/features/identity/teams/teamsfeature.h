@@ -1,19 +1,19 @@
 #pragma once
 
-#include "features/people/peoplefeature.h"
-#include "features/teams/teammembersroutes.h"
-#include "features/teams/teamsroutes.h"
+#include "features/identity/people/peoplefeature.h"
+#include "features/identity/teams/teammembersroutes.h"
+#include "features/identity/teams/teamsroutes.h"
 
 namespace mdash {
 
-struct TeamsWorker
+struct TeamsWorker final : WorkerPart
 {
-    using Needs = Uses<PeopleWorker>;
-    TeamsWorker(WorkerBase &worker, Needs needs)
-        : store(worker.database, &needs.get<PeopleWorker>().indexes), service(store, needs.get<PeopleWorker>().users), routes(service),
+    using Dependencies = Uses<PeopleWorker>;
+    TeamsWorker(WorkerBase &worker, Dependencies deps)
+        : store(worker.database, &deps.get<PeopleWorker>().indexes), service(store, deps.get<PeopleWorker>().users), routes(service),
           membersRoutes(service)
     {}
-    void declare(Router &router)
+    void declare(Router &router) override
     {
         routes.declare(router);
         membersRoutes.declare(router);

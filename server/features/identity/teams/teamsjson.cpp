@@ -1,6 +1,6 @@
-#include "features/teams/teamsjson.h"
+#include "features/identity/teams/teamsjson.h"
 
-#include "features/people/avatar.h"
+#include "features/identity/people/avatar.h"
 #include "platform/http/response.h"
 
 namespace mdash {

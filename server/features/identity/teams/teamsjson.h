@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/teams/team.h"
+#include "features/identity/teams/team.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
-#include "features/teams/teamsroutes.h"
+#include "features/identity/teams/teamsroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/teams/teamsjson.h"
+#include "features/identity/teams/teamsjson.h"
 #include "platform/http/paging.h"
 
 namespace mdash {

@@ -1,6 +1,6 @@
-#include "features/teams/teamsservice.h"
+#include "features/identity/teams/teamsservice.h"
 
-#include "features/people/usersstore.h"
+#include "features/identity/people/usersstore.h"
 #include "model/accessdenied.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -10,31 +10,31 @@ namespace {
 
 constexpr qsizetype longestTeamName = 190;
 
-const QString &teamNotFound()
+const UserText &teamNotFound()
 {
-    static const QString sentence = u"Team not found"_s;
+    static const UserText sentence = userText("teams.notFound", u"Team not found"_s);
     return sentence;
 }
 
 Result<void> checkLengths(const QString &name, const QString &email)
 {
     if (name.isEmpty() || name.size() > longestTeamName)
-        return fail(ErrorCode::InvalidInput, u"name must have 1 to %1 characters"_s.arg(longestTeamName));
+        return fail(ErrorCode::InvalidInput, userText("orgs.invalidNameLength", u"name must have 1 to %1 characters"_s, longestTeamName));
     if (email.size() > longestTeamName)
-        return fail(ErrorCode::InvalidInput, u"email must have at most %1 characters"_s.arg(longestTeamName));
+        return fail(ErrorCode::InvalidInput, userText("teams.emailTooLong", u"email must have at most %1 characters"_s, longestTeamName));
     return {};
 }
 
 Result<void> memberFound(bool found)
 {
     if (!found)
-        return fail(ErrorCode::NotFound, u"Team member not found."_s);
+        return fail(ErrorCode::NotFound, userText("teams.memberNotFound", u"Team member not found."_s));
     return {};
 }
 
 } // namespace
 
-Result<Team> TeamsService::existing(OrgId orgId, TeamId id, const QString &sentence)
+Result<Team> TeamsService::existing(OrgId orgId, TeamId id, const UserText &sentence)
 {
     return m_teams.find(orgId, id).and_then([&](const std::optional<Team> &team) -> Result<Team> {
         if (!team)
@@ -74,7 +74,7 @@ Result<TeamId> TeamsService::idOf(OrgId orgId, const QString &idOrUid)
         return id;
     return m_teams.findByUid(orgId, idOrUid).and_then([](const std::optional<Team> &team) -> Result<TeamId> {
         if (!team)
-            return fail(ErrorCode::InvalidInput, u"id is invalid"_s);
+            return fail(ErrorCode::InvalidInput, userText("validation.invalidId", u"id is invalid"_s));
         return team->id;
     });
 }
@@ -107,7 +107,7 @@ Result<Team> TeamsService::create(const Principal &caller, const QString &name, 
         return tl::unexpected(good.error());
     auto team = m_teams.insert(caller.orgId, name, email, caller.isUser() ? caller.userId : UserId{});
     if (!team && team.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::Conflict, u"Team name taken"_s);
+        return fail(ErrorCode::Conflict, userText("teams.nameTaken", u"Team name taken"_s));
     return team;
 }
 
@@ -119,13 +119,13 @@ Result<void> TeamsService::update(const Principal &caller, TeamId id, const QStr
         return good;
     const auto changed = m_teams.update(caller.orgId, id, name, email);
     if (!changed && changed.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::InvalidInput, u"Team name taken"_s);
+        return fail(ErrorCode::InvalidInput, userText("teams.nameTaken", u"Team name taken"_s));
     return changed.map([](bool) {});
 }
 
 Result<void> TeamsService::remove(const Principal &caller, TeamId id)
 {
-    if (const auto team = existing(caller.orgId, id, u"Failed to delete Team. ID not found"_s); !team)
+    if (const auto team = existing(caller.orgId, id, userText("teams.deleteNotFound", u"Failed to delete Team. ID not found"_s)); !team)
         return tl::unexpected(team.error());
     if (auto allowed = requireAdministrator(caller, id, u"teams:delete"_s); !allowed)
         return allowed;
@@ -147,10 +147,10 @@ Result<void> TeamsService::addMember(const Principal &caller, TeamId id, UserId 
     if (!isKnown)
         return tl::unexpected(isKnown.error());
     if (!*isKnown)
-        return fail(ErrorCode::NotFound, u"User not found"_s);
+        return fail(ErrorCode::NotFound, userText("users.notFound", u"User not found"_s));
     const auto added = m_teams.addMember(caller.orgId, id, userId, TeamPermission::Member);
     if (!added && added.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::InvalidInput, u"User is already added to this team"_s);
+        return fail(ErrorCode::InvalidInput, userText("teams.alreadyMember", u"User is already added to this team"_s));
     return added;
 }
 
@@ -177,7 +177,9 @@ Result<void> TeamsService::changeMembers(const Principal &caller, TeamId id, con
         if (!isKnown)
             return tl::unexpected(isKnown.error());
         if (!*isKnown)
-            return fail(ErrorCode::InvalidInput, u"failed to set user permission: user %1 is no member of this organization"_s.arg(userId.value));
+            return fail(ErrorCode::InvalidInput,
+                        userText("teams.permissionUserNotInOrg",
+                                 u"failed to set user permission: user %1 is not a member of this organization"_s, userId.value));
     }
     return m_teams.changeMembers(caller.orgId, id, changes);
 }
@@ -195,7 +197,7 @@ Result<void> TeamsService::replaceMembers(const Principal &caller, TeamId id, co
         if (!isKnown)
             return tl::unexpected(isKnown.error());
         if (!*isKnown)
-            return fail(ErrorCode::InvalidInput, u"%1 is no member of this organization"_s.arg(name));
+            return fail(ErrorCode::InvalidInput, userText("teams.userNotInOrg", u"%1 is not a member of this organization"_s, name));
         wanted[(*user)->id.value] = permission;
         return {};
     };

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/teams/teamsstore.h"
+#include "features/identity/teams/teamsstore.h"
 #include "model/principal.h"
 
 namespace mdash {
@@ -42,7 +42,7 @@ public:
 
 private:
     Result<void> requireMember(const Principal &caller, TeamId id);
-    Result<Team> existing(OrgId orgId, TeamId id, const QString &sentence);
+    Result<Team> existing(OrgId orgId, TeamId id, const UserText &sentence);
     TeamsStore &m_teams;
     UsersStore &m_users;
 };

@@ -1,4 +1,4 @@
-#include "features/teams/teamsstore.h"
+#include "features/identity/teams/teamsstore.h"
 
 #include "platform/crypto/random.h"
 
@@ -72,7 +72,7 @@ Result<Team> TeamsStore::insert(OrgId orgId, const QString &name, const QString 
         team.id = TeamId{*id};
         const auto joined =
             administrator.isSet() ? insertMember(orgId, team.id, administrator, TeamPermission::Administrator) : Result<void>();
-        return joined.and_then([this] { return m_names.noteChange(); }).map([&] { return team; });
+        return joined.and_then([this] { return m_names.recordChange(); }).map([&] { return team; });
     });
 }
 
@@ -81,7 +81,7 @@ Result<bool> TeamsStore::update(OrgId orgId, TeamId id, const QString &name, con
     return m_database.transact([&](Transaction &) {
         return m_database
             .execute(u"UPDATE team SET name = ?, email = ?, updated_at = DBNOW WHERE org_id = ? AND id = ?"_s, {name, email, orgId, id})
-            .and_then([this](qint64 rows) { return m_names.noteChange().map([rows] { return rows > 0; }); });
+            .and_then([this](qint64 rows) { return m_names.recordChange().map([rows] { return rows > 0; }); });
     });
 }
 
@@ -99,7 +99,7 @@ Result<bool> TeamsStore::remove(OrgId orgId, TeamId id)
                 return tl::unexpected(done.error());
         }
         transaction.publish(teamTopic, QString::number(id.value));
-        return m_names.noteChange().map([] { return true; });
+        return m_names.recordChange().map([] { return true; });
     });
 }
 
@@ -134,7 +134,7 @@ Result<void> TeamsStore::addMember(OrgId orgId, TeamId id, UserId userId, TeamPe
 {
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(teamTopic, QString::number(id.value));
-        return insertMember(orgId, id, userId, permission).and_then([this] { return m_names.noteChange(); });
+        return insertMember(orgId, id, userId, permission).and_then([this] { return m_names.recordChange(); });
     });
 }
 
@@ -171,7 +171,9 @@ Result<bool> TeamsStore::removeMember(OrgId orgId, TeamId id, UserId userId)
 {
     return m_database.transact([&](Transaction &transaction) {
         transaction.publish(teamTopic, QString::number(id.value));
-        return deleteMember(orgId, id, userId).and_then([this](bool found) { return m_names.noteChange().map([found] { return found; }); });
+        return deleteMember(orgId, id, userId).and_then([this](bool found) {
+            return m_names.recordChange().map([found] { return found; });
+        });
     });
 }
 
@@ -188,7 +190,7 @@ Result<void> TeamsStore::changeMembers(OrgId orgId, TeamId id, const MemberChang
             if (auto added = insertMember(orgId, id, userId, *permission); !added)
                 return added;
         }
-        return m_names.noteChange();
+        return m_names.recordChange();
     });
 }
 
@@ -203,7 +205,7 @@ Result<void> TeamsStore::replaceMembers(OrgId orgId, TeamId id, const std::vecto
             if (auto added = insertMember(orgId, id, userId, permission); !added)
                 return added;
         }
-        return m_names.noteChange();
+        return m_names.recordChange();
     });
 }
 

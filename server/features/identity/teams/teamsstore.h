@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/people/namesstore.h"
-#include "features/teams/team.h"
+#include "features/identity/people/namesstore.h"
+#include "features/identity/teams/team.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
@@ -10,7 +10,7 @@ namespace mdash {
 class TeamsStore
 {
 public:
-    explicit TeamsStore(Database &database, KeptNameIndexes *kept = nullptr) : m_database(database), m_names(database, kept) {}
+    explicit TeamsStore(Database &database, NameIndexCache *kept = nullptr) : m_database(database), m_names(database, kept) {}
 
     [[nodiscard]] Result<std::optional<Team>> find(OrgId orgId, TeamId id);
     [[nodiscard]] Result<std::optional<Team>> findByUid(OrgId orgId, const QString &uid);

@@ -1,4 +1,4 @@
-#include "features/users/adminusersroutes.h"
+#include "features/identity/users/adminusersroutes.h"
 
 #include "api/bodyreader.h"
 
@@ -41,7 +41,8 @@ Reply AdminUsersRoutes::create(const Request &request, const Principal &)
         return refused(readable.error());
     if (!profile)
         return refused(profile.error());
-    if (const auto good = UsersService::checkPassword(password, u"Password is missing or too short"_s); !good)
+    if (const auto good = UsersService::checkPassword(password, userText("users.passwordMissing", u"Password is missing or too short"_s));
+        !good)
         return refused(good.error());
     return continueOn(m_worker, m_hasher.hash(password), [this, profile = *profile, orgId](const Result<QString> &hash) -> Result<Response> {
         return hash.and_then([&](const QString &phc) { return m_users.create(profile, phc, orgId); }).map([](const User &made) {
@@ -62,7 +63,7 @@ Reply AdminUsersRoutes::setPassword(const Request &request, const Principal &cal
     const Secret password = body.secret("password");
     if (const auto readable = body.done(); !readable)
         return refused(readable.error());
-    if (const auto good = UsersService::checkPassword(password, u"New password too short"_s); !good)
+    if (const auto good = UsersService::checkPassword(password, userText("users.newPasswordTooShort", u"New password too short"_s)); !good)
         return refused(good.error());
     const SessionId kept = caller.userId == *id ? caller.sessionId : SessionId{};
     return continueOn(m_worker, m_hasher.hash(password), [this, id = *id, kept](const Result<QString> &hash) -> Result<Response> {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/users/usersservice.h"
+#include "features/identity/users/usersservice.h"
 #include "platform/crypto/passwordhasher.h"
 #include "platform/http/router.h"
 #include "platform/work/workers.h"

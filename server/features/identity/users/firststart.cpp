@@ -1,4 +1,4 @@
-#include "features/users/firststart.h"
+#include "features/identity/users/firststart.h"
 
 #include "platform/crypto/random.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/people/organisationsstore.h"
-#include "features/people/usersstore.h"
+#include "features/identity/people/organisationsstore.h"
+#include "features/identity/people/usersstore.h"
 #include "platform/crypto/passwordhasher.h"
 
 #include <functional>

@@ -1,9 +1,9 @@
-#include "features/users/signedinuserroutes.h"
+#include "features/identity/users/signedinuserroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/organisations/organisationsjson.h"
-#include "features/users/usersjson.h"
-#include "features/users/usersroutes.h"
+#include "features/identity/organisations/organisationsjson.h"
+#include "features/identity/users/usersjson.h"
+#include "features/identity/users/usersroutes.h"
 #include "platform/work/continuation.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -82,8 +82,10 @@ Reply SignedInUserRoutes::changePassword(const Request &request, const Principal
             if (!verdict)
                 return finished(tl::unexpected(verdict.error()));
             if (!verdict->matches)
-                return finished(fail(ErrorCode::Unauthenticated, u"Invalid old password"_s));
-            if (const auto good = UsersService::checkPassword(fresh, u"New password is too short"_s); !good)
+                return finished(fail(ErrorCode::Unauthenticated, userText("users.invalidOldPassword", u"Invalid old password"_s)));
+            if (const auto good =
+                    UsersService::checkPassword(fresh, userText("passwordReset.passwordTooShort", u"New password is too short"_s));
+                !good)
                 return finished(tl::unexpected(good.error()));
             return storePassword(fresh, caller);
         };

@@ -1,4 +1,4 @@
-#include "features/users/usersfeature.h"
+#include "features/identity/users/usersfeature.h"
 
 #include <unistd.h>
 
@@ -7,7 +7,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Of this machine, so that small ones hash within their means.
+/// Physical memory in bytes, used to lower the hashing cost on small machines.
 quint64 memoryOfMachine()
 {
     const long pages = sysconf(_SC_PHYS_PAGES), size = sysconf(_SC_PAGESIZE);
@@ -36,16 +36,16 @@ FirstStart::Options firstStartOptions(const Settings &settings)
 UsersNode::UsersNode(NodeBase &node)
     : hasher(hashingCost(*node.settings)), newUsers(newUserPolicy(*node.settings)),
       firstStart(hasher, firstStartOptions(*node.settings), [&node](const QString &login, const QString &password) {
-          node.tellOperator(u"sign in as %1 with the password %2 (shown this once)"_s.arg(login, password));
+          node.notifyOperator(u"sign in as %1 with the password %2 (shown this once)"_s.arg(login, password));
       })
 {}
 
-UsersWorker::UsersWorker(WorkerBase &worker, Needs needs)
-    : service(needs.get<PeopleWorker>().users, needs.get<PeopleWorker>().organisations, needs.get<PeopleWorker>().members,
-              needs.get<UsersNode>().newUsers),
-      routes(service, needs.get<OrganisationsWorker>().service, worker.node.clock),
-      adminRoutes(service, needs.get<UsersNode>().hasher, worker.worker),
-      signedInRoutes(service, needs.get<OrganisationsWorker>().service, needs.get<UsersNode>().hasher, worker.worker)
+UsersWorker::UsersWorker(WorkerBase &worker, Dependencies deps)
+    : service(deps.get<PeopleWorker>().users, deps.get<PeopleWorker>().organisations, deps.get<PeopleWorker>().members,
+              deps.get<UsersNode>().newUsers),
+      routes(service, deps.get<OrganisationsWorker>().service, worker.node.clock),
+      adminRoutes(service, deps.get<UsersNode>().hasher, worker.worker),
+      signedInRoutes(service, deps.get<OrganisationsWorker>().service, deps.get<UsersNode>().hasher, worker.worker)
 {}
 
 void UsersWorker::declare(Router &router)

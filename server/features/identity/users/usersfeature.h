@@ -1,29 +1,29 @@
 #pragma once
 
-#include "features/organisations/organisationsfeature.h"
-#include "features/users/adminusersroutes.h"
-#include "features/users/firststart.h"
-#include "features/users/signedinuserroutes.h"
-#include "features/users/usersroutes.h"
+#include "features/identity/organisations/organisationsfeature.h"
+#include "features/identity/users/adminusersroutes.h"
+#include "features/identity/users/firststart.h"
+#include "features/identity/users/signedinuserroutes.h"
+#include "features/identity/users/usersroutes.h"
 
 namespace mdash {
 
-struct UsersNode
+struct UsersNode final : NodePart
 {
     explicit UsersNode(NodeBase &node);
-    void onNewDatabase() { firstStart.prepare(); }
-    Result<void> onSchema(Database &database) { return firstStart.run(database); }
+    void onNewDatabase() override { firstStart.prepare(); }
+    Result<void> onSchema(Database &database) override { return firstStart.run(database); }
 
     PasswordHasher hasher;
     const NewUserPolicy newUsers;
     FirstStart firstStart;
 };
 
-struct UsersWorker
+struct UsersWorker final : WorkerPart
 {
-    using Needs = Uses<UsersNode, PeopleWorker, OrganisationsWorker>;
-    UsersWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<UsersNode, PeopleWorker, OrganisationsWorker>;
+    UsersWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
 
     UsersService service;
     UsersRoutes routes;

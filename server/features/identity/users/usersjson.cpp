@@ -1,10 +1,10 @@
-#include "features/users/usersjson.h"
+#include "features/identity/users/usersjson.h"
 
 #include "api/describedjson.h"
 #include "api/people.h"
 #include "base/timeformat.h"
-#include "features/people/avatar.h"
-#include "features/people/lastseen.h"
+#include "features/identity/people/avatar.h"
+#include "features/identity/people/lastseen.h"
 
 namespace mdash {
 namespace {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "features/people/user.h"
+#include "features/identity/people/user.h"
 #include "platform/http/paging.h"
 
 #include <string>

@@ -1,9 +1,9 @@
-#include "features/users/usersroutes.h"
+#include "features/identity/users/usersroutes.h"
 
 #include "api/bodyreader.h"
-#include "features/organisations/organisationsjson.h"
-#include "features/people/listrequest.h"
-#include "features/users/usersjson.h"
+#include "features/identity/organisations/organisationsjson.h"
+#include "features/identity/people/listrequest.h"
+#include "features/identity/users/usersjson.h"
 
 namespace mdash {
 

@@ -1,4 +1,4 @@
-#include "features/users/usersservice.h"
+#include "features/identity/users/usersservice.h"
 
 #include "base/badrequest.h"
 
@@ -13,12 +13,13 @@ constexpr qsizetype longestPassword = 1'024;
 
 tl::unexpected<Error> noSuchUser()
 {
-    return fail(ErrorCode::NotFound, u"user not found"_s);
+    return fail(ErrorCode::NotFound, userText("quotas.userNotFound", u"user not found"_s));
 }
 
 tl::unexpected<Error> nameTaken(const UserProfile &profile)
 {
-    return fail(ErrorCode::PreconditionFailed, u"User with email '%1' or username '%2' already exists"_s.arg(profile.email, profile.login));
+    return fail(ErrorCode::PreconditionFailed,
+                userText("users.exists", u"User with email '%1' or username '%2' already exists"_s, profile.email, profile.login));
 }
 
 Result<User> foundUser(const std::optional<User> &user)
@@ -35,7 +36,7 @@ Result<void> changedOrNot(bool found)
     return {};
 }
 
-Result<void> outcome(UsersStore::Change change, const QString &refusal)
+Result<void> outcome(UsersStore::Change change, const UserText &refusal)
 {
     switch (change) {
     case UsersStore::Change::Done: return {};
@@ -62,28 +63,31 @@ Result<UserProfile> UsersService::checkedProfile(UserProfile profile)
     profile.login = profile.login.trimmed();
     profile.email = profile.email.trimmed();
     if (profile.login.isEmpty() && profile.email.isEmpty())
-        return fail(ErrorCode::InvalidInput, u"Validation error, need to specify either username or email"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("users.loginOrEmailRequired", u"Validation error, need to specify either username or email"_s));
     if (profile.login.isEmpty())
         profile.login = profile.email;
     const std::pair<QString, qsizetype> lengths[] = {
         {u"login"_s, profile.login.size()}, {u"email"_s, profile.email.size()}, {u"name"_s, profile.name.size()}};
     for (const auto &[field, length] : lengths) {
         if (length > longestUserName)
-            return fail(ErrorCode::InvalidInput, u"%1 must have at most %2 characters"_s.arg(field).arg(longestUserName));
+            return fail(ErrorCode::InvalidInput,
+                        userText("orgs.fieldTooLong", u"%1 must have at most %2 characters"_s, field, longestUserName));
     }
     static const QStringList themes{u""_s, u"light"_s, u"dark"_s, u"system"_s, u"contrast"_s};
     if (!themes.contains(profile.theme))
-        return fail(ErrorCode::InvalidInput, u"Invalid theme"_s);
+        return fail(ErrorCode::InvalidInput, userText("preferences.invalidTheme", u"Invalid theme"_s));
     return profile;
 }
 
-Result<void> UsersService::checkPassword(const Secret &password, const QString &refusal)
+Result<void> UsersService::checkPassword(const Secret &password, const UserText &refusal)
 {
     const QByteArray &bytes = password.reveal();
     if (bytes.size() > longestPassword)
-        return fail(ErrorCode::InvalidInput, u"the password has %1 bytes: at most %2 are accepted"_s.arg(bytes.size()).arg(longestPassword));
+        return fail(ErrorCode::InvalidInput, userText("users.passwordTooLong", u"the password has %1 bytes: at most %2 are accepted"_s,
+                                                      bytes.size(), longestPassword));
     if (QString::fromUtf8(bytes).size() < shortestPassword)
-        return refuse(refusal, u"expected at least %1 characters"_s.arg(shortestPassword));
+        return refuse(refusal, userText("validation.tooShort", u"expected at least %1 characters"_s, shortestPassword));
     return {};
 }
 
@@ -99,7 +103,9 @@ Result<UsersService::Place> UsersService::ownPlace(const UserProfile &profile)
     }
     const auto id = m_organisations.insert(profile.login, UserId{});
     if (!id && id.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::Conflict, u"there is an organization \"%1\" already, so the user cannot have one of that name"_s.arg(profile.login));
+        return fail(ErrorCode::Conflict,
+                    userText("users.personalOrgExists",
+                             u"an organization named \"%1\" already exists, so one cannot be created for the user"_s, profile.login));
     return id.map([](OrgId made) { return Place{made, OrgRole::Admin}; });
 }
 
@@ -110,7 +116,7 @@ Result<UsersService::Place> UsersService::placeFor(OrgId wanted, const UserProfi
     const OrgId orgId = wanted.isSet() ? wanted : m_policy.autoAssignOrgId;
     return m_organisations.find(orgId).and_then([&](const std::optional<Organisation> &found) -> Result<Place> {
         if (!found)
-            return fail(ErrorCode::InvalidInput, u"organization not found"_s);
+            return fail(ErrorCode::InvalidInput, userText("users.orgNotFound", u"organization not found"_s));
         return Place{orgId, m_policy.autoAssignRole};
     });
 }
@@ -130,7 +136,7 @@ Result<void> UsersService::setProfile(UserId id, const UserProfile &profile)
 {
     const auto changed = m_users.setProfile(id, profile);
     if (!changed && changed.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::Conflict, u"Update would result in user login conflict"_s);
+        return fail(ErrorCode::Conflict, userText("users.loginConflict", u"Update would result in user login conflict"_s));
     return changed.and_then(changedOrNot);
 }
 
@@ -150,28 +156,28 @@ Result<void> UsersService::setActiveOrg(UserId id, OrgId orgId)
     if (!role)
         return tl::unexpected(role.error());
     if (!*role)
-        return fail(ErrorCode::Unauthenticated, u"Not a valid organization"_s);
+        return fail(ErrorCode::Unauthenticated, userText("users.invalidOrg", u"Not a valid organization"_s));
     return m_users.setActiveOrg(id, orgId).and_then(changedOrNot);
 }
 
 Result<void> UsersService::setAdmin(UserId id, bool isAdmin)
 {
     return m_users.setAdmin(id, isAdmin).and_then([](UsersStore::Change change) {
-        return outcome(change, u"cannot remove last grafana admin"_s);
+        return outcome(change, userText("users.lastAdminDemotion", u"cannot remove last grafana admin"_s));
     });
 }
 
 Result<void> UsersService::setDisabled(UserId id, bool isDisabled)
 {
     return m_users.setDisabled(id, isDisabled).and_then([](UsersStore::Change change) {
-        return outcome(change, u"cannot disable last server administrator"_s);
+        return outcome(change, userText("users.lastAdminDisable", u"cannot disable last server administrator"_s));
     });
 }
 
 Result<void> UsersService::remove(UserId id)
 {
     return m_users.remove(id).and_then([](UsersStore::Change change) {
-        return outcome(change, u"cannot delete last server administrator"_s);
+        return outcome(change, userText("users.lastAdminDelete", u"cannot delete last server administrator"_s));
     });
 }
 

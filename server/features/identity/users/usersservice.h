@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/organisations/organisationsservice.h"
-#include "features/people/usersstore.h"
+#include "features/identity/organisations/organisationsservice.h"
+#include "features/identity/people/usersstore.h"
 
 namespace mdash {
 
@@ -32,7 +32,7 @@ public:
     /// InvalidInput if it names neither, or a field is too long.
     [[nodiscard]] static Result<UserProfile> checkedProfile(UserProfile profile);
     /// Fails with InvalidInput @p refusal unless it has at least 4 characters and at most 1024 bytes.
-    [[nodiscard]] static Result<void> checkPassword(const Secret &password, const QString &refusal);
+    [[nodiscard]] static Result<void> checkPassword(const Secret &password, const UserText &refusal);
 
     /// @p profile is checked. Without @p orgId the policy says where he goes, without @p role as what. Fails with PreconditionFailed if login or
     /// e-mail is taken, with InvalidInput "organization not found".

@@ -1,6 +1,6 @@
-#include "features/administration/administrationroutes.h"
+#include "features/operations/administration/administrationroutes.h"
 
-#include "features/administration/routelist.h"
+#include "features/operations/administration/routelist.h"
 
 #include <map>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/administration/statisticsstore.h"
+#include "features/operations/administration/statisticsstore.h"
 #include "platform/config/settings.h"
 #include "platform/http/router.h"
 

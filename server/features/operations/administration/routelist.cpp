@@ -1,4 +1,4 @@
-#include "features/administration/routelist.h"
+#include "features/operations/administration/routelist.h"
 
 #include "api/describedjson.h"
 #include "api/routereport.h"
@@ -8,14 +8,14 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-QString whoMay(const Access &access)
+QString requiredAccess(const Access &access)
 {
     switch (access.kind) {
     case Access::Kind::Public: return u"everybody"_s;
-    case Access::Kind::SignedIn: return u"signed in"_s;
+    case Access::Kind::SignedIn: return userText("access.signedIn", u"signed in"_s);
     case Access::Kind::Member: return u"members"_s;
-    case Access::Kind::User: return u"a person"_s;
-    case Access::Kind::ServerAdmin: return u"server administrators"_s;
+    case Access::Kind::User: return userText("access.anyUser", u"any user"_s);
+    case Access::Kind::ServerAdmin: return userText("access.serverAdmins", u"server administrators"_s);
     case Access::Kind::Action: break;
     }
     return QString::fromStdString(access.action).replace(u"|"_s, u" or "_s);
@@ -44,8 +44,13 @@ void declareRouteList(Router &router)
                         const Route &route = router.at(i);
                         const std::string_view method = methodName(route.method);
                         routes.push_back({QString::fromLatin1(method.data(), static_cast<qsizetype>(method.size())),
-                                          QString::fromStdString(route.pattern), whoMay(route.access),
+                                          QString::fromStdString(route.pattern), requiredAccess(route.access),
                                           withoutDatabase(route.withoutDatabase)});
+                        if (!route.standardPattern.empty()) {
+                            RouteReport alias = routes.back();
+                            alias.path = QString::fromStdString(route.standardPattern);
+                            routes.push_back(std::move(alias));
+                        }
                     }
                     return Result<Response>(Response::json(jsonOf(routes)));
                 },

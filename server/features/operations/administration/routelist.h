@@ -4,10 +4,10 @@
 
 namespace mdash {
 
-/// In words, or the actions of which one suffices.
-[[nodiscard]] QString whoMay(const Access &access);
+/// Describes who may call a route, in words or as a list of actions of which one is required.
+[[nodiscard]] QString requiredAccess(const Access &access);
 
-/// Adds GET /api/routes, which lists what @p router has when it is asked: docs/http-api.md is made of it. @p router outlives its routes.
+/// Adds GET /api/routes, which lists the routes that @p router has at request time. @p router outlives its routes.
 void declareRouteList(Router &router);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/administration/statisticscache.h"
+#include "features/operations/administration/statisticscache.h"
 
 namespace mdash {
 

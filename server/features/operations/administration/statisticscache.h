@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/clock.h"
-#include "features/administration/statistics.h"
+#include "features/operations/administration/statistics.h"
 
 #include <functional>
 #include <mutex>

@@ -1,4 +1,4 @@
-#include "features/administration/statisticsstore.h"
+#include "features/operations/administration/statisticsstore.h"
 
 #include "base/json.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/administration/statistics.h"
+#include "features/operations/administration/statistics.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

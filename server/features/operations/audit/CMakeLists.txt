@@ -1,3 +1,3 @@
 mdash_add_feature(STORE auditnamesstore.cpp auditstore.cpp writewindowstore.cpp
     ROUTES auditedobjects.cpp auditexport.cpp auditfeature.cpp auditnaming.cpp auditroutes.cpp requestauditor.cpp
-        statedifference.cpp writewindowroutes.cpp)
+        statediff.cpp writewindowroutes.cpp)

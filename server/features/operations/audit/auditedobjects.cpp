@@ -1,4 +1,4 @@
-#include "features/audit/auditedobjects.h"
+#include "features/operations/audit/auditedobjects.h"
 
 #include <algorithm>
 
@@ -6,9 +6,9 @@ namespace mdash {
 namespace {
 
 // clang-format off
-constexpr std::string_view writingGets[] = {"/logout", "/api/snapshots-delete"};
+constexpr std::string_view mutatingGets[] = {"/logout", "/api/snapshots-delete"};
 
-constexpr std::string_view askingPosts[] = {
+constexpr std::string_view readOnlyPosts[] = {
     "/api/alert-notifications/test", "/api/alerting/preview", "/api/alerting/rehearse", "/api/alerting/routes",
     "/api/alertmanager/grafana/config/api/v1/receivers/test", "/api/alertmanager/grafana/config/api/v1/templates/test", "/api/alerts/test",
     "/api/dashboards/calculate-diff", "/api/dashboards/convert", "/api/dashboards/missing-datasources", "/api/dashboards/trim",
@@ -18,12 +18,12 @@ constexpr std::string_view askingPosts[] = {
     "/api/panels/preview", "/api/public/dashboards", "/api/snapshots/:code/view", "/api/user/auth-tokens/rotate",
     "/api/user/password/send-reset-email", "/api/v1/eval", "/api/v1/rule/test"};
 
-/// And what programs feed in all day.
-constexpr std::string_view trifles[] = {
+/// Not audited: minor personal settings, and data that programs push continuously.
+constexpr std::string_view unauditedRoutes[] = {
     "/api/alerting/trial/:code", "/api/alertmanager/grafana/api/v2/alerts", "/api/live/publish", "/api/live/push", "/api/query-history",
     "/api/short-urls", "/api/user/helpflags", "/api/user/stars", "/api/user/using"};
 
-/// The first that fits counts.
+/// The first match wins.
 constexpr AuditedObject auditedObjects[] = {
     {"/api/access-control", "permissions", "id", "/api/access-control/:resource/:id"},
     {"/api/admin/compatibility", "alerting", "", "/api/admin/compatibility"},
@@ -115,13 +115,13 @@ bool isAtOrBelow(std::string_view pattern, std::string_view root)
 
 bool isAuditedRoute(const Route &route)
 {
-    const auto isAmong = [&](const auto &roots) {
+    const auto isOneOf = [&](const auto &roots) {
         return std::ranges::any_of(roots, [&](std::string_view root) { return isAtOrBelow(route.pattern, root); });
     };
     if (route.method == Method::Get)
-        return isAmong(writingGets);
+        return isOneOf(mutatingGets);
     const bool isUnknown = route.method == Method::Other || route.pattern.starts_with("/apis/*");
-    return !isUnknown && !isAmong(trifles) && !(route.method == Method::Post && isAmong(askingPosts));
+    return !isUnknown && !isOneOf(unauditedRoutes) && !(route.method == Method::Post && isOneOf(readOnlyPosts));
 }
 
 const AuditedObject &auditedObjectOf(const Route &route)

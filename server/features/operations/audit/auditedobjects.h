@@ -4,23 +4,24 @@
 
 namespace mdash {
 
-/// What the routes at and below a pattern write.
+/// Describes the object that the routes at and below a pattern modify.
 struct AuditedObject
 {
     std::string_view pattern;
     std::string_view kind;
-    /// Names, separated by spaces, under which a path parameter or a member of the answer says which one it is. Where the object itself has
-    /// a member of the first name, that counts, so that one object has one key by whichever route.
+    /// Space-separated names of the path parameters or response fields that identify the object. If the object itself has a field with the
+    /// first name, that field wins, so an object has the same key on every route.
     std::string_view keys{};
-    /// The pattern of the GET route that shows it, whose parameters are the request's or else the key. Empty: no state is kept.
+    /// The pattern of the GET route that returns the object. Its parameters come from the request, or default to the key. If empty, no
+    /// state is recorded.
     std::string_view shownAt{};
-    /// The request's body stands for the state after it: where that is a short order, and the object may be large.
+    /// Records the request body as the new state. Used where the body is a short command and the object may be large.
     bool keepsBody = false;
 };
 
-/// Whether @p route changes something. Every route but a GET does, unless it is known to ask only, or to keep someone's own trifles.
+/// Whether @p route is a write. Every route except GET is, unless it is known to only read or to store minor personal settings.
 [[nodiscard]] bool isAuditedRoute(const Route &route);
-/// Of the kind "other" if nothing is known of it.
+/// Returns the kind "other" for an unknown route.
 [[nodiscard]] const AuditedObject &auditedObjectOf(const Route &route);
 
 } // namespace mdash

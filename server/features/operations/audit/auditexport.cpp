@@ -1,8 +1,9 @@
-#include "features/audit/auditexport.h"
+#include "features/operations/audit/auditexport.h"
 
 #include "api/describedjson.h"
 #include "base/csvtext.h"
 #include "base/timeformat.h"
+#include "base/try.h"
 #include "platform/work/bodystream.h"
 #include "platform/work/workers.h"
 
@@ -39,11 +40,10 @@ std::string auditCsvLine(const AuditEvent &event)
                       state(event.after),
                       event.objectName,
                       event.relatedName};
-    std::ranges::transform(cells, cells.begin(), csvCell);
-    return cells.join(u',').toStdString() + "\r\n";
+    return csvRowText(std::move(cells)).toStdString();
 }
 
-/// Lives as long as its stream, which calls it; used on the worker's thread.
+/// Lives as long as the stream that calls it. Used on the worker's thread.
 struct AuditFile
 {
     Result<void> writePage(BodyStream &stream)
@@ -55,9 +55,9 @@ struct AuditFile
             for (const AuditEvent &event : page.events)
                 text += isCsv ? auditCsvLine(event) : (std::exchange(isFirst, false) ? "\n" : ",\n") + jsonOf(event);
             filter.below = page.next;
-            isWhole = page.next == 0;
-            stream.write(isWhole && !isCsv ? text + "\n]\n" : text);
-            if (isWhole)
+            isComplete = page.next == 0;
+            stream.write(isComplete && !isCsv ? text + "\n]\n" : text);
+            if (isComplete)
                 stream.finish();
         });
     }
@@ -65,7 +65,7 @@ struct AuditFile
     AuditStore &store;
     AuditFilter filter;
     AuditFormat format;
-    bool isWhole = false;
+    bool isComplete = false;
 };
 
 } // namespace
@@ -75,11 +75,10 @@ Result<Response> auditExport(AuditStore &store, Worker &worker, const AuditFilte
     const auto file = std::make_shared<AuditFile>(AuditFile{store, filter, format});
     const auto stream = std::make_shared<BodyStream>();
     file->filter.below = 0;
-    if (const auto begun = file->writePage(*stream); !begun)
-        return tl::unexpected(begun.error());
+    TRY(file->writePage(*stream));
     stream->onDrained([&worker, file, weak = std::weak_ptr(stream)] {
         worker.post([file, weak] {
-            if (const auto open = weak.lock(); open && !file->isWhole && !file->writePage(*open))
+            if (const auto open = weak.lock(); open && !file->isComplete && !file->writePage(*open))
                 open->breakOff();
         });
     });

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/audit/auditstore.h"
+#include "features/operations/audit/auditstore.h"
 #include "platform/http/response.h"
 
 namespace mdash {
@@ -9,7 +9,8 @@ class Worker;
 
 enum class AuditFormat { Csv, Json };
 
-/// A file of all events of @p filter, newest first. It is read a page at a time on @p worker, whose @p store it is, as the client takes it.
+/// Streams a file with all events that match @p filter, newest first. Pages are read on @p worker, which owns @p store, as the client
+/// consumes them.
 [[nodiscard]] Result<Response> auditExport(AuditStore &store, Worker &worker, const AuditFilter &filter, AuditFormat format);
 
 } // namespace mdash

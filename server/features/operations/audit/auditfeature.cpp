@@ -1,14 +1,14 @@
-#include "features/audit/auditfeature.h"
+#include "features/operations/audit/auditfeature.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-AuditWorker::AuditWorker(WorkerBase &worker, Needs needs)
-    : auditor(worker.database, needs.get<PeopleWorker>().users, worker.worker, worker.node.clock, worker.node.name()),
+AuditWorker::AuditWorker(WorkerBase &worker, Dependencies deps)
+    : auditor(worker.database, deps.get<PeopleWorker>().users, worker.worker, worker.node.clock, worker.node.name()),
       routes(worker.database, worker.worker), windows(worker.database)
 {
-    needs.get<DashboardsWorker>().service.add(auditor);
+    deps.get<DashboardsWorker>().service.add(auditor);
 }
 
 void AuditWorker::declare(Router &router)

@@ -1,18 +1,18 @@
 #pragma once
 
-#include "features/audit/auditroutes.h"
-#include "features/audit/requestauditor.h"
-#include "features/audit/writewindowroutes.h"
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/people/peoplefeature.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/identity/people/peoplefeature.h"
+#include "features/operations/audit/auditroutes.h"
+#include "features/operations/audit/requestauditor.h"
+#include "features/operations/audit/writewindowroutes.h"
 
 namespace mdash {
 
-struct AuditWorker
+struct AuditWorker final : WorkerPart, HasJobs
 {
-    using Needs = Uses<PeopleWorker, DashboardsWorker>;
-    AuditWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<PeopleWorker, DashboardsWorker>;
+    AuditWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
 
     RequestAuditor auditor;

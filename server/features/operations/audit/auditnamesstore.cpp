@@ -1,4 +1,4 @@
-#include "features/audit/auditnamesstore.h"
+#include "features/operations/audit/auditnamesstore.h"
 
 #include "platform/storage/dialect.h"
 
@@ -38,7 +38,7 @@ const AuditedTable *auditedTableOf(const QString &kind)
     return found == std::end(auditedTables) ? nullptr : found;
 }
 
-/// PostgreSQL refuses a parameter with a NUL, and MariaDB would compare a longer key than any column holds.
+/// PostgreSQL rejects a parameter that contains NUL. MariaDB would compare a key that is longer than any column can hold.
 bool isUsableAuditKey(const QString &key)
 {
     return !key.isEmpty() && key.size() <= 190 && !key.contains(QChar::Null);
@@ -100,7 +100,7 @@ void AuditNamesStore::complete(std::vector<AuditEvent> &events)
     }
 }
 
-/// No index finds a part of a name: the newest events are read until a page is full.
+/// No index supports a substring search, so events are scanned from the newest until a page is full.
 void AuditNamesStore::requireWord(SqlConditions &where, const QString &word) const
 {
     const auto has = [this](const QString &column) { return m_database.dialect().containsIgnoringCase(column); };
@@ -122,9 +122,9 @@ QString auditNameIn(const JsonValue &state, const QString &kind)
 {
     if (const QString login = state["login"].text(); kind == "user"_L1 && !login.isEmpty())
         return login;
-    for (const JsonValue &holder : {state, state["result"], state["dashboard"], state["rule"], state["spec"]}) {
+    for (const JsonValue &owner : {state, state["result"], state["dashboard"], state["rule"], state["spec"]}) {
         for (const std::string_view field : {"loginOrEmail", "title", "name", "comment", "text"}) {
-            if (const QString name = holder[field].text(); !name.isEmpty())
+            if (const QString name = owner[field].text(); !name.isEmpty())
                 return name.simplified();
         }
     }

@@ -6,21 +6,22 @@
 
 namespace mdash {
 
-/// Finds the names of the objects that audit events refer to by key. A name that cannot be read is empty: it never fails a write.
+/// Looks up the names of the objects that audit events refer to by key. A name that cannot be read is empty, so a look-up never fails a
+/// write.
 class AuditNamesStore
 {
 public:
     explicit AuditNamesStore(Database &database) : m_database(database) {}
 
-    /// The current name of the object of @p kind with the uid, or the id if it has no uid, @p key.
+    /// The current name of an object of @p kind. @p key is its uid, or its id if it has no uid.
     [[nodiscard]] QString current(const QString &kind, qint64 orgId, const QString &key);
     /// The uid of the dashboard, folder or data source with the numeric @p id.
     [[nodiscard]] QString uidOf(const QString &kind, qint64 orgId, const QString &id);
-    /// As current(); for a deleted object, the name in its newest event.
+    /// Like current(). For a deleted object, returns the name in its latest event.
     [[nodiscard]] QString lastKnown(const QString &kind, qint64 orgId, const QString &key);
-    /// Adds the names of the organisations, and those of the objects where an older node recorded none.
+    /// Adds the organisation names, and the object names that an older node did not record.
     void complete(std::vector<AuditEvent> &events);
-    /// Keeps the events whose actor, names, key or reason contain @p word, ignoring case.
+    /// Restricts to events whose actor, names, key or reason contain @p word, ignoring case.
     void requireWord(SqlConditions &where, const QString &word) const;
 
 private:
@@ -29,9 +30,9 @@ private:
     Database &m_database;
 };
 
-/// The name in @p state, which is an object of @p kind as a route shows or takes it.
+/// The name in @p state, which is an object of @p kind from a request or response body.
 [[nodiscard]] QString auditNameIn(const JsonValue &state, const QString &kind);
-/// The same of a recorded state. Of a list, the name in its first element.
+/// The same for a recorded state. For an array, returns the name in its first element.
 [[nodiscard]] QString auditNameIn(const std::optional<RawJson> &state, const QString &kind);
 
 } // namespace mdash

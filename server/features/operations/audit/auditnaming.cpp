@@ -1,4 +1,4 @@
-#include "features/audit/auditnaming.h"
+#include "features/operations/audit/auditnaming.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -17,7 +17,7 @@ bool isMembershipEvent(const AuditEvent &event)
     return event.kind == "user"_L1 && event.action.contains(" /api/org"_L1);
 }
 
-/// The key is `folder uid/group`. The routes of the ruler also take the title of the folder, and a saved group has its name in the body.
+/// The key is `folder uid/group`. The ruler routes also accept the folder's title. When a group is saved, its name is in the body.
 void nameRuleGroup(AuditNamesStore &names, AuditEvent &event, const Request &request, const JsonValue &body)
 {
     const QString folder = event.object, title = names.current(u"folder"_s, event.orgId, folder);
@@ -76,7 +76,7 @@ void nameBeforeWrite(AuditNamesStore &names, AuditEvent &event, const Request &r
 void nameAfterWrite(AuditNamesStore &names, AuditEvent &event, const JsonValue &state)
 {
     QString name = event.kind == "rule-group"_L1 ? QString() : auditNameIn(state, event.kind);
-    if (event.kind == "contact-point"_L1 && state.isArray()) // its route lists all of them, and the difference has this one
+    if (event.kind == "contact-point"_L1 && state.isArray()) // the route lists all contact points; the diff has only this one
         name = auditNameIn(event.action.startsWith("DELETE"_L1) ? event.before : event.after, event.kind);
     if (name.isEmpty() && (event.objectName.isEmpty() || isMembershipEvent(event)))
         name = names.current(event.kind, event.orgId, event.object);

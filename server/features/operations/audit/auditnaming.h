@@ -1,16 +1,16 @@
 #pragma once
 
-#include "features/audit/auditnamesstore.h"
+#include "features/operations/audit/auditnamesstore.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// Gives @p event the names that are known before the write, when a deleted object still has one. @p state is the object as its route
-/// shows it, and @p body that of the request; either may not exist. Where @p request has a numeric id for an object with a uid, or names a
-/// rule group, the event gets the object's own key.
+/// Sets the names in @p event that are known before the write, while a deleted object still has one. @p state is the object as its route
+/// returns it, and @p body is the request body. Either may be absent. If @p request has a numeric id for an object with a uid, or names a
+/// rule group, the event gets the object's canonical key.
 void nameBeforeWrite(AuditNamesStore &names, AuditEvent &event, const Request &request, const JsonValue &body, const JsonValue &state);
 
-/// Adds the names that a successful write has created or changed. @p state is the object after it.
+/// Adds the names that a successful write created or changed. @p state is the object after the write.
 void nameAfterWrite(AuditNamesStore &names, AuditEvent &event, const JsonValue &state);
 
 } // namespace mdash

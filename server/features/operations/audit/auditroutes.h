@@ -1,13 +1,13 @@
 #pragma once
 
-#include "features/audit/auditstore.h"
+#include "features/operations/audit/auditstore.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
 class Worker;
 
-/// Reading the audit log; no route changes it.
+/// Routes that read the audit log. No route modifies it.
 class AuditRoutes
 {
 public:

@@ -1,18 +1,15 @@
-#include "features/audit/auditstore.h"
+#include "features/operations/audit/auditstore.h"
 
-#include "features/audit/auditnamesstore.h"
+#include "base/try.h"
+#include "features/operations/audit/auditnamesstore.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-const QString insertAuditEvent =
-    u"INSERT INTO audit_event (object_key, object_name, related_name, status, message, old_state, new_state, actor, actor_kind, user_id,"
-    " org_id, node, address, operation, reason, trace_id, object_kind, created_at)"
-    " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, DBNOW)"_s;
-
-/// No text of a client's may keep its write from being recorded.
+/// Client input must never prevent a write from being recorded.
 QString fittedToColumn(const QString &text, qsizetype length)
 {
     return text.left(length).replace(QChar::Null, QChar::ReplacementCharacter);
@@ -23,50 +20,64 @@ SqlValue auditStateValue(const std::optional<RawJson> &state)
     return state ? SqlValue::text(state->text) : SqlValue(std::nullopt);
 }
 
-SqlValues auditOutcomeValues(const AuditEvent &event)
+ColumnValues auditOutcomeValues(const AuditEvent &event)
 {
-    return {fittedToColumn(event.object, 190),
-            fittedToColumn(event.objectName, 255),
-            fittedToColumn(event.relatedName, 255),
-            event.status,
-            fittedToColumn(event.message, 500),
-            auditStateValue(event.before),
-            auditStateValue(event.after)};
+    return {
+        {"object_key", fittedToColumn(event.object, 190)},
+        {"object_name", fittedToColumn(event.objectName, 255)},
+        {"related_name", fittedToColumn(event.relatedName, 255)},
+        {"status", event.status},
+        {"message", fittedToColumn(event.message, 500)},
+        {"old_state", auditStateValue(event.before)},
+        {"new_state", auditStateValue(event.after)},
+    };
 }
 
-SqlValues auditEventValues(const AuditEvent &event)
+ColumnValues auditEventValues(const AuditEvent &event)
 {
-    SqlValues values = auditOutcomeValues(event);
-    values.insert(values.end(), {fittedToColumn(event.actor, 190), event.actorKind, event.userId, event.orgId,
-                                 fittedToColumn(event.node, 190), fittedToColumn(event.address, 64), fittedToColumn(event.action, 500),
-                                 fittedToColumn(event.reason, 500), fittedToColumn(event.traceId, 32), event.kind});
-    return values;
+    return auditOutcomeValues(event).with({
+        {"actor", fittedToColumn(event.actor, 190)},
+        {"actor_kind", event.actorKind},
+        {"user_id", event.userId},
+        {"org_id", event.orgId},
+        {"node", fittedToColumn(event.node, 190)},
+        {"address", fittedToColumn(event.address, 64)},
+        {"operation", fittedToColumn(event.action, 500)},
+        {"reason", fittedToColumn(event.reason, 500)},
+        {"trace_id", fittedToColumn(event.traceId, 32)},
+        {"object_kind", event.kind},
+        {"created_at", SqlExpression("DBNOW")},
+    });
 }
+
+constexpr Columns auditEventColumns({"id", "created_at", "actor", "actor_kind", "user_id", "org_id", "node", "address", "operation",
+                                     "object_kind", "object_key", "status", "message", "reason", "trace_id", "old_state", "new_state",
+                                     "object_name", "related_name"});
 
 AuditEvent readAuditEvent(const Row &row)
 {
     const auto state = [&](int column) { return row.isNull(column) ? std::nullopt : std::optional(RawJson{row.utf8(column)}); };
-    const int status = static_cast<int>(row.integer(11));
-    return {.id = row.integer(0),
-            .time = row.integer(1),
-            .actor = row.text(2),
-            .actorKind = row.text(3),
-            .userId = row.integer(4),
-            .orgId = row.integer(5),
-            .node = row.text(6),
-            .address = row.text(7),
-            .action = row.text(8),
-            .kind = row.text(9),
-            .object = row.text(10),
+    const int status = static_cast<int>(row.integer(auditEventColumns["status"]));
+    return {.id = row.integer(auditEventColumns["id"]),
+            .time = row.integer(auditEventColumns["created_at"]),
+            .actor = row.text(auditEventColumns["actor"]),
+            .actorKind = row.text(auditEventColumns["actor_kind"]),
+            .userId = row.integer(auditEventColumns["user_id"]),
+            .orgId = row.integer(auditEventColumns["org_id"]),
+            .node = row.text(auditEventColumns["node"]),
+            .address = row.text(auditEventColumns["address"]),
+            .action = row.text(auditEventColumns["operation"]),
+            .kind = row.text(auditEventColumns["object_kind"]),
+            .object = row.text(auditEventColumns["object_key"]),
             .result = status == 0 ? u"unknown"_s : (status < 400 ? u"ok"_s : u"failed"_s),
             .status = status,
-            .message = row.text(12),
-            .reason = row.text(13),
-            .traceId = row.text(14),
-            .before = state(15),
-            .after = state(16),
-            .objectName = row.text(17),
-            .relatedName = row.text(18)};
+            .message = row.text(auditEventColumns["message"]),
+            .reason = row.text(auditEventColumns["reason"]),
+            .traceId = row.text(auditEventColumns["trace_id"]),
+            .before = state(auditEventColumns["old_state"]),
+            .after = state(auditEventColumns["new_state"]),
+            .objectName = row.text(auditEventColumns["object_name"]),
+            .relatedName = row.text(auditEventColumns["related_name"])};
 }
 
 SqlConditions auditConditions(const AuditFilter &filter)
@@ -93,23 +104,21 @@ SqlConditions auditConditions(const AuditFilter &filter)
 
 Result<qint64> AuditStore::insert(const AuditEvent &event)
 {
-    return m_database.insert(insertAuditEvent, auditEventValues(event));
+    const ColumnValues row = auditEventValues(event);
+    return m_database.insert(row.insertInto(u"audit_event"_s), row.values());
 }
 
 Result<void> AuditStore::insertWithCommit(const AuditEvent &event)
 {
-    return m_database.defer(insertAuditEvent, auditEventValues(event));
+    const ColumnValues row = auditEventValues(event);
+    return m_database.defer(row.insertInto(u"audit_event"_s), row.values());
 }
 
 Result<void> AuditStore::complete(const AuditEvent &event)
 {
-    SqlValues values = auditOutcomeValues(event);
-    values.emplace_back(event.id);
-    return m_database
-        .execute(u"UPDATE audit_event SET object_key = ?, object_name = ?, related_name = ?, status = ?, message = ?, old_state = ?,"
-                 " new_state = ? WHERE id = ? AND status = 0"_s,
-                 values)
-        .map([](qint64) {});
+    const ColumnValues row = auditOutcomeValues(event);
+    TRY(m_database.execute(row.update(u"audit_event"_s, u"id = ? AND status = 0"_s), row.values({event.id})));
+    return {};
 }
 
 Result<AuditPage> AuditStore::page(const AuditFilter &filter, qint64 limit)
@@ -118,9 +127,7 @@ Result<AuditPage> AuditStore::page(const AuditFilter &filter, qint64 limit)
     SqlConditions where = auditConditions(filter);
     for (const QString &word : filter.words)
         names.requireWord(where, word);
-    const QString sql = u"SELECT id, created_at, actor, actor_kind, user_id, org_id, node, address, operation, object_kind, object_key,"
-                        " status, message, reason, trace_id, old_state, new_state, object_name, related_name"
-                        " FROM audit_event%1 ORDER BY id DESC LIMIT ? OFFSET ?"_s;
+    const QString sql = auditEventColumns.select(u"FROM audit_event%1 ORDER BY id DESC LIMIT ? OFFSET ?"_s);
     return m_database.select(sql.arg(where.sql), where.paged(limit + 1, 0), readAuditEvent).map([&](std::vector<AuditEvent> events) {
         const bool hasMore = std::ssize(events) > limit;
         if (hasMore)
@@ -131,11 +138,11 @@ Result<AuditPage> AuditStore::page(const AuditFilter &filter, qint64 limit)
     });
 }
 
-Result<qint64> AuditStore::prune(std::chrono::milliseconds kept, qint64 most)
+Result<qint64> AuditStore::prune(std::chrono::milliseconds kept, qint64 limit)
 {
     return m_database.execute(u"DELETE FROM audit_event WHERE id IN (SELECT id FROM"
                               " (SELECT id FROM audit_event WHERE created_at < SCANNOW - ? LIMIT ?) AS aged)"_s,
-                              {static_cast<qint64>(kept.count()), most});
+                              {static_cast<qint64>(kept.count()), limit});
 }
 
 AuditEvent localAuditEvent(const QString &node, const QString &actorKind, const QString &action, const QString &kind)

@@ -1,9 +1,10 @@
-#include "features/audit/requestauditor.h"
+#include "features/operations/audit/requestauditor.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/audit/auditedobjects.h"
-#include "features/audit/auditnaming.h"
-#include "features/audit/statedifference.h"
+#include "features/operations/audit/auditedobjects.h"
+#include "features/operations/audit/auditnaming.h"
+#include "features/operations/audit/statediff.h"
 #include "platform/http/httpmetrics.h"
 #include "platform/http/takeuntil.h"
 #include "platform/work/workers.h"
@@ -17,7 +18,7 @@ namespace mdash {
 
 Q_LOGGING_CATEGORY(lcAuditLog, "mdash.auditlog")
 
-/// A request that writes, until it has its answer.
+/// A write request in progress.
 struct RequestAuditor::Write
 {
     enum class Recorded { Ahead, WithItsCommit, Afterwards };
@@ -27,7 +28,7 @@ struct RequestAuditor::Write
     Principal caller;
     decltype(Request::params) params;
     AuditEvent event;
-    std::optional<QString> signsInAs{}; // what was typed
+    std::optional<QString> signsInAs{}; // the login as entered
     std::optional<JsonDocument> before{};
 };
 
@@ -45,19 +46,19 @@ QString actorKindOf(const Principal &caller)
     return u"anonymous"_s;
 }
 
-bool isStranger(const Principal &caller)
+bool isAnonymous(const Principal &caller)
 {
     return !caller.isSignedIn() || caller.kind == Principal::Kind::Anonymous;
 }
 
-/// Else a guarded session could neither open its window nor end.
+/// Without these routes, a guarded session could neither open its write window nor sign out.
 bool isOpenToGuardedSessions(const Route &route)
 {
     constexpr std::string_view patterns[] = {"/api/user/write-window", "/api/login/console", "/api/login/console/end", "/login", "/logout"};
     return std::ranges::find(patterns, route.pattern) != std::end(patterns);
 }
 
-/// The first of @p keys for which @p valueOf has something.
+/// The first non-empty result of @p valueOf for @p keys.
 QString firstOfKeys(std::string_view keys, const auto &valueOf)
 {
     QString value;
@@ -69,18 +70,18 @@ QString firstOfKeys(std::string_view keys, const auto &valueOf)
 QString keyIn(const JsonValue &object, std::string_view keys)
 {
     return firstOfKeys(keys, [&](std::string_view key) {
-        for (const JsonValue &holder : {object, object["result"], object["metadata"]}) {
-            if (const JsonValue value = holder[key]; value.exists())
+        for (const JsonValue &owner : {object, object["result"], object["metadata"]}) {
+            if (const JsonValue value = owner[key]; value.exists())
                 return value.isNumber() ? QString::number(value.integer()) : value.text();
         }
         return QString();
     });
 }
 
-std::optional<JsonDocument> jsonOfAnswer(const Response &answer)
+std::optional<JsonDocument> jsonOfResponse(const Response &response)
 {
-    const auto *text = std::get_if<std::string>(&answer.body);
-    auto document = JsonDocument::parse(text && answer.status < 300 ? std::string_view(*text) : std::string_view());
+    const auto *text = std::get_if<std::string>(&response.body);
+    auto document = JsonDocument::parse(text && response.status < 300 ? std::string_view(*text) : std::string_view());
     return document ? std::optional(*std::move(document)) : std::nullopt;
 }
 
@@ -95,17 +96,31 @@ JsonValue rootOfState(const std::optional<JsonDocument> &state)
     return state ? state->root() : JsonValue();
 }
 
+/// The path to record. It omits secrets, and is the same for both names of a route that has an alias.
+QString auditedPathOf(const Route &route, const Request &request)
+{
+    if (route.pattern.find("/:code") != std::string::npos)
+        return fromUtf8(route.pattern);
+    if (route.standardPattern.empty())
+        return fromUtf8(request.path);
+    QStringList segments = fromUtf8(route.pattern).split(u'/');
+    for (QString &segment : segments) {
+        if (segment.startsWith(u':'))
+            segment = request.param(segment.mid(1).toStdString());
+    }
+    return segments.join(u'/');
+}
+
 AuditEvent auditEventOf(const Route &route, const Request &request, const Principal &caller, const QString &node)
 {
     const AuditedObject &object = auditedObjectOf(route);
-    const bool hasSecret = route.pattern.find("/:code") != std::string::npos;
     return {.actor = caller.login.isEmpty() ? caller.name : caller.login,
             .actorKind = actorKindOf(caller),
             .userId = caller.userId.value,
             .orgId = caller.orgId.value,
             .node = node,
             .address = fromUtf8(request.clientAddress),
-            .action = fromUtf8(methodName(route.method)).toUpper() + u' ' + fromUtf8(hasSecret ? route.pattern : request.path) +
+            .action = fromUtf8(methodName(route.method)).toUpper() + u' ' + auditedPathOf(route, request) +
                       (request.query("dryRun") ? u"?dryRun"_s : QString()),
             .kind = fromUtf8(object.kind),
             .object = firstOfKeys(object.keys, [&](std::string_view key) { return request.param(key); }),
@@ -113,14 +128,14 @@ AuditEvent auditEventOf(const Route &route, const Request &request, const Princi
             .traceId = fromUtf8(request.traceId)};
 }
 
-std::optional<QString> loginTypedIn(const Route &route, const Request &request)
+std::optional<QString> submittedLogin(const Route &route, const Request &request)
 {
     if (route.pattern != "/login" && route.pattern != "/api/login/console")
         return std::nullopt;
     return request.json().map([](const JsonDocument &body) { return body.root().member("user").text(); }).value_or(QString());
 }
 
-/// The versions hold the rest.
+/// Records only a summary. The dashboard versions hold the rest.
 void describeSave(AuditEvent &event, const DashboardEntry &dashboard)
 {
     event.object = dashboard.uid;
@@ -135,22 +150,23 @@ void describeSave(AuditEvent &event, const DashboardEntry &dashboard)
 
 } // namespace
 
-Reply RequestAuditor::serve(const Route &route, const Request &request, const Principal &caller, const Handler &answer)
+Reply RequestAuditor::serve(const Route &route, const Request &request, const Principal &caller, const Handler &response)
 {
-    if (!isAuditedRoute(route) || (route.pattern == "/logout" && isStranger(caller)))
-        return answer(request, caller);
+    if (!isAuditedRoute(route) || (route.pattern == "/logout" && isAnonymous(caller)))
+        return response(request, caller);
     using enum Write::Recorded;
-    const auto recorded = isStranger(caller) || route.access.kind == Access::Kind::Public ? Afterwards
-                          : route.pattern == "/api/dashboards/db"                         ? WithItsCommit
-                                                                                          : Ahead;
+    const auto recorded = isAnonymous(caller) || route.access.kind == Access::Kind::Public ? Afterwards
+                          : route.pattern == "/api/dashboards/db"                          ? WithItsCommit
+                                                                                           : Ahead;
     const auto write = std::make_shared<Write>(Write{auditedObjectOf(route), recorded, caller, request.params,
-                                                     auditEventOf(route, request, caller, m_node), loginTypedIn(route, request)});
-    if (const auto begun = begin(*write, request); !begun)
-        return tl::unexpected(begun.error());
+                                                     auditEventOf(route, request, caller, m_node), submittedLogin(route, request)});
+    TRY(begin(*write, request));
     const QScopedValueRollback current(m_current, write.get());
     Reply reply = caller.isReadOnly && !isOpenToGuardedSessions(route)
-                      ? fail(ErrorCode::Forbidden, u"This session is read-only: open writing with a reason first"_s, u"session.readOnly"_s)
-                      : answer(request, caller);
+                      ? fail(ErrorCode::Forbidden,
+                             userText("audit.sessionReadOnly", u"This session is read-only: enable write access and give a reason first"_s),
+                             u"session.readOnly"_s)
+                      : response(request, caller);
     if (const auto *ready = std::get_if<Result<Response>>(&reply)) {
         if (recorded == WithItsCommit && !*ready)
             write->event.objectName = auditNameIn(rootOfState(jsonOfRequest(request)), write->event.kind);
@@ -169,7 +185,7 @@ Result<void> RequestAuditor::saved(Transaction &, const Principal &caller, const
         describeSave(m_current->event, dashboard);
         return {};
     }
-    const bool isCommand = !caller.login.isEmpty(); // which has its name there
+    const bool isCommand = !caller.login.isEmpty(); // a command passes its name as the login
     AuditEvent event = m_current   ? m_current->event
                        : isCommand ? localAuditEvent(m_node, u"command-line"_s, caller.login, {})
                                    : localAuditEvent(m_node, u"provisioning"_s, u"save from a file"_s, {});
@@ -184,21 +200,21 @@ Result<void> RequestAuditor::begin(Write &write, const Request &request)
 {
     if (write.recorded != Write::Recorded::Ahead)
         return {};
-    constexpr std::size_t largestNamingBody = 1u << 20;
-    const auto body = write.object.keepsBody || request.body.size() <= largestNamingBody ? jsonOfRequest(request) : std::nullopt;
+    constexpr std::size_t maxNamingBodySize = 1u << 20;
+    const auto body = write.object.keepsBody || request.body.size() <= maxNamingBodySize ? jsonOfRequest(request) : std::nullopt;
     write.before = stateOf(write);
     nameBeforeWrite(m_names, write.event, request, rootOfState(body), rootOfState(write.before));
     return m_store.insert(write.event).map([&](qint64 id) {
         write.event.id = id;
         if (write.object.keepsBody)
-            write.event.after = stateApartFrom(rootOfState(body), {});
+            write.event.after = stateDiff(rootOfState(body), {});
     });
 }
 
-/// Strangers must not be able to fill the database.
+/// Unauthenticated clients must not be able to fill the database.
 bool RequestAuditor::needsEvent(const Write &write)
 {
-    constexpr int mostWrongPasswords = 30; // a minute
+    constexpr int maxWrongPasswords = 30; // per minute
     const int status = write.event.status;
     if (write.recorded == Write::Recorded::WithItsCommit)
         return status >= 400 && status != 503;
@@ -206,40 +222,40 @@ bool RequestAuditor::needsEvent(const Write &write)
         return true;
     if (!write.signsInAs || status != 401)
         return false;
-    if (const TimePoint now = m_clock.now(); std::chrono::abs(now - m_minuteBegan) >= std::chrono::minutes(1)) {
-        m_minuteBegan = now;
+    if (const TimePoint now = m_clock.now(); std::chrono::abs(now - m_minuteStarted) >= std::chrono::minutes(1)) {
+        m_minuteStarted = now;
         m_wrongPasswords = 0;
     }
-    return ++m_wrongPasswords <= mostWrongPasswords;
+    return ++m_wrongPasswords <= maxWrongPasswords;
 }
 
-/// The write is made or refused by now, so its answer stands whether or not this can be written.
-void RequestAuditor::end(Write &write, const Result<Response> &answer)
+/// The write has already succeeded or failed, so its response is sent even if the event cannot be stored.
+void RequestAuditor::end(Write &write, const Result<Response> &response)
 {
     AuditEvent &event = write.event;
-    event.status = answer ? answer->status : httpStatus(answer.error().code);
+    event.status = response ? response->status : httpStatus(response.error().code);
     if (!needsEvent(write))
         return;
     if (event.status < 400)
-        describeOutcome(write, *answer);
+        describeOutcome(write, *response);
     else
         event.before = event.after = std::nullopt;
-    if (!answer && answer.error().code != ErrorCode::Internal)
-        event.message = answer.error().detail;
+    if (!response && response.error().code != ErrorCode::Internal)
+        event.message = response.error().detail;
     if (write.signsInAs)
-        nameWhoSignsIn(event, *write.signsInAs);
+        recordSignInActor(event, *write.signsInAs);
     if (const auto written = event.id > 0 ? m_store.complete(event) : m_store.insert(event).map([](qint64) {}); !written)
         qCWarning(lcAuditLog) << "a result is not in the audit log"
                               << "action" << event.action << "actor" << event.actor << "status" << event.status << "error"
                               << written.error().detail;
 }
 
-void RequestAuditor::describeOutcome(Write &write, const Response &answer)
+void RequestAuditor::describeOutcome(Write &write, const Response &response)
 {
     AuditEvent &event = write.event;
-    const bool isInTrash = write.object.pattern.starts_with("/api/trash"); // where it has only an id
+    const bool isInTrash = write.object.pattern.starts_with("/api/trash"); // the trash routes have only an id
     if ((event.object.isEmpty() || isInTrash) && !write.object.keys.empty())
-        event.object = keyIn(rootOfState(jsonOfAnswer(answer)), write.object.keys);
+        event.object = keyIn(rootOfState(jsonOfResponse(response)), write.object.keys);
     if (write.object.shownAt.empty() || write.recorded != Write::Recorded::Ahead) {
         if (event.objectName.isEmpty() || isInTrash)
             event.objectName = m_names.lastKnown(event.kind, event.orgId, event.object);
@@ -247,16 +263,16 @@ void RequestAuditor::describeOutcome(Write &write, const Response &answer)
     }
     const auto state = stateOf(write);
     const JsonValue before = rootOfState(write.before), after = rootOfState(state);
-    event.before = stateApartFrom(before, after);
-    event.after = stateApartFrom(after, before);
+    event.before = stateDiff(before, after);
+    event.after = stateDiff(after, before);
     std::string_view keys = write.object.keys;
     if (const QString own = keyIn(after.exists() ? after : before, takeUntil(keys, ' ')); !own.isEmpty() && event.kind != "rule-group"_L1)
         event.object = own;
     nameAfterWrite(m_names, event, after);
 }
 
-/// A name of nobody is not kept: it may be a password in the wrong field.
-void RequestAuditor::nameWhoSignsIn(AuditEvent &event, const QString &typed)
+/// An unknown login is not recorded, because it may be a password typed into the wrong field.
+void RequestAuditor::recordSignInActor(AuditEvent &event, const QString &typed)
 {
     const auto user = m_users.findByIdentifier(typed).value_or(std::nullopt);
     event.actor = user ? user->login : QString();
@@ -265,24 +281,24 @@ void RequestAuditor::nameWhoSignsIn(AuditEvent &event, const QString &typed)
     event.orgId = 0;
 }
 
-/// The route is found by its pattern, so that no key can lead to another one.
+/// The route is looked up by its pattern, so that a key can never select a different route.
 std::optional<JsonDocument> RequestAuditor::stateOf(const Write &write) const
 {
     const std::string_view pattern = write.object.shownAt;
     const auto match = pattern.empty() ? std::nullopt : m_router->match(Method::Get, pattern);
     if (!match)
         return std::nullopt;
-    Request question{.path = std::string(pattern), .params = write.params};
+    Request request{.path = std::string(pattern), .params = write.params};
     for (const auto &[name, ignored] : match->params) {
-        if (!question.param(name).isEmpty())
+        if (!request.param(name).isEmpty())
             continue;
         if (write.event.object.isEmpty())
             return std::nullopt;
-        question.params.emplace_back(name, write.event.object.toStdString());
+        request.params.emplace_back(name, write.event.object.toStdString());
     }
-    const Reply reply = m_router->at(match->index).handler(question, write.caller);
+    const Reply reply = m_router->at(match->index).handler(request, write.caller);
     const auto *ready = std::get_if<Result<Response>>(&reply);
-    return ready && *ready ? jsonOfAnswer(**ready) : std::nullopt;
+    return ready && *ready ? jsonOfResponse(**ready) : std::nullopt;
 }
 
 } // namespace mdash

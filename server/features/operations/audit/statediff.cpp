@@ -1,4 +1,4 @@
-#include "features/audit/statedifference.h"
+#include "features/operations/audit/statediff.h"
 
 #include "base/asciitext.h"
 #include "base/urlcredentials.h"
@@ -10,9 +10,9 @@
 namespace mdash {
 namespace {
 
-constexpr std::size_t largestAuditState = 32u << 10;
+constexpr std::size_t maxAuditStateSize = 32u << 10;
 
-/// Routes do not answer with secrets; this is for links that grant access, and what people put into free fields.
+/// Routes do not return secrets. This catches links that grant access, and secrets that users put into free-form fields.
 bool namesSecret(std::string_view key)
 {
     const std::string name = lowered(key);
@@ -22,9 +22,9 @@ bool namesSecret(std::string_view key)
 
 constexpr std::string_view hiddenInAudit = "[hidden]";
 
-void writeApart(JsonWriter &json, const JsonValue &state, const JsonValue &other);
+void writeDiff(JsonWriter &json, const JsonValue &state, const JsonValue &other);
 
-void writeMembersApart(JsonWriter &json, const JsonValue &state, const JsonValue &other)
+void writeFieldsDiff(JsonWriter &json, const JsonValue &state, const JsonValue &other)
 {
     std::unordered_map<std::string_view, JsonValue> others;
     for (const auto &[key, value] : other.members())
@@ -40,12 +40,12 @@ void writeMembersApart(JsonWriter &json, const JsonValue &state, const JsonValue
         else if (key == "customQueryParameters" && value.isString()) // a query string without its URL
             json.value(withoutUrlCredentials('?' + std::string(value.string()), hiddenInAudit).substr(1));
         else
-            writeApart(json, value, theirs);
+            writeDiff(json, value, theirs);
     }
     json.endObject();
 }
 
-void writeElementsApart(JsonWriter &json, const JsonValue &state, const JsonValue &other)
+void writeElementsDiff(JsonWriter &json, const JsonValue &state, const JsonValue &other)
 {
     std::unordered_set<std::string> others;
     for (const JsonValue &element : other.elements())
@@ -53,17 +53,17 @@ void writeElementsApart(JsonWriter &json, const JsonValue &state, const JsonValu
     json.beginArray();
     for (const JsonValue &element : state.elements()) {
         if (!others.contains(element.json()))
-            writeApart(json, element, {});
+            writeDiff(json, element, {});
     }
     json.endArray();
 }
 
-void writeApart(JsonWriter &json, const JsonValue &state, const JsonValue &other)
+void writeDiff(JsonWriter &json, const JsonValue &state, const JsonValue &other)
 {
     if (state.isObject())
-        writeMembersApart(json, state, other);
+        writeFieldsDiff(json, state, other);
     else if (state.isArray())
-        writeElementsApart(json, state, other);
+        writeElementsDiff(json, state, other);
     else if (state.isString())
         json.value(withoutUrlCredentials(state.string(), hiddenInAudit));
     else
@@ -72,14 +72,14 @@ void writeApart(JsonWriter &json, const JsonValue &state, const JsonValue &other
 
 } // namespace
 
-std::optional<RawJson> stateApartFrom(const JsonValue &state, const JsonValue &other)
+std::optional<RawJson> stateDiff(const JsonValue &state, const JsonValue &other)
 {
     if (!state.exists())
         return std::nullopt;
     std::string text;
     JsonWriter json(text);
-    writeApart(json, state, other);
-    if (text.size() > largestAuditState)
+    writeDiff(json, state, other);
+    if (text.size() > maxAuditStateSize)
         return RawJson{R"({"omitted":")" + std::to_string(text.size()) + R"( bytes: at most 32 KiB are kept"})"};
     return RawJson{std::move(text)};
 }

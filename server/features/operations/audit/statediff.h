@@ -7,8 +7,8 @@
 
 namespace mdash {
 
-/// @p state without what @p other has alike: members of objects at any depth, and elements of a list. Texts that look like secrets are
-/// hidden. Nothing if @p state does not exist; a note in its place if more than 32 KiB remain.
-[[nodiscard]] std::optional<RawJson> stateApartFrom(const JsonValue &state, const JsonValue &other);
+/// Returns @p state without the parts that are equal in @p other: object fields at any depth, and array elements. Masks strings that look
+/// like secrets. Empty if @p state does not exist. Returns a note instead if more than 32 KiB remain.
+[[nodiscard]] std::optional<RawJson> stateDiff(const JsonValue &state, const JsonValue &other);
 
 } // namespace mdash

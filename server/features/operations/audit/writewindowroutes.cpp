@@ -1,7 +1,9 @@
-#include "features/audit/writewindowroutes.h"
+#include "features/operations/audit/writewindowroutes.h"
 
 #include "api/describedjson.h"
 #include "base/badrequest.h"
+#include "base/commontexts.h"
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -9,24 +11,26 @@ namespace mdash {
 namespace {
 
 constexpr std::chrono::minutes writeWindowSpan{15};
-constexpr qsizetype longestWriteReason = 500;
+constexpr qsizetype maxWriteReasonLength = 500;
 
 Result<void> requireSessionOf(const Principal &caller)
 {
     if (caller.sessionId.isSet())
         return {};
-    return fail(ErrorCode::InvalidInput, u"only a session has a window for writing: expected its cookie or token, got a password"_s,
+    return fail(ErrorCode::InvalidInput,
+                userText("audit.writeAccessNeedsSession",
+                         u"write access can be enabled only for a session: expected a session cookie or token, got a password"_s),
                 u"session.needed"_s);
 }
 
 Result<QString> writeReasonOf(const Request &request)
 {
-    const auto opening = request.json().and_then([](const JsonDocument &body) { return readBody<WriteWindowOpening>(body.root()); });
-    if (!opening)
-        return tl::unexpected(opening.error());
-    const QString reason = opening->reason.trimmed();
-    if (reason.isEmpty() || reason.size() > longestWriteReason)
-        return badRequestData(u"reason: expected 1 to %1 characters, got %2"_s.arg(longestWriteReason).arg(reason.size()));
+    const JsonDocument body = TRY(request.json());
+    const auto opening = TRY(readBody<WriteWindowOpening>(body.root()));
+    const QString reason = opening.reason.trimmed();
+    if (reason.isEmpty() || reason.size() > maxWriteReasonLength)
+        return badRequestData(withLabel(u"reason"_s, userText("audit.invalidReasonLength", u"expected 1 to %1 characters, got %2"_s,
+                                                              maxWriteReasonLength, reason.size())));
     return reason;
 }
 
@@ -42,24 +46,23 @@ void WriteWindowRoutes::declare(Router &router)
 
 Result<Response> WriteWindowRoutes::show(const Request &, const Principal &caller)
 {
-    return requireSessionOf(caller).and_then([&] { return m_store.find(caller.sessionId); }).map([](const WriteWindow &window) {
-        return Response::json(jsonOf(window));
-    });
+    TRY(requireSessionOf(caller));
+    return m_store.find(caller.sessionId).map([](const WriteWindow &window) { return Response::json(jsonOf(window)); });
 }
 
 Result<Response> WriteWindowRoutes::open(const Request &request, const Principal &caller)
 {
-    return requireSessionOf(caller)
-        .and_then([&] { return writeReasonOf(request); })
-        .and_then([&](const QString &reason) { return m_store.set(caller.sessionId, writeWindowSpan, reason); })
-        .and_then([&] { return show(request, caller); });
+    TRY(requireSessionOf(caller));
+    const QString reason = TRY(writeReasonOf(request));
+    TRY(m_store.set(caller.sessionId, writeWindowSpan, reason));
+    return show(request, caller);
 }
 
 Result<Response> WriteWindowRoutes::close(const Request &request, const Principal &caller)
 {
-    return requireSessionOf(caller).and_then([&] { return m_store.set(caller.sessionId, {}, {}); }).and_then([&] {
-        return show(request, caller);
-    });
+    TRY(requireSessionOf(caller));
+    TRY(m_store.set(caller.sessionId, {}, {}));
+    return show(request, caller);
 }
 
 } // namespace mdash

@@ -1,11 +1,12 @@
 #pragma once
 
-#include "features/audit/writewindowstore.h"
+#include "features/operations/audit/writewindowstore.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// Lets a session guard itself against writes by mistake, and open writing for a while with a reason. RequestAuditor holds it to that.
+/// Lets a session protect itself against accidental writes, and allow writes for a limited time with a reason. RequestAuditor enforces
+/// this.
 class WriteWindowRoutes
 {
 public:

@@ -1,4 +1,6 @@
-#include "features/audit/writewindowstore.h"
+#include "features/operations/audit/writewindowstore.h"
+
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -16,11 +18,10 @@ Result<WriteWindow> WriteWindowStore::find(SessionId id)
 
 Result<void> WriteWindowStore::set(SessionId id, std::chrono::milliseconds span, const QString &reason)
 {
-    const auto done = span.count() > 0
-                          ? m_database.execute(u"UPDATE user_session SET writes_until = DBNOW + ?, write_reason = ? WHERE id = ?"_s,
-                                               {static_cast<qint64>(span.count()), reason, id})
-                          : m_database.execute(u"UPDATE user_session SET writes_until = 0, write_reason = NULL WHERE id = ?"_s, {id});
-    return done.map([](qint64) {});
+    TRY(span.count() > 0 ? m_database.execute(u"UPDATE user_session SET writes_until = DBNOW + ?, write_reason = ? WHERE id = ?"_s,
+                                              {static_cast<qint64>(span.count()), reason, id})
+                         : m_database.execute(u"UPDATE user_session SET writes_until = 0, write_reason = NULL WHERE id = ?"_s, {id}));
+    return {};
 }
 
 } // namespace mdash

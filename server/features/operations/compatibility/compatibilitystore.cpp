@@ -1,4 +1,6 @@
-#include "features/compatibility/compatibilitystore.h"
+#include "features/operations/compatibility/compatibilitystore.h"
+
+#include "base/try.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,8 +16,8 @@ Result<Behaviour> CompatibilityStore::behaviour()
 
 Result<void> CompatibilityStore::setBehaviour(Behaviour behaviour)
 {
-    return m_database.execute(u"UPDATE compatibility SET is_legacy = ? WHERE one = 1"_s, {behaviour == Behaviour::Legacy}).map([](qint64) {
-    });
+    TRY(m_database.execute(u"UPDATE compatibility SET is_legacy = ? WHERE one = 1"_s, {behaviour == Behaviour::Legacy}));
+    return {};
 }
 
 Behaviour CompatibilityStore::behaviourIn(const Row &row, int index)

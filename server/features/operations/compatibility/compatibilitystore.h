@@ -1,18 +1,18 @@
 #pragma once
 
-#include "features/compatibility/behaviour.h"
+#include "features/operations/compatibility/behaviour.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// The one row of the table `compatibility`. Any thread creates a store on its own connection.
+/// Accesses the single row of the table `compatibility`. Any thread may create a store on its own connection.
 class CompatibilityStore
 {
 public:
     explicit CompatibilityStore(Database &database) : m_database(database) {}
 
-    /// One read by primary key. A change also raises both counters of `alert_change`, so the result may be cached with the rules or with
-    /// the notification configuration.
+    /// One read by primary key. A change also increments both counters in `alert_change`, so the result may be cached with the rules or
+    /// with the notification configuration.
     [[nodiscard]] Result<Behaviour> behaviour();
     Result<void> setBehaviour(Behaviour behaviour);
 

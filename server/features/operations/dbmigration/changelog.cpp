@@ -1,6 +1,7 @@
-#include "features/move/changelog.h"
+#include "features/operations/dbmigration/changelog.h"
 
 #include "base/json.h"
+#include "base/try.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -8,45 +9,44 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Each raises what its database says when it is read-only, see classify().
+/// Each variant raises the error that its database uses for read-only mode. See classify().
 QString fenceBody(DatabaseKind kind)
 {
-    const QString sentence = u"'this database was left by a move'"_s;
+    const QString message = u"'this database was migrated to another one'"_s;
     switch (kind) {
-    case DatabaseKind::Sqlite: return u"SELECT RAISE(ABORT, %1) FROM move_fence WHERE is_closed = 1;"_s.arg(sentence);
+    case DatabaseKind::Sqlite: return u"SELECT RAISE(ABORT, %1) FROM move_fence WHERE is_closed = 1;"_s.arg(message);
     case DatabaseKind::Postgres:
-        return u"IF (SELECT is_closed FROM move_fence) = 1 THEN RAISE %1 USING ERRCODE = '25006'; END IF;"_s.arg(sentence);
+        return u"IF (SELECT is_closed FROM move_fence) = 1 THEN RAISE %1 USING ERRCODE = '25006'; END IF;"_s.arg(message);
     case DatabaseKind::Mysql: break;
     }
     return u"DECLARE closed SMALLINT; SELECT is_closed INTO closed FROM move_fence WHERE one = 1 LOCK IN SHARE MODE;"
-           " IF closed = 1 THEN SIGNAL SQLSTATE '25006' SET MESSAGE_TEXT = %1, MYSQL_ERRNO = 1290; END IF;"_s.arg(sentence);
+           " IF closed = 1 THEN SIGNAL SQLSTATE '25006' SET MESSAGE_TEXT = %1, MYSQL_ERRNO = 1290; END IF;"_s.arg(message);
 }
 
-Result<RowKey> keyFrom(const std::string &json, const TableShape &table)
+Result<RowKey> keyFrom(const std::string &json, const TableSchema &table)
 {
-    return JsonDocument::parse(json).and_then([&](const JsonDocument &document) -> Result<RowKey> {
-        const std::vector<JsonValue> parts = document.root().elements();
-        if (parts.size() != table.key.size())
-            return fail(ErrorCode::Internal, u"a change of table %1 was noted with another key than it has"_s.arg(table.name));
-        RowKey key;
-        for (const JsonValue &part : parts) {
-            const TableColumn::Type type = table.columns[table.key[key.size()]].type;
-            key.push_back(type == TableColumn::Type::Integer      ? SqlValue(part.integer())
-                          : type == TableColumn::Type::PaddedText ? unpadded(part.string())
-                                                                  : SqlValue::text(part.string()));
-        }
-        return key;
-    });
+    const JsonDocument document = TRY(JsonDocument::parse(json));
+    const std::vector<JsonValue> parts = document.root().elements();
+    if (parts.size() != table.key.size())
+        return fail(ErrorCode::Internal, u"a change to table %1 was logged with a key that does not match the table's"_s.arg(table.name));
+    RowKey key;
+    for (const JsonValue &part : parts) {
+        const TableColumn::Type type = table.columns[table.key[key.size()]].type;
+        key.push_back(type == TableColumn::Type::Integer      ? SqlValue(part.integer())
+                      : type == TableColumn::Type::PaddedText ? unpadded(part.string())
+                                                              : SqlValue::text(part.string()));
+    }
+    return key;
 }
 
 } // namespace
 
 QString ChangeLog::nameFor(const QString &table) const
 {
-    return u"move_%1_%2"_s.arg(m_moveId, table);
+    return u"move_%1_%2"_s.arg(m_migrationId, table);
 }
 
-Result<void> ChangeLog::makeTrigger(const QString &name, const QString &when, const QString &body)
+Result<void> ChangeLog::createTrigger(const QString &name, const QString &when, const QString &body)
 {
     const QString head = u"CREATE TRIGGER %1 %2 FOR EACH ROW "_s.arg(name, when);
     if (m_database.dialect().kind() != DatabaseKind::Postgres)
@@ -55,28 +55,29 @@ Result<void> ChangeLog::makeTrigger(const QString &name, const QString &when, co
                           head + u"EXECUTE FUNCTION %1()"_s.arg(name));
 }
 
-/// In one commit on SQLite, whose readers fail when the schema changes again while they read it anew. Servers lock table by table.
+/// On SQLite this uses one commit, because readers fail if the schema changes again while they reload it. Database servers lock one table
+/// at a time.
 Result<void> ChangeLog::changeSchema(const std::function<Result<void>()> &work)
 {
     return m_database.dialect().kind() == DatabaseKind::Sqlite ? m_database.transact([&](Transaction &) { return work(); }) : work();
 }
 
-Result<void> ChangeLog::begin(const std::vector<TableShape> &tables, const std::function<Result<void>()> &goOn)
+Result<void> ChangeLog::begin(const std::vector<TableSchema> &tables, const std::function<Result<void>()> &proceed)
 {
     const DatabaseKind kind = m_database.dialect().kind();
     return changeSchema([&] {
         auto done = m_database.execute(u"DELETE FROM move_change"_s).and_then([&](qint64) {
-            return makeTrigger(nameFor(u"fence"_s), u"BEFORE INSERT ON move_change"_s, fenceBody(kind));
+            return createTrigger(nameFor(u"fence"_s), u"BEFORE INSERT ON move_change"_s, fenceBody(kind));
         });
-        for (const TableShape &table : tables)
+        for (const TableSchema &table : tables)
             done = done.and_then([&] { return watch(table); }).and_then([&] {
-                return kind == DatabaseKind::Sqlite ? Result<void>() : goOn();
+                return kind == DatabaseKind::Sqlite ? Result<void>() : proceed();
             });
         return done;
     });
 }
 
-Result<void> ChangeLog::watch(const TableShape &table)
+Result<void> ChangeLog::watch(const TableSchema &table)
 {
     const QString array = m_database.dialect().kind() == DatabaseKind::Postgres ? u"json_build_array"_s : u"json_array"_s;
     const auto entry = [&](const QString &row) {
@@ -85,10 +86,8 @@ Result<void> ChangeLog::watch(const TableShape &table)
     const QString before = entry(u"OLD."_s), after = entry(u"NEW."_s);
     for (const auto &[event, entries] :
          {std::pair(u"insert"_s, after), std::pair(u"update"_s, QString(before + u',' + after)), std::pair(u"delete"_s, before)}) {
-        const auto made = makeTrigger(nameFor(table.name + u'_' + event.front()), u"AFTER %1 ON %2"_s.arg(event, table.name),
-                                      u"INSERT INTO move_change (table_name, row_key) VALUES %1;"_s.arg(entries));
-        if (!made)
-            return made;
+        TRY(createTrigger(nameFor(table.name + u'_' + event.front()), u"AFTER %1 ON %2"_s.arg(event, table.name),
+                          u"INSERT INTO move_change (table_name, row_key) VALUES %1;"_s.arg(entries)));
     }
     return {};
 }
@@ -100,41 +99,35 @@ Result<void> ChangeLog::end()
                         : kind == DatabaseKind::Postgres ? u"SELECT tgname FROM pg_trigger WHERE pg_table_is_visible(tgrelid)"_s
                                                          : u"SELECT trigger_name FROM information_schema.triggers"
                                                            " WHERE trigger_schema = DATABASE()"_s;
-    const auto names = m_database.select(sql, {}, [](const Row &row) { return row.text(0); });
-    if (!names)
-        return tl::unexpected(names.error());
+    const auto names = TRY(m_database.select(sql, {}, [](const Row &row) { return row.text(0); }));
     const QString drop = kind == DatabaseKind::Postgres ? u"DROP FUNCTION IF EXISTS %1() CASCADE"_s : u"DROP TRIGGER IF EXISTS %1"_s;
     return changeSchema([&]() -> Result<void> {
-        for (const QString &name : *names) {
-            if (const auto done = name.startsWith(nameFor({})) ? m_database.run(drop.arg(name)) : Result<void>(); !done)
-                return done;
+        for (const QString &name : names) {
+            if (name.startsWith(nameFor({})))
+                TRY(m_database.run(drop.arg(name)));
         }
         return {};
     });
 }
 
-Result<ChangedRows> ChangeLog::read(const std::vector<TableShape> &tables)
+Result<ChangedRows> ChangeLog::read(const std::vector<TableSchema> &tables)
 {
     ChangedRows changed;
-    std::map<QString, std::set<std::string>> noted;
-    const auto done = m_database.forEach(u"SELECT id, table_name, row_key FROM move_change"_s, {}, [&](const Row &row) {
+    std::map<QString, std::set<std::string>> recorded;
+    TRY(m_database.forEach(u"SELECT id, table_name, row_key FROM move_change"_s, {}, [&](const Row &row) {
         changed.entries.push_back(row.integer(0));
-        noted[row.text(1)].insert(row.utf8(2));
-    });
-    if (!done)
-        return tl::unexpected(done.error());
-    for (const TableShape &table : tables) {
-        for (const std::string &json : noted[table.name]) {
-            auto key = keyFrom(json, table);
-            if (!key)
-                return tl::unexpected(key.error());
-            changed.keys[table.name].push_back(*std::move(key));
+        recorded[row.text(1)].insert(row.utf8(2));
+    }));
+    for (const TableSchema &table : tables) {
+        for (const std::string &json : recorded[table.name]) {
+            auto key = TRY(keyFrom(json, table));
+            changed.keys[table.name].push_back(std::move(key));
         }
     }
     return changed;
 }
 
-/// By their ids, not up to one: transactions commit in another order than they got them.
+/// Deletes by id rather than up to an id, because transactions may commit in a different order than their ids were assigned.
 Result<void> ChangeLog::forget(std::span<const qint64> entries)
 {
     constexpr std::size_t atOnce = 500;
@@ -144,20 +137,20 @@ Result<void> ChangeLog::forget(std::span<const qint64> entries)
             SqlValues ids;
             for (std::size_t i = first; i < first + atOnce; ++i)
                 ids.emplace_back(entries[std::min(i, entries.size() - 1)]);
-            if (const auto done = m_database.execute(sql, ids); !done)
-                return tl::unexpected(done.error());
+            TRY(m_database.execute(sql, ids));
         }
         return {};
     });
 }
 
-/// Who has written holds the log's table on PostgreSQL, the fence's row on MySQL, and the whole file on SQLite.
+/// A writer holds a lock on the log table on PostgreSQL, on the fence row on MySQL, and on the whole file on SQLite.
 Result<void> ChangeLog::closeFence()
 {
     const bool isPostgres = m_database.dialect().kind() == DatabaseKind::Postgres;
-    const auto locked = isPostgres ? m_database.run(u"LOCK TABLE move_change IN EXCLUSIVE MODE"_s) : Result<void>();
-    return locked.and_then([this] { return m_database.execute(u"UPDATE move_fence SET is_closed = 1 WHERE one = 1"_s); }).map([](qint64) {
-    });
+    if (isPostgres)
+        TRY(m_database.run(u"LOCK TABLE move_change IN EXCLUSIVE MODE"_s));
+    TRY(m_database.execute(u"UPDATE move_fence SET is_closed = 1 WHERE one = 1"_s));
+    return {};
 }
 
 } // namespace mdash

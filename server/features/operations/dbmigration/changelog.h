@@ -1,43 +1,43 @@
 #pragma once
 
-#include "features/move/tablerows.h"
+#include "features/operations/dbmigration/tablerows.h"
 
 namespace mdash {
 
-/// Rows that were written, as far as one reader sees.
+/// The changed rows that are visible to one reader.
 struct ChangedRows
 {
-    std::vector<qint64> entries; // of the log
-    std::map<QString, std::vector<RowKey>> keys; // by table, each once
+    std::vector<qint64> entries; // ids of the log entries
+    std::map<QString, std::vector<RowKey>> keys; // by table, without duplicates
 };
 
-/// Triggers on the database that is moved. They note each row that is written, and refuse all writes once the fence is closed: so
-/// nothing is lost to a node that was frozen, or knows nothing of moves. Their names hold the id of the move, so whoever cleans up
-/// late cannot harm the next one.
+/// Triggers on the source database. They log each written row, and reject all writes once the fence is closed. So no write is lost, even
+/// from a node that was frozen or does not support migrations. Trigger names contain the migration id, so a late clean-up cannot affect the
+/// next migration.
 class ChangeLog
 {
 public:
-    ChangeLog(Database &database, QString moveId) : m_database(database), m_moveId(std::move(moveId)) {}
+    ChangeLog(Database &database, QString migrationId) : m_database(database), m_migrationId(std::move(migrationId)) {}
 
-    /// Empties the log, and returns when transactions that wrote without the triggers have ended. Calls @p goOn between the tables of a
-    /// server, and ends with its failure.
-    Result<void> begin(const std::vector<TableShape> &tables, const std::function<Result<void>()> &goOn);
-    /// Takes away the triggers of this move, of which some or all may be missing.
+    /// Clears the log, and returns once all transactions that wrote without the triggers have ended. On a database server, calls @p proceed
+    /// between tables and stops if it fails.
+    Result<void> begin(const std::vector<TableSchema> &tables, const std::function<Result<void>()> &proceed);
+    /// Drops this migration's triggers. Some or all of them may be missing.
     Result<void> end();
 
-    [[nodiscard]] Result<ChangedRows> read(const std::vector<TableShape> &tables);
+    [[nodiscard]] Result<ChangedRows> read(const std::vector<TableSchema> &tables);
     Result<void> forget(std::span<const qint64> entries);
-    /// In a transaction. Waits for those who write, and makes new ones wait; they are refused if it commits.
+    /// Call in a transaction. Waits for current writers and blocks new ones, which are rejected if the transaction commits.
     Result<void> closeFence();
 
 private:
     [[nodiscard]] QString nameFor(const QString &table) const;
     Result<void> changeSchema(const std::function<Result<void>()> &work);
-    Result<void> watch(const TableShape &table);
-    Result<void> makeTrigger(const QString &name, const QString &when, const QString &body);
+    Result<void> watch(const TableSchema &table);
+    Result<void> createTrigger(const QString &name, const QString &when, const QString &body);
 
     Database &m_database;
-    const QString m_moveId; // hexadecimal digits
+    const QString m_migrationId; // hexadecimal digits
 };
 
 } // namespace mdash

@@ -1,8 +1,9 @@
-#include "features/move/databasemove.h"
+#include "features/operations/dbmigration/dbmigration.h"
 
 #include "base/failpoint.h"
-#include "features/move/movetarget.h"
-#include "features/move/tablecopy.h"
+#include "base/try.h"
+#include "features/operations/dbmigration/dbmigrationtarget.h"
+#include "features/operations/dbmigration/tablecopy.h"
 #include "platform/storage/dialect.h"
 
 #include <QElapsedTimer>
@@ -15,15 +16,15 @@ using namespace std::chrono_literals;
 namespace mdash {
 namespace {
 
-constexpr qint64 noticeMs = 1'500; // for nodes to hear of the move, so that they follow it at once
-constexpr qint64 shortRoundMs = 400; // the next round will be as short, so it may be the one under the lock
-constexpr qint64 longestCatchingUpMs = 600'000;
-constexpr auto fencePatience = 400ms; // writers queue behind who waits for the fence
-constexpr auto quietingTime = 250ms; // for nodes to hear of the pause and finish the requests that they have
+constexpr qint64 noticeMs = 1'500; // time for nodes to notice the migration, so they switch over at once
+constexpr qint64 shortRoundMs = 400; // the next round will be as short, so it can run under the lock
+constexpr qint64 maxCatchUpMs = 600'000;
+constexpr auto fenceTimeout = 400ms; // writers queue up while the migration waits for the fence
+constexpr auto quiesceTime = 250ms; // time for nodes to notice the pause and finish their requests
 constexpr auto betweenPauses = 1s;
-constexpr auto targetPatience = 10s; // for one statement
+constexpr auto targetTimeout = 10s; // per statement
 
-/// Lets @p work see the database as it is at one instant, without keeping anybody from writing.
+/// Runs @p work on a consistent snapshot of the database, without blocking writers.
 Result<void> inSnapshot(Database &database, const std::function<Result<void>()> &work)
 {
     Result<void> done;
@@ -39,40 +40,38 @@ Result<void> inSnapshot(Database &database, const std::function<Result<void>()> 
     done = work();
     const auto ended = database.run(u"ROLLBACK"_s);
     if (database.openings() != openings)
-        return fail(ErrorCode::Unavailable, u"the connection to the old database was lost"_s);
+        return fail(ErrorCode::Unavailable, userText("dbMigration.sourceConnectionLost", u"the connection to the old database was lost"_s));
     return done ? ended : done;
 }
 
-struct MoveConnections
+struct DbMigrationConnections
 {
-    std::unique_ptr<Database> reader, locker; // of the old database
-    std::unique_ptr<Database> builder, writer; // of the new one
+    std::unique_ptr<Database> reader, locker; // to the source database
+    std::unique_ptr<Database> builder, writer; // to the target database
 };
 
-Result<MoveConnections> connectBoth(const MoveOrder &order)
+Result<DbMigrationConnections> connectBoth(const DbMigrationRequest &request)
 {
-    DatabaseOptions impatient = order.source;
-    impatient.lockTimeout = fencePatience;
-    MoveConnections all;
-    const auto open = [](std::unique_ptr<Database> &place, const DatabaseOptions &options, std::chrono::milliseconds patience) {
-        return openForMove(options, patience).map([&](std::unique_ptr<Database> opened) { place = std::move(opened); });
+    DatabaseOptions shortTimeout = request.source;
+    shortTimeout.lockTimeout = fenceTimeout;
+    DbMigrationConnections all;
+    const auto open = [](std::unique_ptr<Database> &place, const DatabaseOptions &options, std::chrono::milliseconds timeout) {
+        return openForDbMigration(options, timeout).map([&](std::unique_ptr<Database> opened) { place = std::move(opened); });
     };
-    return movedDatabase(order.url, order.source)
-        .and_then([&](const DatabaseOptions &target) {
-            return open(all.builder, target, 0ms).and_then([&] { return open(all.writer, target, targetPatience); });
-        })
-        .and_then([&] { return open(all.reader, order.source, order.source.statementTimeout); })
-        .and_then([&] { return open(all.locker, impatient, order.source.statementTimeout); })
-        .map([&] { return std::move(all); });
+    const DatabaseOptions target = TRY(migratedDatabase(request.url, request.source));
+    TRY(open(all.builder, target, 0ms));
+    TRY(open(all.writer, target, targetTimeout));
+    TRY(open(all.reader, request.source, request.source.statementTimeout));
+    return open(all.locker, shortTimeout, request.source.statementTimeout).map([&] { return std::move(all); });
 }
 
-/// One run of runMove().
-class Mover
+/// The state of one call of runDbMigration().
+class DbMigrator
 {
 public:
-    Mover(Database &source, MoveConnections &connections, StoredMove &move, const MoveProgress &progress)
+    DbMigrator(Database &source, DbMigrationConnections &connections, StoredDbMigration &migration, const DbMigrationProgress &progress)
         : m_source(source), m_reader(*connections.reader), m_locker(*connections.locker), m_builder(*connections.builder),
-          m_writer(*connections.writer), m_move(move), m_progress(progress)
+          m_writer(*connections.writer), m_migration(migration), m_progress(progress)
     {
         m_age.start();
     }
@@ -84,192 +83,192 @@ private:
     Result<void> catchUp(const std::function<Result<void>()> &inSameSnapshot);
     Result<void> switchOver();
     Result<bool> pauseAndLeave();
-    Result<void> tellPause(bool isPausing);
+    Result<void> reportPause(bool isPausing);
     Result<bool> leave();
     Result<void> beginStep(const QString &step);
     Result<void> advance(qint64 rows);
-    Result<void> expectSameSchema();
-    [[nodiscard]] StoredMove as(StoredMove::State state) const;
+    Result<void> requireSameSchema();
+    [[nodiscard]] StoredDbMigration as(StoredDbMigration::State state) const;
 
     Database &m_source, &m_reader, &m_locker, &m_builder, &m_writer;
-    StoredMove &m_move;
-    const MoveProgress &m_progress;
+    StoredDbMigration &m_migration;
+    const DbMigrationProgress &m_progress;
     const TableCopy::Progress m_advance = [this](qint64 rows) { return advance(rows); };
     std::optional<TableCopy> m_copy;
-    QElapsedTimer m_age, m_sinceNote;
+    QElapsedTimer m_age, m_sinceProgress;
 };
 
-const Error moveCancelled{ErrorCode::PreconditionFailed, u"the move was cancelled"_s, {}, {}};
+const Error dbMigrationCancelled{
+    ErrorCode::PreconditionFailed, userText("dbMigration.cancelled", u"the database migration was cancelled"_s), {}, {}};
 
-/// Only the old database keeps the url.
-StoredMove Mover::as(StoredMove::State state) const
+/// Only the source database stores the URL.
+StoredDbMigration DbMigrator::as(StoredDbMigration::State state) const
 {
-    StoredMove move = m_move;
-    move.state = state;
-    move.report.state = u"done"_s;
-    if (state != StoredMove::State::Left)
-        move.sealedUrl.clear();
-    return move;
+    StoredDbMigration migration = m_migration;
+    migration.state = state;
+    migration.report.state = u"done"_s;
+    if (state != StoredDbMigration::State::MigratedAway)
+        migration.encryptedUrl.clear();
+    return migration;
 }
 
-Result<void> Mover::advance(qint64 rows)
+Result<void> DbMigrator::advance(qint64 rows)
 {
-    m_move.report.rowsDone += rows;
-    if (m_sinceNote.isValid() && !m_sinceNote.hasExpired(1'000))
+    m_migration.report.rowsDone += rows;
+    if (m_sinceProgress.isValid() && !m_sinceProgress.hasExpired(1'000))
         return {};
-    const auto goesOn = m_progress(m_move.report).and_then([this] { return MoveStore(m_source).announce(m_move, m_move); });
-    m_sinceNote.start();
-    return goesOn.and_then([](bool isMine) { return isMine ? Result<void>() : tl::unexpected(moveCancelled); });
+    const auto shouldContinue =
+        m_progress(m_migration.report).and_then([this] { return DbMigrationStore(m_source).announce(m_migration, m_migration); });
+    m_sinceProgress.start();
+    return shouldContinue.and_then([](bool isMine) { return isMine ? Result<void>() : tl::unexpected(dbMigrationCancelled); });
 }
 
-Result<void> Mover::beginStep(const QString &step)
+Result<void> DbMigrator::beginStep(const QString &step)
 {
-    m_move.report.step = step;
-    m_move.report.rowsDone = 0;
-    m_sinceNote.invalidate();
+    m_migration.report.step = step;
+    m_migration.report.rowsDone = 0;
+    m_sinceProgress.invalidate();
     return advance(0);
 }
 
-Result<void> Mover::expectSameSchema()
+Result<void> DbMigrator::requireSameSchema()
 {
-    return readMovedTables(m_source).and_then([this](const auto &tables) { return expectSameTables(tables, m_copy->tables()); });
+    return readMigratedTables(m_source).and_then([this](const auto &tables) { return requireSameTables(tables, m_copy->tables()); });
 }
 
-Result<void> Mover::prepare()
+Result<void> DbMigrator::prepare()
 {
-    const StoredMove arriving = as(StoredMove::State::Arriving);
-    auto tables = prepareTarget(m_source, m_builder, arriving, [this] { return advance(0); });
-    if (!tables)
-        return tl::unexpected(tables.error());
-    m_copy.emplace(m_writer, *std::move(tables), arriving);
-    return expectSameSchema().and_then([this] {
-        return ChangeLog(m_source, m_move.id).begin(m_copy->tables(), [this] { return advance(0); }).map_error([this](const Error &error) {
-            return explainMoveFailure(error, u"triggers in the old database"_s, m_source);
-        });
+    const StoredDbMigration importing = as(StoredDbMigration::State::Importing);
+    auto tables = TRY(prepareTarget(m_source, m_builder, importing, [this] { return advance(0); }));
+    m_copy.emplace(m_writer, std::move(tables), importing);
+    TRY(requireSameSchema());
+    return ChangeLog(m_source, m_migration.id).begin(m_copy->tables(), [this] { return advance(0); }).map_error([this](const Error &error) {
+        return explainDbMigrationFailure(error, userText("dbMigration.sourceTriggers", u"triggers in the old database"_s), m_source);
     });
 }
 
-Result<void> Mover::catchUp(const std::function<Result<void>()> &inSameSnapshot)
+Result<void> DbMigrator::catchUp(const std::function<Result<void>()> &inSameSnapshot)
 {
     Result<ChangedRows> changed;
     const auto copy = [&] {
-        changed = ChangeLog(m_reader, m_move.id).read(m_copy->tables());
+        changed = ChangeLog(m_reader, m_migration.id).read(m_copy->tables());
         return changed.and_then([this](const ChangedRows &rows) { return m_copy->copyChanged(m_reader, rows, m_advance); })
-            .map([this](qint64 rows) { m_move.report.changedRows += rows; })
+            .map([this](qint64 rows) { m_migration.report.changedRows += rows; })
             .and_then(inSameSnapshot);
     };
-    return inSnapshot(m_reader, copy).and_then([&] { return ChangeLog(m_source, m_move.id).forget(changed->entries); });
+    TRY(inSnapshot(m_reader, copy));
+    return ChangeLog(m_source, m_migration.id).forget(changed->entries);
 }
 
-/// False if the writers did not make way in time. The commit is the one instant at which the new database takes over.
-Result<bool> Mover::leave()
+/// Returns false if the writers did not finish in time. The commit is the single point at which the target database takes over.
+Result<bool> DbMigrator::leave()
 {
     QElapsedTimer pause;
     pause.start();
-    ChangeLog log(m_locker, m_move.id);
+    ChangeLog log(m_locker, m_migration.id);
     auto transaction = Transaction::begin(m_locker);
-    const auto isMine =
-        transaction ? MoveStore(m_locker).replace(m_move, as(StoredMove::State::Left)) : tl::unexpected(transaction.error());
+    const auto isMine = transaction ? DbMigrationStore(m_locker).replace(m_migration, as(StoredDbMigration::State::MigratedAway))
+                                    : tl::unexpected(transaction.error());
     if (isMine && !*isMine)
-        return tl::unexpected(moveCancelled);
+        return tl::unexpected(dbMigrationCancelled);
     if (const auto closed = isMine.and_then([&](bool) { return log.closeFence(); }); !closed)
         return closed.error().code == ErrorCode::Unavailable ? Result<bool>(false) : tl::unexpected(closed.error());
-    return log.read(m_copy->tables())
-        .and_then([this](const ChangedRows &changed) {
-            return m_copy->copyChanged(
-                m_locker, changed, [](qint64) { return Result<void>(); }, [this] { return releaseNodes(m_writer); });
-        })
-        .map([this](qint64 rows) { m_move.report.changedRows += rows; })
-        .and_then([] { return failPoint(FailPoint::MoveFenced); })
-        .and_then([&] { return transaction->commit(); })
-        .map([&] {
-            m_move.report.pauseMs = pause.elapsed();
-            return true;
-        });
-}
-
-Result<void> Mover::tellPause(bool isPausing)
-{
-    StoredMove told = m_move;
-    told.report.isPausing = isPausing;
-    return MoveStore(m_source).announce(m_move, told).and_then([](bool isMine) {
-        return isMine ? Result<void>() : tl::unexpected(moveCancelled);
+    const ChangedRows changed = TRY(log.read(m_copy->tables()));
+    TRY(m_copy
+            ->copyChanged(
+                m_locker, changed, [](qint64) { return Result<void>(); }, [this] { return releaseNodes(m_writer); })
+            .map([this](qint64 rows) { m_migration.report.changedRows += rows; }));
+    TRY(failPoint(FailPoint::MoveFenced));
+    return transaction->commit().map([&] {
+        m_migration.report.pauseMs = pause.elapsed();
+        return true;
     });
 }
 
-/// A write that meets the closed fence fails, so nodes let new requests wait before it closes.
-Result<bool> Mover::pauseAndLeave()
+Result<void> DbMigrator::reportPause(bool isPausing)
 {
-    const auto isLeft = tellPause(true).and_then([this] {
-        std::this_thread::sleep_for(quietingTime);
+    StoredDbMigration notified = m_migration;
+    notified.report.isPausing = isPausing;
+    const bool isMine = TRY(DbMigrationStore(m_source).announce(m_migration, notified));
+    return isMine ? Result<void>() : tl::unexpected(dbMigrationCancelled);
+}
+
+/// A write fails at the closed fence, so nodes hold new requests before it closes.
+Result<bool> DbMigrator::pauseAndLeave()
+{
+    const auto isLeft = reportPause(true).and_then([this] {
+        std::this_thread::sleep_for(quiesceTime);
         return leave();
     });
     if (!isLeft || *isLeft)
         return isLeft;
-    return tellPause(false).map([] {
+    return reportPause(false).map([] {
         std::this_thread::sleep_for(betweenPauses);
         return false;
     });
 }
 
-Result<void> Mover::switchOver()
+Result<void> DbMigrator::switchOver()
 {
     std::this_thread::sleep_for(std::chrono::milliseconds(noticeMs - m_age.elapsed()));
     QElapsedTimer all;
     all.start();
-    while (!all.hasExpired(longestCatchingUpMs)) {
-        if (const auto goesOn = advance(0).and_then([this] { return expectSameSchema(); }); !goesOn)
-            return goesOn;
-        const qint64 began = all.elapsed();
+    while (!all.hasExpired(maxCatchUpMs)) {
+        TRY(advance(0));
+        TRY(requireSameSchema());
+        const qint64 started = all.elapsed();
         const auto isLeft = catchUp([] { return Result<void>(); }).and_then([&] {
-            return all.elapsed() - began <= shortRoundMs ? pauseAndLeave() : Result<bool>(false);
+            return all.elapsed() - started <= shortRoundMs ? pauseAndLeave() : Result<bool>(false);
         });
         if (!isLeft || *isLeft)
             return isLeft.map([](bool) {});
     }
-    return fail(ErrorCode::Timeout, u"for 10 minutes rows were written faster than the new database took them; move when it is quieter"_s);
+    return fail(
+        ErrorCode::Timeout,
+        userText(
+            "dbMigration.cannotCatchUp",
+            u"for 10 minutes, rows were written faster than they could be copied to the new database; migrate when the load is lower"_s));
 }
 
-Result<void> Mover::run()
+Result<void> DbMigrator::run()
 {
     const auto compare = [this] {
-        return m_copy->compare(m_reader, m_advance).map([this](std::vector<MovedTable> tables) {
-            m_move.report.tables = std::move(tables);
+        return m_copy->compare(m_reader, m_advance).map([this](std::vector<MigratedTable> tables) {
+            m_migration.report.tables = std::move(tables);
         });
     };
-    return beginStep(u"prepare"_s)
-        .and_then([this] { return prepare(); })
-        .and_then([this] { return beginStep(u"copy"_s); })
-        .and_then([this] { return inSnapshot(m_reader, [this] { return m_copy->copyAll(m_reader, m_advance); }); })
-        .and_then([] { return failPoint(FailPoint::MoveCopied); })
-        .and_then([this] { return beginStep(u"compare"_s); })
-        .and_then([&] { return catchUp(compare); })
-        .and_then([this] { return beginStep(u"switch"_s); })
-        .and_then([this] { return switchOver(); })
-        .map([this] {
-            static_cast<void>(failPoint(FailPoint::MoveLeft));
-            for (const auto before : {StoredMove::State::Arriving, StoredMove::State::Arrived}) // a node that follows does it, too
-                static_cast<void>(MoveStore(m_writer).replace(as(before), as(StoredMove::State::Arrived)));
-            m_move.report.state = u"done"_s;
-        });
+    TRY(beginStep(u"prepare"_s));
+    TRY(prepare());
+    TRY(beginStep(u"copy"_s));
+    TRY(inSnapshot(m_reader, [this] { return m_copy->copyAll(m_reader, m_advance); }));
+    TRY(failPoint(FailPoint::MoveCopied));
+    TRY(beginStep(u"compare"_s));
+    TRY(catchUp(compare));
+    TRY(beginStep(u"switch"_s));
+    return switchOver().map([this] {
+        static_cast<void>(failPoint(FailPoint::MoveLeft));
+        for (const auto before :
+             {StoredDbMigration::State::Importing, StoredDbMigration::State::Imported}) // a node that switches over does this too
+            static_cast<void>(DbMigrationStore(m_writer).replace(as(before), as(StoredDbMigration::State::Imported)));
+        m_migration.report.state = u"done"_s;
+    });
 }
 
 } // namespace
 
-Result<MoveReport> runMove(const MoveOrder &order, const StoredMove &begun, const MoveProgress &progress)
+Result<DbMigrationReport> runDbMigration(const DbMigrationRequest &request, const StoredDbMigration &started,
+                                         const DbMigrationProgress &progress)
 {
-    const auto source = openForMove(order.source, order.source.statementTimeout);
-    if (!source)
-        return tl::unexpected(source.error());
-    StoredMove move = begun;
-    const auto done =
-        connectBoth(order).and_then([&](MoveConnections connections) { return Mover(**source, connections, move, progress).run(); });
+    const auto source = TRY(openForDbMigration(request.source, request.source.statementTimeout));
+    StoredDbMigration migration = started;
+    const auto done = connectBoth(request).and_then(
+        [&](DbMigrationConnections connections) { return DbMigrator(*source, connections, migration, progress).run(); });
     if (done)
-        return move.report;
-    MoveStore store(**source);
-    static_cast<void>(store.abandon(move, done.error().detail)); // else the nodes do it, a minute later
-    if (const auto now = store.find(); now && now->id == move.id && now->state == StoredMove::State::Left)
-        return now->report; // only the answer to the commit was lost
+        return migration.report;
+    DbMigrationStore store(*source);
+    static_cast<void>(store.abandon(migration, done.error().detail)); // otherwise the nodes do this a minute later
+    if (const auto now = store.find(); now && now->id == migration.id && now->state == StoredDbMigration::State::MigratedAway)
+        return now->report; // only the commit's acknowledgement was lost
     return tl::unexpected(done.error());
 }
 

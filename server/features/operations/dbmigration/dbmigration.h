@@ -1,14 +1,15 @@
 #pragma once
 
-#include "features/move/moveorder.h"
+#include "features/operations/dbmigration/dbmigrationrequest.h"
 
 namespace mdash {
 
-/// Is told how far a move is, at each new step and about once a second; its failure ends the move.
-using MoveProgress = std::function<Result<void>(const MoveReport &)>;
+/// Receives the migration's progress at each new step and about once a second. An error aborts the migration.
+using DbMigrationProgress = std::function<Result<void>(const DbMigrationReport &)>;
 
-/// Carries out what beginMove() has recorded, on connections of its own, and blocks until the old database is left; docs/move.md says
-/// how. After a failure the old one serves as before.
-[[nodiscard]] Result<MoveReport> runMove(const MoveOrder &order, const StoredMove &begun, const MoveProgress &progress);
+/// Runs the migration that beginDbMigration() recorded, on its own connections. Blocks until the switch-over is complete. See
+/// docs/migrate/to-a-cluster.md. After a failure, the source database stays in service.
+[[nodiscard]] Result<DbMigrationReport> runDbMigration(const DbMigrationRequest &request, const StoredDbMigration &started,
+                                                       const DbMigrationProgress &progress);
 
 } // namespace mdash

@@ -1,12 +1,12 @@
-#include "features/move/movefeature.h"
+#include "features/operations/dbmigration/dbmigrationfeature.h"
 
-#include "features/move/databasemove.h"
+#include "features/operations/dbmigration/dbmigration.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-void MoveNode::stop()
+void DbMigrationNode::stop()
 {
     m_isStopping = true;
     const std::lock_guard lock(m_mutex);
@@ -14,17 +14,19 @@ void MoveNode::stop()
         m_thread.join();
 }
 
-void MoveNode::run(const MoveOrder &order, const StoredMove &begun)
+void DbMigrationNode::run(const DbMigrationRequest &request, const StoredDbMigration &started)
 {
     const std::lock_guard lock(m_mutex);
-    m_thread = std::thread([this, order, begun, before = std::move(m_thread)]() mutable {
-        if (before.joinable()) // it was cancelled, and notices that
+    m_thread = std::thread([this, request, started, before = std::move(m_thread)]() mutable {
+        if (before.joinable()) // the previous migration was cancelled and will notice
             before.join();
-        const auto moved = runMove(order, begun, [this](const MoveReport &) -> Result<void> {
-            return m_isStopping ? fail(ErrorCode::PreconditionFailed, u"the node that copied was stopped"_s) : Result<void>();
+        const auto migrated = runDbMigration(request, started, [this](const DbMigrationReport &) -> Result<void> {
+            return m_isStopping ? fail(ErrorCode::PreconditionFailed,
+                                       userText("dbMigration.nodeStopped", u"the node that was copying the data was stopped"_s))
+                                : Result<void>();
         });
-        if (!moved)
-            qWarning().noquote() << "the database was not moved:" << moved.error().detail;
+        if (!migrated)
+            qWarning().noquote() << "database migration failed:" << migrated.error().detail;
     });
 }
 

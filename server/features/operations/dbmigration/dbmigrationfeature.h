@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/move/moveroutes.h"
+#include "features/operations/dbmigration/dbmigrationroutes.h"
 #include "platform/feature/workerbase.h"
 
 #include <atomic>
@@ -8,15 +8,15 @@
 
 namespace mdash {
 
-/// Runs a move that was ordered by the API, on a thread of its own. Thread-safe.
-class MoveNode
+/// Runs a migration that was requested through the API, on its own thread. Thread-safe.
+class DbMigrationNode final : public NodePart
 {
 public:
-    explicit MoveNode(NodeBase &) {}
-    ~MoveNode() { stop(); }
-    /// Gives up a move that has not left the old database yet.
-    void stop();
-    void run(const MoveOrder &order, const StoredMove &begun);
+    explicit DbMigrationNode(NodeBase &) {}
+    ~DbMigrationNode() override { stop(); }
+    /// Aborts a migration that has not switched over yet.
+    void stop() override;
+    void run(const DbMigrationRequest &request, const StoredDbMigration &started);
 
 private:
     std::mutex m_mutex;
@@ -24,13 +24,15 @@ private:
     std::atomic<bool> m_isStopping{false};
 };
 
-struct MoveWorker
+struct DbMigrationWorker final : WorkerPart
 {
-    using Needs = Uses<MoveNode>;
-    MoveWorker(WorkerBase &worker, Needs needs) : routes(worker, std::bind_front(&MoveNode::run, &needs.get<MoveNode>())) {}
-    void declare(Router &router) { routes.declare(router); }
+    using Dependencies = Uses<DbMigrationNode>;
+    DbMigrationWorker(WorkerBase &worker, Dependencies deps)
+        : routes(worker, std::bind_front(&DbMigrationNode::run, &deps.get<DbMigrationNode>()))
+    {}
+    void declare(Router &router) override { routes.declare(router); }
 
-    MoveRoutes routes;
+    DbMigrationRoutes routes;
 };
 
 } // namespace mdash

@@ -1,7 +1,9 @@
-#include "features/move/moveorder.h"
+#include "features/operations/dbmigration/dbmigrationrequest.h"
 
-#include "features/move/changelog.h"
-#include "features/move/movetarget.h"
+#include "base/commontexts.h"
+#include "base/try.h"
+#include "features/operations/dbmigration/changelog.h"
+#include "features/operations/dbmigration/dbmigrationtarget.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/crypto/random.h"
 #include "platform/crypto/sealedsecret.h"
@@ -20,35 +22,40 @@ Secret urlKey(const Secret &secretKey)
     return deriveKey(secretKey, "database move");
 }
 
-SecretPlace urlPlace(const QString &moveId)
+SecretPlace urlContext(const QString &migrationId)
 {
-    return {OrgId{0}, u"database_move"_s, moveId, u"url"_s};
+    return {OrgId{0}, u"database_move"_s, migrationId, u"url"_s};
 }
 
-Result<void> expectNoOtherMove(const StoredMove &move)
+Result<void> requireNoOtherDbMigration(const StoredDbMigration &migration)
 {
-    if (move.state == StoredMove::State::Copying && !move.isSilent)
-        return fail(ErrorCode::Conflict, u"%1 is moving the database to %2; wait for the end, or a minute if that was interrupted"_s.arg(
-                                             move.report.startedBy, move.report.to));
-    if (move.state == StoredMove::State::Left || move.state == StoredMove::State::Arriving)
-        return fail(ErrorCode::Conflict, u"the move to %1 has to end first: start a node"_s.arg(move.report.to));
+    if (migration.state == StoredDbMigration::State::Copying && !migration.isStale)
+        return fail(ErrorCode::Conflict,
+                    userText("dbMigration.alreadyRunning",
+                             u"%1 is migrating the database to %2; wait until it finishes, or for one minute if it was interrupted"_s,
+                             migration.report.startedBy, migration.report.to));
+    if (migration.state == StoredDbMigration::State::MigratedAway || migration.state == StoredDbMigration::State::Importing)
+        return fail(ErrorCode::Conflict,
+                    userText("dbMigration.unfinished", u"the migration to %1 must finish first: start a node"_s, migration.report.to));
     return {};
 }
 
-/// Answers the id of the cluster.
+/// Returns the cluster id.
 Result<QString> checkSource(Database &source, const Secret &secretKey)
 {
     SchemaStore schema(source);
-    const auto state = schema.state();
-    const auto pending = state.and_then([&](const SchemaState &) { return pendingMigrations(source, {}); });
-    const auto keyCheck = pending.and_then([&](const PendingMigrations &) { return schema.keyCheck(); });
-    if (!keyCheck)
-        return keyCheck;
-    if (!pending->now.empty() || state->expanded != schemaRelease)
-        return fail(ErrorCode::PreconditionFailed, u"the database is of another release than this program; upgrade all nodes first"_s);
-    if (!keyCheck->isEmpty() && *keyCheck != Fingerprints(secretKey).keyCheck(state->clusterId))
-        return fail(ErrorCode::PreconditionFailed, u"[security] secret_key is not the cluster's; expected the settings of a node"_s);
-    return state->clusterId;
+    const auto state = TRY(schema.state());
+    const auto pending = TRY(pendingMigrations(source, {}));
+    const auto keyCheck = TRY(schema.keyCheck());
+    if (!pending.now.empty() || state.expanded != schemaRelease)
+        return fail(ErrorCode::PreconditionFailed,
+                    userText("dbMigration.versionMismatch",
+                             u"the database schema is from a different release than this program; upgrade all nodes first"_s));
+    if (!keyCheck.isEmpty() && keyCheck != Fingerprints(secretKey).keyCheck(state.clusterId))
+        return fail(ErrorCode::PreconditionFailed,
+                    userText("dbMigration.secretKeyMismatch",
+                             u"[security] secret_key does not match the cluster's key; use the configuration of a node"_s));
+    return state.clusterId;
 }
 
 Result<qint64> clockOf(Database &database)
@@ -58,7 +65,7 @@ Result<qint64> clockOf(Database &database)
     });
 }
 
-/// Answers the time of @p source.
+/// Returns the current time of @p source.
 Result<qint64> checkClocks(Database &source, Database &target)
 {
     const auto there = clockOf(target);
@@ -66,23 +73,20 @@ Result<qint64> checkClocks(Database &source, Database &target)
     if (here && std::abs(*here - *there) > 5'000)
         return fail(
             ErrorCode::PreconditionFailed,
-            u"the clocks of the two databases differ by %1 s; expected at most 5, since sessions and alerts are timed by them"_s.arg(
+            userText(
+                "dbMigration.clockOffset",
+                u"the clocks of the two databases differ by %1 s; at most 5 s is allowed, because sessions and alerts depend on them"_s,
                 std::abs(*here - *there) / 1000));
     return here;
 }
 
 Result<qint64> countAllRows(Database &database)
 {
-    return readMovedTables(database).and_then([&](const std::vector<TableShape> &tables) -> Result<qint64> {
-        qint64 rows = 0;
-        for (const TableShape &table : tables) {
-            const auto done =
-                database.forEach(u"SELECT COUNT(*) FROM "_s + table.name, {}, [&](const Row &row) { rows += row.integer(0); });
-            if (!done)
-                return tl::unexpected(done.error());
-        }
-        return rows;
-    });
+    const std::vector<TableSchema> tables = TRY(readMigratedTables(database));
+    qint64 rows = 0;
+    for (const TableSchema &table : tables)
+        TRY(database.forEach(u"SELECT COUNT(*) FROM "_s + table.name, {}, [&](const Row &row) { rows += row.integer(0); }));
+    return rows;
 }
 
 } // namespace
@@ -95,91 +99,90 @@ QString databaseName(const DatabaseOptions &database)
                                   database.hosts.join(u','), database.name);
 }
 
-Result<DatabaseOptions> movedDatabase(const Secret &url, const DatabaseOptions &former)
+Result<DatabaseOptions> migratedDatabase(const Secret &url, const DatabaseOptions &previous)
 {
     const QString text = QString::fromUtf8(url.reveal());
-    if (!text.contains("://"_L1) || !parseDatabaseKind(text.section("://"_L1, 0, 0))) // not quoted: it may be a password
+    if (!text.contains("://"_L1) || !parseDatabaseKind(text.section("://"_L1, 0, 0))) // not quoted in the error: it may be a password
         return fail(ErrorCode::InvalidInput,
-                    u"url %1, expected postgres://… or mysql://…"_s.arg(text.isEmpty() ? u"is empty"_s : u"has no known scheme"_s));
-    auto database = parseDatabaseUrl(text);
-    if (!database)
-        return database;
-    if (database->kind == DatabaseKind::Sqlite)
-        return fail(ErrorCode::InvalidInput, u"url names an SQLite file, expected postgres://… or mysql://…"_s);
-    database->pipelines = former.pipelines;
-    database->statementTimeout = former.statementTimeout;
+                    text.isEmpty()
+                        ? userText("dbMigration.urlEmpty", u"url is empty, expected postgres://… or mysql://…"_s)
+                        : userText("dbMigration.urlUnknownScheme", u"url has an unknown scheme, expected postgres://… or mysql://…"_s));
+    auto database = TRY(parseDatabaseUrl(text));
+    if (database.kind == DatabaseKind::Sqlite)
+        return fail(ErrorCode::InvalidInput,
+                    userText("dbMigration.urlIsSqlite", u"url refers to an SQLite file, expected postgres://… or mysql://…"_s));
+    database.pipelines = previous.pipelines;
+    database.statementTimeout = previous.statementTimeout;
     return database;
 }
 
-Result<std::unique_ptr<Database>> openForMove(DatabaseOptions options, std::chrono::milliseconds statementTimeout)
+Result<std::unique_ptr<Database>> openForDbMigration(DatabaseOptions options, std::chrono::milliseconds statementTimeout)
 {
     options.gate = nullptr;
     options.statementTimeout = statementTimeout;
-    return isPooledByTransaction(options).and_then([&](bool isPooled) {
-        options.preparesStatements = !isPooled;
-        return Database::open(options);
-    });
+    const bool isPooled = TRY(isPooledByTransaction(options));
+    options.preparesStatements = !isPooled;
+    return Database::open(options);
 }
 
-Error explainMoveFailure(const Error &failure, const QString &place, const Database &database)
+Error explainDbMigrationFailure(const Error &failure, const QString &place, const Database &database)
 {
-    const QString said = database.lastDriverText().left(300);
+    const QString text = database.lastDriverText().left(300);
     const bool isVague =
         failure.code == ErrorCode::Internal || failure.code == ErrorCode::Conflict || failure.code == ErrorCode::Unavailable;
-    return {failure.code, u"%1: %2"_s.arg(place, isVague && !said.isEmpty() ? said : failure.detail), {}, {}};
+    return {failure.code, withLabel(place, isVague && !text.isEmpty() ? UserText(text) : failure.detail), {}, {}};
 }
 
-Result<MoveReport> checkMove(Database &source, const MoveOrder &order)
+Result<DbMigrationReport> checkDbMigration(Database &source, const DbMigrationRequest &request)
 {
-    const auto options = movedDatabase(order.url, order.source);
-    const auto clusterId =
-        options.and_then([&](const DatabaseOptions &) { return MoveStore(source).find(); }).and_then(expectNoOtherMove).and_then([&] {
-            return checkSource(source, order.secretKey);
-        });
-    if (!clusterId)
-        return tl::unexpected(clusterId.error());
-    const auto target = openForMove(*options, std::chrono::seconds(10));
-    if (!target) // not 503: nothing is wrong with the node that was asked
+    const auto options = TRY(migratedDatabase(request.url, request.source));
+    const StoredDbMigration current = TRY(DbMigrationStore(source).find());
+    TRY(requireNoOtherDbMigration(current));
+    const auto clusterId = TRY(checkSource(source, request.secretKey));
+    const auto target = openForDbMigration(options, std::chrono::seconds(10));
+    if (!target) // not 503, because this node is healthy
         return fail(ErrorCode::InvalidInput, target.error().detail);
-    const auto now = expectEmptyTarget(**target, *clusterId).and_then([&] { return checkClocks(source, **target); });
-    return now.and_then([&](qint64) { return countAllRows(source); }).map([&](qint64 rows) {
-        return MoveReport{.state = u"possible"_s,
-                          .step = u"prepare"_s,
-                          .from = databaseName(order.source),
-                          .to = databaseName(*options),
-                          .startedBy = order.by,
-                          .startedAt = *now,
-                          .rows = rows};
+    TRY(requireEmptyTarget(**target, clusterId));
+    const auto now = TRY(checkClocks(source, **target));
+    return countAllRows(source).map([&](qint64 rows) {
+        return DbMigrationReport{.state = u"possible"_s,
+                                 .step = u"prepare"_s,
+                                 .from = databaseName(request.source),
+                                 .to = databaseName(options),
+                                 .startedBy = request.by,
+                                 .startedAt = now,
+                                 .rows = rows};
     });
 }
 
-Result<StoredMove> beginMove(Database &source, const MoveOrder &order)
+Result<StoredDbMigration> beginDbMigration(Database &source, const DbMigrationRequest &request)
 {
-    MoveStore store(source);
-    const auto before = store.find();
-    const auto report = before.and_then(expectNoOtherMove).and_then([&] { return checkMove(source, order); });
-    if (!report)
-        return tl::unexpected(report.error());
-    StoredMove move{.id = QString::fromLatin1(randomBytes(4).toHex()), .state = StoredMove::State::Copying, .report = *report};
-    move.sealedUrl = sealSecret(urlKey(order.secretKey), DataKeyId{0}, urlPlace(move.id), order.url);
-    move.report.state = u"running"_s;
-    const auto isBegun = store.announce(*before, move);
-    if (!isBegun)
-        return tl::unexpected(isBegun.error());
-    if (!*isBegun)
-        return fail(ErrorCode::Conflict, u"somebody else has just begun a move"_s);
-    if (!before->id.isEmpty()) // only now that the move before cannot go on; what stays of it does no harm
-        static_cast<void>(ChangeLog(source, before->id).end());
-    return move;
+    DbMigrationStore store(source);
+    const auto before = TRY(store.find());
+    TRY(requireNoOtherDbMigration(before));
+    const auto report = TRY(checkDbMigration(source, request));
+    StoredDbMigration migration{
+        .id = QString::fromLatin1(randomBytes(4).toHex()), .state = StoredDbMigration::State::Copying, .report = report};
+    migration.encryptedUrl = sealSecret(urlKey(request.secretKey), DataKeyId{0}, urlContext(migration.id), request.url);
+    migration.report.state = u"running"_s;
+    const auto isStarted = TRY(store.announce(before, migration));
+    if (!isStarted)
+        return fail(ErrorCode::Conflict,
+                    userText("dbMigration.startedConcurrently", u"someone else has just started a database migration"_s));
+    if (!before.id.isEmpty()) // safe only now that the previous migration cannot continue; leftovers are harmless
+        static_cast<void>(ChangeLog(source, before.id).end());
+    return migration;
 }
 
-Result<Secret> forwardingUrl(const StoredMove &move, const Secret &secretKey)
+Result<Secret> forwardingUrl(const StoredDbMigration &migration, const Secret &secretKey)
 {
-    return openSecret(urlKey(secretKey), urlPlace(move.id), move.sealedUrl).map_error([&](const Error &) {
+    return openSecret(urlKey(secretKey), urlContext(migration.id), migration.encryptedUrl).map_error([&](const Error &) {
         return Error{
             ErrorCode::PreconditionFailed,
-            u"the database %1 was left for %2, under another secret key than this node has; set [database] url to the new one"_s.arg(
-                move.report.from, move.report.to),
+            userText(
+                "dbMigration.migratedWithOtherKey",
+                u"the database %1 was migrated to %2 with a different secret key than this node's; set [database] url to the new database"_s,
+                migration.report.from, migration.report.to),
             {},
             {}};
     });

@@ -1,32 +1,32 @@
 #pragma once
 
-#include "features/move/movestore.h"
+#include "features/operations/dbmigration/dbmigrationstore.h"
 
 namespace mdash {
 
-/// Who wants which database moved where. A plain value.
-struct MoveOrder
+/// The source, target and requester of a migration. A value type.
+struct DbMigrationRequest
 {
     DatabaseOptions source;
-    Secret url; // of the target, as `[database] url`
-    Secret secretKey; // the cluster's; it seals the url for the nodes
+    Secret url; // of the target, in the format of `[database] url`
+    Secret secretKey; // the cluster's key; encrypts the URL for the nodes
     QString by;
 };
 
-/// A file's path, or an URL without its password.
+/// A file path, or a URL without its password.
 [[nodiscard]] QString databaseName(const DatabaseOptions &database);
-/// How the server of @p url is reached by a program whose settings made @p former. Fails with InvalidInput.
-[[nodiscard]] Result<DatabaseOptions> movedDatabase(const Secret &url, const DatabaseOptions &former);
-/// A connection that the node's watch over its database leaves alone, and that works behind a pooler.
-[[nodiscard]] Result<std::unique_ptr<Database>> openForMove(DatabaseOptions options, std::chrono::milliseconds statementTimeout);
-/// @p failure with its place, and with what @p database said if the sentence does not say it.
-[[nodiscard]] Error explainMoveFailure(const Error &failure, const QString &place, const Database &database);
+/// The options for connecting to @p url, based on the program's configured options @p previous. Fails with InvalidInput.
+[[nodiscard]] Result<DatabaseOptions> migratedDatabase(const Secret &url, const DatabaseOptions &previous);
+/// Opens a connection that the node's database monitoring ignores and that works behind a pooler.
+[[nodiscard]] Result<std::unique_ptr<Database>> openForDbMigration(DatabaseOptions options, std::chrono::milliseconds statementTimeout);
+/// Adds the location to @p failure, and the last error of @p database if the message does not contain it.
+[[nodiscard]] Error explainDbMigrationFailure(const Error &failure, const QString &place, const Database &database);
 
-/// Tries all that can be known without a change. Answers the move as it would begin.
-[[nodiscard]] Result<MoveReport> checkMove(Database &source, const MoveOrder &order);
-/// Checks, and records that the move has begun, for runMove(). Fails with Conflict while another one runs.
-[[nodiscard]] Result<StoredMove> beginMove(Database &source, const MoveOrder &order);
-/// Where a database that was left went.
-[[nodiscard]] Result<Secret> forwardingUrl(const StoredMove &move, const Secret &secretKey);
+/// Runs all checks that need no write. Returns the migration as it would start.
+[[nodiscard]] Result<DbMigrationReport> checkDbMigration(Database &source, const DbMigrationRequest &request);
+/// Runs the checks and records the start of the migration for runDbMigration(). Fails with Conflict while another migration is running.
+[[nodiscard]] Result<StoredDbMigration> beginDbMigration(Database &source, const DbMigrationRequest &request);
+/// The URL of the database that a completed migration switched to.
+[[nodiscard]] Result<Secret> forwardingUrl(const StoredDbMigration &migration, const Secret &secretKey);
 
 } // namespace mdash

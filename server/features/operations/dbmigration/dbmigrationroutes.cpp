@@ -1,67 +1,68 @@
-#include "features/move/moveroutes.h"
+#include "features/operations/dbmigration/dbmigrationroutes.h"
 
 #include "api/describedjson.h"
-#include "features/move/usagestore.h"
+#include "base/try.h"
+#include "features/operations/dbmigration/usagestore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-void MoveRoutes::declare(Router &router)
+void DbMigrationRoutes::declare(Router &router)
 {
-    router.add({Method::Get, "/api/admin/database", Access::serverAdmin(), 0, handler(this, &MoveRoutes::show)});
-    router.add({Method::Post, "/api/admin/database/move", Access::serverAdmin(), 4_KiB, handler(this, &MoveRoutes::begin)});
-    router.add({Method::Delete, "/api/admin/database/move", Access::serverAdmin(), 4_KiB, handler(this, &MoveRoutes::cancel)});
+    router.add({Method::Get, "/api/admin/database", Access::serverAdmin(), 0, handler(this, &DbMigrationRoutes::show)});
+    router.add({Method::Post, "/api/admin/database/move", Access::serverAdmin(), 4_KiB, handler(this, &DbMigrationRoutes::begin)});
+    router.add({Method::Delete, "/api/admin/database/move", Access::serverAdmin(), 4_KiB, handler(this, &DbMigrationRoutes::cancel)});
 }
 
-bool MoveRoutes::allowsMove() const
+bool DbMigrationRoutes::allowsMigration() const
 {
-    return m_node.settings->boolean(u"database"_s, u"move_by_api"_s);
+    return m_node.settings->boolean(u"database"_s, u"migration_api_enabled"_s);
 }
 
-Result<Response> MoveRoutes::show(const Request &, const Principal &)
+Result<Response> DbMigrationRoutes::show(const Request &, const Principal &)
 {
-    return MoveStore(m_database).find().map([this](const StoredMove &move) {
-        const auto report = move.state == StoredMove::State::None ? std::nullopt : std::optional(move.report);
-        DatabaseInUse answer{databaseName(m_node.database), allowsMove(), report};
+    return DbMigrationStore(m_database).find().map([this](const StoredDbMigration &migration) {
+        const auto report = migration.state == StoredDbMigration::State::None ? std::nullopt : std::optional(migration.report);
+        DatabaseInUse result{databaseName(m_node.database), allowsMigration(), report};
         if (const auto usage = readDatabaseUsage(m_database))
-            answer.usage = *usage;
-        return Response::json(jsonOf(answer));
+            result.usage = *usage;
+        return Response::json(jsonOf(result));
     });
 }
 
-Result<Response> MoveRoutes::begin(const Request &request, const Principal &caller)
+Result<Response> DbMigrationRoutes::begin(const Request &request, const Principal &caller)
 {
-    if (!allowsMove())
-        return fail(ErrorCode::Forbidden, u"[database] move_by_api is false; run metrics-dashboard-server move on a node's machine"_s);
-    const auto wanted = request.json().and_then([](const JsonDocument &document) { return readBody<MoveRequest>(document.root()); });
-    if (!wanted)
-        return tl::unexpected(wanted.error());
-    const MoveOrder order{m_node.database, wanted->url, m_node.secretKey, caller.login};
-    if (wanted->dryRun)
-        return checkMove(m_database, order).map([](const MoveReport &report) { return Response::json(jsonOf(report)); });
-    return beginMove(m_database, order).map([&](const StoredMove &move) {
-        m_run(order, move);
+    if (!allowsMigration())
+        return fail(
+            ErrorCode::Forbidden,
+            userText(
+                "dbMigration.apiDisabled",
+                u"[database] migration_api_enabled is false; run metrics-dashboard-server migrate-database on the machine of a node"_s));
+    const JsonDocument document = TRY(request.json());
+    const auto wanted = TRY(readBody<DbMigrationBody>(document.root()));
+    const DbMigrationRequest migration{m_node.database, wanted.url, m_node.secretKey, caller.login};
+    if (wanted.dryRun)
+        return checkDbMigration(m_database, migration).map([](const DbMigrationReport &report) { return Response::json(jsonOf(report)); });
+    return beginDbMigration(m_database, migration).map([&](const StoredDbMigration &move) {
+        m_run(migration, move);
         Response response = Response::json(jsonOf(move.report));
         response.status = 202;
         return response;
     });
 }
 
-Result<Response> MoveRoutes::cancel(const Request &, const Principal &caller)
+Result<Response> DbMigrationRoutes::cancel(const Request &, const Principal &caller)
 {
-    MoveStore store(m_database);
-    const auto isRunning = [](const StoredMove &move) { return move.state == StoredMove::State::Copying; };
-    const auto before = store.find();
-    if (before && !isRunning(*before))
-        return fail(ErrorCode::NotFound, u"No move is under way"_s);
-    return before.and_then([&](const StoredMove &move) { return store.abandon(move, u"%1 cancelled it"_s.arg(caller.login)); })
-        .and_then([&] { return store.find(); })
-        .and_then([](const StoredMove &move) -> Result<Response> {
-            if (move.state == StoredMove::State::Left)
-                return fail(ErrorCode::Conflict, u"The move has just ended"_s);
-            return Response::message("The move is cancelled");
-        });
+    DbMigrationStore store(m_database);
+    const StoredDbMigration before = TRY(store.find());
+    if (before.state != StoredDbMigration::State::Copying)
+        return fail(ErrorCode::NotFound, userText("dbMigration.notRunning", u"No database migration is in progress"_s));
+    TRY(store.abandon(before, userText("dbMigration.cancelledBy", u"cancelled by %1"_s, caller.login)));
+    const StoredDbMigration after = TRY(store.find());
+    if (after.state == StoredDbMigration::State::MigratedAway)
+        return fail(ErrorCode::Conflict, userText("dbMigration.justFinished", u"The database migration has just finished"_s));
+    return Response::message("Database migration cancelled");
 }
 
 } // namespace mdash

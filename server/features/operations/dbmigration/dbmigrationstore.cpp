@@ -1,7 +1,8 @@
-#include "features/move/movestore.h"
+#include "features/operations/dbmigration/dbmigrationstore.h"
 
 #include "api/describedjson.h"
-#include "features/move/changelog.h"
+#include "base/try.h"
+#include "features/operations/dbmigration/changelog.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -9,67 +10,66 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::array moveStateNames{""_L1, "copying"_L1, "failed"_L1, "left"_L1, "arriving"_L1, "arrived"_L1};
+constexpr std::array dbMigrationStateNames{""_L1, "copying"_L1, "failed"_L1, "left"_L1, "arriving"_L1, "arrived"_L1};
 
-QString nameOf(StoredMove::State state)
+QString nameOf(StoredDbMigration::State state)
 {
-    return moveStateNames.at(static_cast<std::size_t>(state));
+    return dbMigrationStateNames.at(static_cast<std::size_t>(state));
 }
 
-StoredMove moveIn(const Row &row)
+StoredDbMigration dbMigrationIn(const Row &row)
 {
-    const auto place = std::ranges::find(moveStateNames, row.text(1)) - moveStateNames.begin();
-    return {row.text(0), static_cast<StoredMove::State>(place % std::ssize(moveStateNames)), row.bytes(2),
-            readAnswer<MoveReport>(row.utf8(3)).value_or(MoveReport()), row.integer(4) > 60'000};
+    const auto position = std::ranges::find(dbMigrationStateNames, row.text(1)) - dbMigrationStateNames.begin();
+    return {row.text(0), static_cast<StoredDbMigration::State>(position % std::ssize(dbMigrationStateNames)), row.bytes(2),
+            readResponse<DbMigrationReport>(row.utf8(3)).value_or(DbMigrationReport()), row.integer(4) > 60'000};
 }
 
 } // namespace
 
-Result<StoredMove> MoveStore::find()
+Result<StoredDbMigration> DbMigrationStore::find()
 {
     const auto hasTable = m_database.selectOne(m_database.dialect().tableExists(), {u"database_move"_s}, [](const Row &) { return true; });
     if (!hasTable || !*hasTable)
-        return hasTable.map([](const auto &) { return StoredMove(); });
+        return hasTable.map([](const auto &) { return StoredDbMigration(); });
     return m_database
-        .selectOne(u"SELECT move_id, state, sealed_url, report, DBNOW - updated_at FROM database_move WHERE one = 1"_s, {}, moveIn)
-        .map([](const std::optional<StoredMove> &move) { return move.value_or(StoredMove()); });
+        .selectOne(u"SELECT move_id, state, sealed_url, report, DBNOW - updated_at FROM database_move WHERE one = 1"_s, {}, dbMigrationIn)
+        .map([](const std::optional<StoredDbMigration> &migration) { return migration.value_or(StoredDbMigration()); });
 }
 
-Result<bool> MoveStore::replace(const StoredMove &before, const StoredMove &move)
+Result<bool> DbMigrationStore::replace(const StoredDbMigration &before, const StoredDbMigration &migration)
 {
     return m_database
         .execute(u"UPDATE database_move SET move_id = ?, state = ?, sealed_url = ?, report = ?, updated_at = DBNOW"
                  " WHERE one = 1 AND move_id = ? AND state = ?"_s,
-                 {move.id, nameOf(move.state), move.sealedUrl, SqlValue::text(jsonOf(move.report)), before.id, nameOf(before.state)})
+                 {migration.id, nameOf(migration.state), migration.encryptedUrl, SqlValue::text(jsonOf(migration.report)), before.id,
+                  nameOf(before.state)})
         .map(anyRow);
 }
 
-Result<bool> MoveStore::announce(const StoredMove &before, const StoredMove &move)
+Result<bool> DbMigrationStore::announce(const StoredDbMigration &before, const StoredDbMigration &migration)
 {
     return m_database.transact([&](Transaction &transaction) {
-        auto isDone = replace(before, move);
+        auto isDone = replace(before, migration);
         if (isDone.value_or(false))
-            transaction.publish(moveTopic, move.id);
+            transaction.publish(dbMigrationTopic, migration.id);
         return isDone;
     });
 }
 
-Result<void> MoveStore::abandon(StoredMove move, const QString &why)
+Result<void> DbMigrationStore::abandon(StoredDbMigration migration, const QString &reason)
 {
-    const StoredMove copying{.id = move.id, .state = StoredMove::State::Copying};
-    move.state = StoredMove::State::Failed;
-    move.sealedUrl.clear();
-    move.report.state = u"failed"_s;
-    move.report.error = why;
-    const auto now = m_database.transact([&](Transaction &) { return replace(copying, move); }).and_then([this](bool) { return find(); });
-    if (!now || now->state == StoredMove::State::Left)
-        return now.map([](const StoredMove &) {});
-    return ChangeLog(m_database, move.id)
-        .end()
-        .and_then([this] {
-            return m_database.execute(u"DELETE FROM move_change WHERE EXISTS (SELECT 1 FROM database_move WHERE state = 'failed')"_s);
-        })
-        .map([](qint64) {});
+    const StoredDbMigration copying{.id = migration.id, .state = StoredDbMigration::State::Copying};
+    migration.state = StoredDbMigration::State::Failed;
+    migration.encryptedUrl.clear();
+    migration.report.state = u"failed"_s;
+    migration.report.error = reason;
+    const auto now =
+        m_database.transact([&](Transaction &) { return replace(copying, migration); }).and_then([this](bool) { return find(); });
+    if (!now || now->state == StoredDbMigration::State::MigratedAway)
+        return now.map([](const StoredDbMigration &) {});
+    TRY(ChangeLog(m_database, migration.id).end());
+    TRY(m_database.execute(u"DELETE FROM move_change WHERE EXISTS (SELECT 1 FROM database_move WHERE state = 'failed')"_s));
+    return {};
 }
 
 } // namespace mdash

@@ -1,40 +1,40 @@
 #pragma once
 
-#include "api/databasemove.h"
+#include "api/dbmigration.h"
 #include "platform/storage/database.h"
 
 namespace mdash {
 
-/// Topic of the event that makes nodes watch a move.
-inline const QString moveTopic = QStringLiteral("move");
+/// Topic of the event that makes nodes watch a migration.
+inline const QString dbMigrationTopic = QStringLiteral("move");
 
-/// The newest move from or to a database.
-struct StoredMove
+/// The latest migration from or to a database.
+struct StoredDbMigration
 {
-    /// Of the old database: Copying, then Left or Failed. Of the new one: Arriving, then Arrived.
-    enum class State { None, Copying, Failed, Left, Arriving, Arrived };
+    /// In the source database: Copying, then Left or Failed. In the target database: Arriving, then Arrived.
+    enum class State { None, Copying, Failed, MigratedAway, Importing, Imported };
 
     QString id; // 8 hexadecimal digits
     State state = State::None;
-    QByteArray sealedUrl;
-    MoveReport report;
-    bool isSilent = false; // whoever copies has said nothing for a minute
+    QByteArray encryptedUrl;
+    DbMigrationReport report;
+    bool isStale = false; // the migrating process has reported no progress for a minute
 };
 
-/// The row of `database_move`.
-class MoveStore
+/// Accesses the single row of `database_move`.
+class DbMigrationStore
 {
 public:
-    explicit MoveStore(Database &database) : m_database(database) {}
+    explicit DbMigrationStore(Database &database) : m_database(database) {}
 
-    /// State None also where the schema is older than moves, or missing.
-    [[nodiscard]] Result<StoredMove> find();
-    /// Puts @p move in the place of @p before; false if somebody else has changed that.
-    Result<bool> replace(const StoredMove &before, const StoredMove &move);
-    /// The same in a transaction of its own, which tells the nodes.
-    Result<bool> announce(const StoredMove &before, const StoredMove &move);
-    /// Ends @p move, if it still copies, and takes its triggers away. Does nothing to a database that was left.
-    Result<void> abandon(StoredMove move, const QString &why);
+    /// Also returns the state None if the schema is missing or predates database migrations.
+    [[nodiscard]] Result<StoredDbMigration> find();
+    /// Replaces @p before with @p migration. Returns false if the row was changed concurrently.
+    Result<bool> replace(const StoredDbMigration &before, const StoredDbMigration &migration);
+    /// Like replace(), but in its own transaction, which publishes an event to the nodes.
+    Result<bool> announce(const StoredDbMigration &before, const StoredDbMigration &migration);
+    /// Aborts @p migration if it is still copying, and drops its triggers. Does nothing after the switch-over.
+    Result<void> abandon(StoredDbMigration migration, const QString &reason);
 
 private:
     Database &m_database;

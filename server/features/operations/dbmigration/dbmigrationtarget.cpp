@@ -1,6 +1,7 @@
-#include "features/move/movetarget.h"
+#include "features/operations/dbmigration/dbmigrationtarget.h"
 
-#include "features/move/moveorder.h"
+#include "base/try.h"
+#include "features/operations/dbmigration/dbmigrationrequest.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/migrator.h"
 #include "platform/storage/schemastore.h"
@@ -17,80 +18,73 @@ Result<bool> hasAnyRow(Database &database, const QString &table)
             return row.has_value();
         });
     };
-    return found(database.dialect().tableExists(), {table}).and_then([&](bool exists) {
-        return exists ? found(u"SELECT 1 FROM %1 LIMIT 1"_s.arg(table), {}) : Result<bool>(false);
-    });
+    const bool exists = TRY(found(database.dialect().tableExists(), {table}));
+    return exists ? found(u"SELECT 1 FROM %1 LIMIT 1"_s.arg(table), {}) : Result<bool>(false);
 }
 
-Result<void> migrateAsFarAs(Database &source, Database &target, const std::function<Result<void>()> &goOn)
+Result<void> migrateSchemaTo(Database &source, Database &target, const std::function<Result<void>()> &proceed)
 {
-    return pendingMigrations(source, {}).and_then([&](const PendingMigrations &pending) {
-        MigrationOptions options;
-        options.until = pending.later.empty() ? MigrationPhase::Contract : MigrationPhase::Expand;
-        options.nodeName = u"move"_s;
-        options.afterStatement = goOn;
-        return migrate(target, options);
-    });
+    const PendingMigrations pending = TRY(pendingMigrations(source, {}));
+    MigrationOptions options;
+    options.until = pending.later.empty() ? MigrationPhase::Contract : MigrationPhase::Expand;
+    options.nodeName = u"move"_s;
+    options.afterStatement = proceed;
+    return migrate(target, options);
 }
 
-Result<void> claimTarget(Database &source, Database &target, const StoredMove &arriving)
+Result<void> claimTarget(Database &source, Database &target, const StoredDbMigration &importing)
 {
     SchemaStore schema(source);
-    const auto state = schema.state();
-    const auto keyCheck = state.and_then([&](const SchemaState &) { return schema.keyCheck(); });
-    if (!keyCheck)
-        return tl::unexpected(keyCheck.error());
-    return target.transact([&](Transaction &) {
-        MoveStore store(target);
-        const auto before = store.find();
-        return before.and_then([&](const StoredMove &) { return expectEmptyTarget(target, state->clusterId); })
-            .and_then([&] { return store.replace(*before, arriving); })
-            .and_then([&](bool isMine) -> Result<qint64> {
-                if (!isMine)
-                    return fail(ErrorCode::PreconditionFailed, u"another move has just begun to fill the new database"_s);
-                return target.execute(u"UPDATE schema_state SET cluster_id = ?, key_check = ? WHERE one = 1"_s,
-                                      {state->clusterId, *keyCheck});
-            })
-            .map([](qint64) {});
+    const auto state = TRY(schema.state());
+    const auto keyCheck = TRY(schema.keyCheck());
+    return target.transact([&](Transaction &) -> Result<void> {
+        DbMigrationStore store(target);
+        const StoredDbMigration before = TRY(store.find());
+        TRY(requireEmptyTarget(target, state.clusterId));
+        const bool isMine = TRY(store.replace(before, importing));
+        if (!isMine)
+            return fail(ErrorCode::PreconditionFailed,
+                        userText("dbMigration.targetClaimed", u"another migration has just started to write to the new database"_s));
+        TRY(target.execute(u"UPDATE schema_state SET cluster_id = ?, key_check = ? WHERE one = 1"_s, {state.clusterId, keyCheck}));
+        return {};
     });
 }
 
 } // namespace
 
-Result<void> expectEmptyTarget(Database &target, const QString &clusterId)
+Result<void> requireEmptyTarget(Database &target, const QString &clusterId)
 {
-    const auto move = MoveStore(target).find();
-    if (!move)
-        return tl::unexpected(move.error());
-    Result<bool> isUsed = move->state != StoredMove::State::None;
-    if (move->state == StoredMove::State::Arriving)
+    const auto migration = TRY(DbMigrationStore(target).find());
+    Result<bool> isUsed = migration.state != StoredDbMigration::State::None;
+    if (migration.state == StoredDbMigration::State::Importing)
         isUsed = SchemaStore(target).state().map([&](const SchemaState &state) { return state.clusterId != clusterId; });
     else if (!*isUsed)
         isUsed = hasAnyRow(target, u"org"_s);
     if (isUsed.value_or(false))
-        return fail(ErrorCode::PreconditionFailed, u"the new database holds data already; expected an empty one"_s);
+        return fail(ErrorCode::PreconditionFailed,
+                    userText("dbMigration.targetNotEmpty", u"the new database already contains data; expected an empty database"_s));
     return isUsed.map([](bool) {});
 }
 
-Result<std::vector<TableShape>> prepareTarget(Database &source, Database &target, const StoredMove &arriving,
-                                              const std::function<Result<void>()> &goOn)
+Result<std::vector<TableSchema>> prepareTarget(Database &source, Database &target, const StoredDbMigration &importing,
+                                               const std::function<Result<void>()> &proceed)
 {
-    auto tables = migrateAsFarAs(source, target, goOn).and_then([&] { return claimTarget(source, target, arriving); }).and_then([&] {
-        return readMovedTables(target);
+    auto tables = migrateSchemaTo(source, target, proceed).and_then([&] { return claimTarget(source, target, importing); }).and_then([&] {
+        return readMigratedTables(target);
     });
     if (!tables)
-        return tl::unexpected(explainMoveFailure(tables.error(), u"the new database"_s, target));
-    for (const TableShape &table : *tables) {
-        const auto done = goOn().and_then([&] { return target.execute(u"DELETE FROM "_s + table.name); });
-        if (!done)
-            return tl::unexpected(done.error());
+        return tl::unexpected(explainDbMigrationFailure(tables.error(), userText("dbMigration.target", u"the new database"_s), target));
+    for (const TableSchema &table : *tables) {
+        TRY(proceed());
+        TRY(target.execute(u"DELETE FROM "_s + table.name));
     }
     return tables;
 }
 
 Result<void> releaseNodes(Database &target)
 {
-    return target.execute(u"UPDATE cluster_node SET state = 'gone', ended = 'left' WHERE state <> 'gone'"_s).map([](qint64) {});
+    TRY(target.execute(u"UPDATE cluster_node SET state = 'gone', ended = 'left' WHERE state <> 'gone'"_s));
+    return {};
 }
 
 } // namespace mdash

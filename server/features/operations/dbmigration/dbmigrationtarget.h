@@ -1,19 +1,20 @@
 #pragma once
 
-#include "features/move/movestore.h"
-#include "features/move/tablecatalogue.h"
+#include "features/operations/dbmigration/dbmigrationstore.h"
+#include "features/operations/dbmigration/tablecatalogue.h"
 
 namespace mdash {
 
-/// Fails with PreconditionFailed unless @p target has no users' data, or what a move of this cluster has left there half done.
-[[nodiscard]] Result<void> expectEmptyTarget(Database &target, const QString &clusterId);
+/// Fails with PreconditionFailed unless @p target has no user data, or has only the remains of an incomplete migration of this cluster.
+[[nodiscard]] Result<void> requireEmptyTarget(Database &target, const QString &clusterId);
 
-/// Gives @p target the schema and the identity of @p source and no rows, and marks it as @p arriving, so that no node serves from it.
-/// Calls @p goOn again and again, and ends with its failure. Answers the tables to copy.
-[[nodiscard]] Result<std::vector<TableShape>> prepareTarget(Database &source, Database &target, const StoredMove &arriving,
-                                                            const std::function<Result<void>()> &goOn);
+/// Gives @p target the schema and identity of @p source, without rows, and marks it as @p importing so that no node uses it. Calls @p
+/// proceed repeatedly and stops if it fails. Returns the tables to copy.
+[[nodiscard]] Result<std::vector<TableSchema>> prepareTarget(Database &source, Database &target, const StoredDbMigration &importing,
+                                                             const std::function<Result<void>()> &proceed);
 
-/// In the last transaction of the copy: what the nodes would have written on their way out, had the old database let them.
+/// Call in the last transaction of the copy. Writes what the nodes would have written on shutdown if the source database had still accepted
+/// writes.
 [[nodiscard]] Result<void> releaseNodes(Database &target);
 
 } // namespace mdash

@@ -1,5 +1,6 @@
-#include "features/move/tablecatalogue.h"
+#include "features/operations/dbmigration/tablecatalogue.h"
 
+#include "base/try.h"
 #include "platform/storage/dialect.h"
 #include "platform/storage/migrator.h"
 
@@ -10,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Table, column, type, place in the primary key from 1 or 0, whether it is serial.
+/// Selects table, column, type, position in the primary key (from 1, or 0 if not in it), and whether the column is serial.
 QString columnsQuery(DatabaseKind kind)
 {
     switch (kind) {
@@ -44,7 +45,7 @@ TableColumn::Type columnTypeOf(const QString &declared)
     return type.startsWith("char("_L1) || type.startsWith("character("_L1) ? Type::PaddedText : Type::Text;
 }
 
-Result<QSet<QString>> movedTableNames()
+Result<QSet<QString>> migratedTableNames()
 {
     static const QRegularExpression creation(u"^CREATE TABLE (?:IF NOT EXISTS )?(\\w+)"_s);
     return readMigrations(MigrationOptions().folder).map([](const std::vector<MigrationStep> &steps) {
@@ -60,17 +61,17 @@ Result<QSet<QString>> movedTableNames()
 struct DescribedColumn
 {
     TableColumn::Type type{};
-    qint64 keyPlace = 0;
+    qint64 keyPosition = 0;
     bool isSerial = false;
 };
 
-TableShape shapeOf(const QString &name, const std::map<QString, DescribedColumn> &columns)
+TableSchema tableSchemaOf(const QString &name, const std::map<QString, DescribedColumn> &columns)
 {
-    TableShape table{.name = name};
+    TableSchema table{.name = name};
     std::map<qint64, std::size_t> key;
     for (const auto &[columnName, column] : columns) {
-        if (column.keyPlace > 0)
-            key[column.keyPlace] = table.columns.size();
+        if (column.keyPosition > 0)
+            key[column.keyPosition] = table.columns.size();
         table.hasSerial = table.hasSerial || column.isSerial;
         table.columns.push_back({columnName, column.type});
     }
@@ -79,10 +80,10 @@ TableShape shapeOf(const QString &name, const std::map<QString, DescribedColumn>
     return table;
 }
 
-QSet<QString> qualifiedColumns(const std::vector<TableShape> &tables)
+QSet<QString> qualifiedColumns(const std::vector<TableSchema> &tables)
 {
     QSet<QString> names;
-    for (const TableShape &table : tables) {
+    for (const TableSchema &table : tables) {
         for (const TableColumn &column : table.columns)
             names.insert(table.name + u'.' + column.name);
     }
@@ -91,7 +92,7 @@ QSet<QString> qualifiedColumns(const std::vector<TableShape> &tables)
 
 } // namespace
 
-QStringList TableShape::columnNames() const
+QStringList TableSchema::columnNames() const
 {
     QStringList names;
     for (const TableColumn &column : columns)
@@ -99,7 +100,7 @@ QStringList TableShape::columnNames() const
     return names;
 }
 
-QStringList TableShape::keyNames() const
+QStringList TableSchema::keyNames() const
 {
     QStringList names;
     for (const std::size_t column : key)
@@ -107,35 +108,33 @@ QStringList TableShape::keyNames() const
     return names;
 }
 
-Result<std::vector<TableShape>> readMovedTables(Database &database)
+Result<std::vector<TableSchema>> readMigratedTables(Database &database)
 {
-    const auto ours = movedTableNames();
-    if (!ours)
-        return tl::unexpected(ours.error());
+    const auto ours = TRY(migratedTableNames());
     std::map<QString, std::map<QString, DescribedColumn>> described;
-    const auto read = database.forEach(columnsQuery(database.dialect().kind()), {}, [&](const Row &row) {
-        if (ours->contains(row.text(0)))
+    TRY(database.forEach(columnsQuery(database.dialect().kind()), {}, [&](const Row &row) {
+        if (ours.contains(row.text(0)))
             described[row.text(0)][row.text(1)] = {columnTypeOf(row.text(2)), row.integer(3), row.truth(4)};
-    });
-    if (!read)
-        return tl::unexpected(read.error());
-    std::vector<TableShape> tables;
+    }));
+    std::vector<TableSchema> tables;
     for (const auto &[name, columns] : described) {
-        if (tables.emplace_back(shapeOf(name, columns)).key.empty())
-            return fail(ErrorCode::PreconditionFailed, u"table %1 has no primary key, which a move needs"_s.arg(name));
+        if (tables.emplace_back(tableSchemaOf(name, columns)).key.empty())
+            return fail(ErrorCode::PreconditionFailed,
+                        userText("dbMigration.primaryKeyMissing", u"table %1 has no primary key, which the migration requires"_s, name));
     }
     return tables;
 }
 
-Result<void> expectSameTables(const std::vector<TableShape> &source, const std::vector<TableShape> &target)
+Result<void> requireSameTables(const std::vector<TableSchema> &source, const std::vector<TableSchema> &target)
 {
     const QSet<QString> here = qualifiedColumns(source), there = qualifiedColumns(target);
     const QStringList odd = ((here - there) + (there - here)).values();
     if (odd.isEmpty())
         return {};
-    return fail(
-        ErrorCode::PreconditionFailed,
-        u"only one of the two databases has the column %1; expected the schema of this release, unchanged"_s.arg(std::ranges::min(odd)));
+    return fail(ErrorCode::PreconditionFailed,
+                userText("dbMigration.columnMismatch",
+                         u"the column %1 exists in only one of the two databases; expected the unmodified schema of this release"_s,
+                         std::ranges::min(odd)));
 }
 
 Result<SerialCounters> readSerialCounters(Database &database)
@@ -153,7 +152,7 @@ Result<SerialCounters> readSerialCounters(Database &database)
     return database.forEach(sql, {}, [&](const Row &row) { counters[row.text(0)] = row.integer(1); }).map([&] { return counters; });
 }
 
-Result<void> raiseSerialCounter(Database &database, const QString &table, qint64 lastId)
+Result<void> advanceSerialCounter(Database &database, const QString &table, qint64 lastId)
 {
     if (database.dialect().kind() == DatabaseKind::Mysql)
         return database.run(u"ALTER TABLE %1 AUTO_INCREMENT = %2"_s.arg(table).arg(lastId + 1));

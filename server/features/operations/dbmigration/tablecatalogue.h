@@ -13,26 +13,26 @@ struct TableColumn
     Type type = Type::Text;
 };
 
-struct TableShape
+struct TableSchema
 {
     QString name;
-    std::vector<TableColumn> columns; // by name, which is the same order in every database
-    std::vector<std::size_t> key; // places in `columns`, in the order of the primary key
+    std::vector<TableColumn> columns; // sorted by name, so the order is the same in every database
+    std::vector<std::size_t> key; // indexes into `columns`, in primary key order
     bool hasSerial = false; // `id {serial}`
 
     [[nodiscard]] QStringList columnNames() const;
     [[nodiscard]] QStringList keyNames() const;
 };
 
-/// The tables that a move copies, by name: those that migrations have made, but for what describes one database only.
-[[nodiscard]] Result<std::vector<TableShape>> readMovedTables(Database &database);
-/// Fails with PreconditionFailed that names the first table or column that differs.
-[[nodiscard]] Result<void> expectSameTables(const std::vector<TableShape> &source, const std::vector<TableShape> &target);
+/// The tables to copy, sorted by name: all that the schema migrations created, except those specific to one database.
+[[nodiscard]] Result<std::vector<TableSchema>> readMigratedTables(Database &database);
+/// Fails with PreconditionFailed, naming the first table or column that differs.
+[[nodiscard]] Result<void> requireSameTables(const std::vector<TableSchema> &source, const std::vector<TableSchema> &target);
 
-/// By table: the highest id that was ever given out. Rows that had it may be gone, and it must not be given again.
+/// The highest id ever assigned, by table. It must not be reused, even if its row was deleted.
 using SerialCounters = std::map<QString, qint64>;
 [[nodiscard]] Result<SerialCounters> readSerialCounters(Database &database);
-/// Of PostgreSQL or MySQL, outside a transaction.
-[[nodiscard]] Result<void> raiseSerialCounter(Database &database, const QString &table, qint64 lastId);
+/// For PostgreSQL or MySQL. Call outside a transaction.
+[[nodiscard]] Result<void> advanceSerialCounter(Database &database, const QString &table, qint64 lastId);
 
 } // namespace mdash

@@ -1,44 +1,44 @@
 #pragma once
 
-#include "features/move/changelog.h"
-#include "features/move/movestore.h"
+#include "features/operations/dbmigration/changelog.h"
+#include "features/operations/dbmigration/dbmigrationstore.h"
 
 namespace mdash {
 
-/// Makes the tables of the new database equal to what a connection to the old one sees, which has to stand still meanwhile: a snapshot,
-/// or a locked database. Failures name the table. Writes nothing once another move has taken the new database.
+/// Makes the target's tables equal to what a connection to the source sees. That view must not change meanwhile: use a snapshot or a locked
+/// database. Errors name the table. Writes nothing once another migration has claimed the target.
 class TableCopy
 {
 public:
-    /// Is told each number of rows that is done; its failure ends the work.
+    /// Called with the number of rows in each completed batch. An error aborts the work.
     using Progress = std::function<Result<void>(qint64 rows)>;
 
-    TableCopy(Database &target, std::vector<TableShape> tables, StoredMove arriving)
-        : m_target(target), m_tables(std::move(tables)), m_arriving(std::move(arriving))
+    TableCopy(Database &target, std::vector<TableSchema> tables, StoredDbMigration importing)
+        : m_target(target), m_tables(std::move(tables)), m_importing(std::move(importing))
     {}
 
-    [[nodiscard]] const std::vector<TableShape> &tables() const { return m_tables; }
-    /// Into empty tables.
+    [[nodiscard]] const std::vector<TableSchema> &tables() const { return m_tables; }
+    /// The target tables must be empty.
     Result<void> copyAll(Database &source, const Progress &progress);
-    /// In one transaction, which ends with @p last. Each row is read back and compared. Answers how many there were.
+    /// Copies in one transaction, which ends with @p last. Each row is read back and compared. Returns the number of rows.
     Result<qint64> copyChanged(
         Database &source, const ChangedRows &changed, const Progress &progress,
         const std::function<Result<void>()> &last = [] { return Result<void>(); });
-    /// Reads both sides whole; fails unless their checksums are equal.
-    Result<std::vector<MovedTable>> compare(Database &source, const Progress &progress);
+    /// Reads both databases completely. Fails unless their checksums match.
+    Result<std::vector<MigratedTable>> compare(Database &source, const Progress &progress);
 
 private:
     Result<void> write(const std::function<Result<void>()> &work);
-    Result<void> copyTable(Database &source, const TableShape &table, const Progress &progress);
-    Result<void> copyRows(Database &source, const TableShape &table, std::span<const RowKey> keys);
+    Result<void> copyTable(Database &source, const TableSchema &table, const Progress &progress);
+    Result<void> copyRows(Database &source, const TableSchema &table, std::span<const RowKey> keys);
     Result<void> copyCounters(Database &source);
-    Result<MovedTable> compareTable(Database &source, const TableShape &table, const Progress &progress);
-    [[nodiscard]] Error failedAt(const TableShape &table, const Error &failure) const;
+    Result<MigratedTable> compareTable(Database &source, const TableSchema &table, const Progress &progress);
+    [[nodiscard]] Error failedAt(const TableSchema &table, const Error &failure) const;
 
     Database &m_target;
-    const std::vector<TableShape> m_tables;
-    const StoredMove m_arriving;
-    SerialCounters m_counters; // as they were set last
+    const std::vector<TableSchema> m_tables;
+    const StoredDbMigration m_importing;
+    SerialCounters m_counters; // as last set
 };
 
 } // namespace mdash

@@ -1,5 +1,6 @@
-#include "features/move/tablerows.h"
+#include "features/operations/dbmigration/tablerows.h"
 
+#include "base/try.h"
 #include "platform/crypto/digest.h"
 #include "platform/storage/dialect.h"
 
@@ -12,10 +13,10 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t pageBytes = 2u << 20, mostPageRows = 512;
-constexpr std::size_t insertBytes = 1u << 20, mostInsertRows = 128; // below every max_allowed_packet and limit of parameters
+constexpr std::size_t pageBytes = 2u << 20, maxPageRows = 512;
+constexpr std::size_t insertBytes = 1u << 20, maxInsertRows = 128; // below every max_allowed_packet and parameter limit
 
-/// What a value consists of; valid as long as it is.
+/// The raw bytes of @p value. Valid for the lifetime of the value.
 QByteArrayView bytesOf(const SqlValue &value)
 {
     const auto view = [](const auto *number) { return QByteArrayView(reinterpret_cast<const char *>(number), sizeof *number); };
@@ -81,10 +82,10 @@ QString RowChecksum::text() const
     return u"%1%2"_s.arg(m_sum[0], 16, 16, QChar(u'0')).arg(m_sum[1], 16, 16, QChar(u'0'));
 }
 
-/// Repeats the last key up to 1, 8 or 64, so that few statements have to be prepared.
+/// Pads the list to 1, 8 or 64 keys by repeating the last one, so that few distinct statements are prepared.
 TableRows::Condition TableRows::among(std::span<const RowKey> keys) const
 {
-    const std::size_t count = keys.size() == 1 ? 1 : keys.size() <= 8 ? 8 : mostKeys;
+    const std::size_t count = keys.size() == 1 ? 1 : keys.size() <= 8 ? 8 : maxKeys;
     const QString one = u"(%1 = ?)"_s.arg(m_table.keyNames().join(" = ? AND "_L1));
     Condition condition{QStringList(static_cast<qsizetype>(count), one).join(" OR "_L1), {}};
     for (std::size_t i = 0; i < count; ++i)
@@ -92,7 +93,7 @@ TableRows::Condition TableRows::among(std::span<const RowKey> keys) const
     return condition;
 }
 
-/// MySQL uses no index for a comparison of rows, the others none for its long form.
+/// MySQL uses no index for a row comparison. The other databases use none for its expanded form.
 TableRows::Condition TableRows::afterLast() const
 {
     const QStringList key = m_table.keyNames();
@@ -132,7 +133,7 @@ Result<std::vector<TableRow>> TableRows::nextPage()
     for (const std::size_t column : m_table.key)
         m_last.push_back(rows->back()[column]);
     const std::size_t fitting = pageBytes * rows->size() / (sizeOf(*rows) + 1);
-    m_pageRows = std::bit_floor(std::clamp<std::size_t>(fitting, 1, std::min(2 * m_pageRows, mostPageRows)));
+    m_pageRows = std::bit_floor(std::clamp<std::size_t>(fitting, 1, std::min(2 * m_pageRows, maxPageRows)));
     return rows;
 }
 
@@ -144,13 +145,14 @@ Result<std::vector<TableRow>> TableRows::find(std::span<const RowKey> keys)
 Result<void> TableRows::remove(std::span<const RowKey> keys)
 {
     const Condition where = among(keys);
-    return m_database.execute(u"DELETE FROM %1 WHERE %2"_s.arg(m_table.name, where.sql), where.values).map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM %1 WHERE %2"_s.arg(m_table.name, where.sql), where.values));
+    return {};
 }
 
 Result<void> TableRows::insert(std::span<const TableRow> rows)
 {
     while (!rows.empty()) {
-        std::size_t count = std::bit_floor(std::min(rows.size(), mostInsertRows));
+        std::size_t count = std::bit_floor(std::min(rows.size(), maxInsertRows));
         while (count > 1 && sizeOf(rows.first(count)) > insertBytes)
             count /= 2;
         QString sql = m_database.dialect().insert(m_table.name, m_table.columnNames(), static_cast<qsizetype>(count));
@@ -159,8 +161,7 @@ Result<void> TableRows::insert(std::span<const TableRow> rows)
         SqlValues values;
         for (const TableRow &row : rows.first(count))
             values.insert(values.end(), row.begin(), row.end());
-        if (const auto done = m_database.execute(sql, values); !done)
-            return tl::unexpected(done.error());
+        TRY(m_database.execute(sql, values));
         rows = rows.subspan(count);
     }
     return {};

@@ -1,18 +1,18 @@
 #pragma once
 
-#include "features/move/tablecatalogue.h"
+#include "features/operations/dbmigration/tablecatalogue.h"
 
 #include <array>
 #include <span>
 
 namespace mdash {
 
-/// A value for each column of a TableShape, the same from every database.
+/// One value per column of a TableSchema, represented the same way for every database.
 using TableRow = SqlValues;
-/// A value for each column of its primary key.
+/// One value per primary key column.
 using RowKey = SqlValues;
 
-/// Of rows in any order, since databases sort texts differently: the sum of their SHA-256, cut to 128 bits.
+/// An order-independent checksum, because databases sort strings differently: the sum of the rows' SHA-256, truncated to 128 bits.
 class RowChecksum
 {
 public:
@@ -26,21 +26,21 @@ private:
     qint64 m_rows = 0;
 };
 
-/// One table of one database. Both outlive it.
+/// Accesses one table of one database. Both must outlive this object.
 class TableRows
 {
 public:
-    static constexpr std::size_t mostKeys = 64;
+    static constexpr std::size_t maxKeys = 64;
 
-    TableRows(Database &database, const TableShape &table) : m_database(database), m_table(table) {}
+    TableRows(Database &database, const TableSchema &table) : m_database(database), m_table(table) {}
 
-    /// The rows after those of the call before, about 2 MB of them; none at the end.
+    /// The next rows, about 2 MB of them. Empty at the end.
     [[nodiscard]] Result<std::vector<TableRow>> nextPage();
-    /// Those that exist, of 1 to mostKeys.
+    /// Returns the rows that exist. Takes 1 to maxKeys keys.
     [[nodiscard]] Result<std::vector<TableRow>> find(std::span<const RowKey> keys);
-    /// 1 to mostKeys.
+    /// Takes 1 to maxKeys keys.
     Result<void> remove(std::span<const RowKey> keys);
-    /// With their ids.
+    /// Keeps the rows' ids.
     Result<void> insert(std::span<const TableRow> rows);
 
 private:
@@ -54,12 +54,12 @@ private:
     [[nodiscard]] Result<std::vector<TableRow>> select(const Condition &where);
 
     Database &m_database;
-    const TableShape &m_table;
-    RowKey m_last; // of the page before
+    const TableSchema &m_table;
+    RowKey m_last; // last key of the previous page
     std::size_t m_pageRows = 8;
 };
 
-/// A text of a CHAR column without the spaces that PostgreSQL adds and MySQL drops.
+/// The value of a CHAR column without trailing spaces, which PostgreSQL adds and MySQL drops.
 [[nodiscard]] SqlValue unpadded(std::string_view text);
 
 } // namespace mdash

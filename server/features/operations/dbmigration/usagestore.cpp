@@ -1,5 +1,6 @@
-#include "features/move/usagestore.h"
+#include "features/operations/dbmigration/usagestore.h"
 
+#include "base/try.h"
 #include "platform/cluster/nodesstore.h"
 #include "platform/storage/dialect.h"
 
@@ -28,15 +29,14 @@ QString usageQuery(DatabaseKind kind)
 
 Result<DatabaseUsage> readDatabaseUsage(Database &database)
 {
-    return NodesStore(database).database().and_then([&](const DatabaseFacts &facts) {
-        DatabaseUsage usage{facts.kind, facts.version, facts.latencyMs};
-        const auto read = [&usage](const Row &row) {
-            usage.sizeBytes = row.integer(0);
-            usage.connections = row.integer(1);
-            usage.maxConnections = row.integer(2);
-        };
-        return database.forEach(usageQuery(database.dialect().kind()), {}, read).map([&] { return usage; });
-    });
+    const DatabaseFacts facts = TRY(NodesStore(database).database());
+    DatabaseUsage usage{facts.kind, facts.version, facts.latencyMs};
+    const auto read = [&usage](const Row &row) {
+        usage.sizeBytes = row.integer(0);
+        usage.connections = row.integer(1);
+        usage.maxConnections = row.integer(2);
+    };
+    return database.forEach(usageQuery(database.dialect().kind()), {}, read).map([&] { return usage; });
 }
 
 } // namespace mdash

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/databasemove.h"
+#include "api/dbmigration.h"
 #include "platform/storage/database.h"
 
 namespace mdash {

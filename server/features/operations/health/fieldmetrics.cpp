@@ -1,4 +1,4 @@
-#include "features/health/fieldmetrics.h"
+#include "features/operations/health/fieldmetrics.h"
 
 #include <algorithm>
 #include <array>
@@ -42,7 +42,7 @@ void appendStatusTotals(MetricFamilies &families, const MetricFamily &requests)
     for (const ClientMetric &metric : requests.metric)
         totals[statusFamilyOf(labelOf(metric, "handler"))][codeOf(labelOf(metric, "status_code"))] += static_cast<double>(metric.histogram.sample_count);
     for (const auto &[name, byCode] : totals) {
-        MetricFamily family{name, "Answers by status.", MetricType::Counter, {}};
+        MetricFamily family{name, "HTTP responses by status code.", MetricType::Counter, {}};
         for (const auto &[code, count] : byCode) {
             ClientMetric metric;
             metric.label = {{"code", code}};
@@ -83,7 +83,7 @@ void appendDurations(MetricFamilies &families, const MetricFamily &requests)
             sum.summary.sample_count += metric.histogram.sample_count;
             sum.summary.sample_sum += metric.histogram.sample_sum * 1000;
         }
-        families.push_back({call.family, "Durations of such calls.", MetricType::Summary, {sum}});
+        families.push_back({call.family, "Duration of requests to this API, in milliseconds.", MetricType::Summary, {sum}});
     }
 }
 
@@ -95,21 +95,21 @@ void appendStatistics(MetricFamilies &families, const Statistics &all)
         appendMetric(families, name, help, MetricType::Gauge, static_cast<double>(count));
     };
     total("grafana_stat_totals_dashboard", "Dashboards.", all.dashboards);
-    total("grafana_stat_totals_dashboard_versions", "Versions of dashboards.", all.dashboardVersions);
+    total("grafana_stat_totals_dashboard_versions", "Dashboard versions.", all.dashboardVersions);
     total("grafana_stat_totals_folder", "Folders.", all.folders);
     total("grafana_stat_total_orgs", "Organisations.", all.organisations);
     total("grafana_stat_total_teams", "Teams.", all.teams);
     total("grafana_stat_total_users", "Users.", all.users.all);
-    total("grafana_stat_active_users", "Users seen in the last 30 days.", all.users.ofMonth);
+    total("grafana_stat_active_users", "Users active in the last 30 days.", all.users.ofMonth);
     total("grafana_stat_totals_viewers", "Users whose highest role is Viewer.", all.viewers.all);
     total("grafana_stat_totals_editors", "Users whose highest role is Editor.", all.editors.all);
     total("grafana_stat_totals_admins", "Users whose highest role is Admin.", all.admins.all);
-    total("grafana_stat_totals_active_viewers", "Such viewers seen in the last 30 days.", all.viewers.ofMonth);
-    total("grafana_stat_totals_active_editors", "Such editors seen in the last 30 days.", all.editors.ofMonth);
-    total("grafana_stat_totals_active_admins", "Such administrators seen in the last 30 days.", all.admins.ofMonth);
+    total("grafana_stat_totals_active_viewers", "Viewers active in the last 30 days.", all.viewers.ofMonth);
+    total("grafana_stat_totals_active_editors", "Editors active in the last 30 days.", all.editors.ofMonth);
+    total("grafana_stat_totals_active_admins", "Admins active in the last 30 days.", all.admins.ofMonth);
     total("grafana_stat_total_service_accounts", "Service accounts.", all.serviceAccounts);
     total("grafana_stat_total_service_account_tokens", "Tokens.", all.tokens);
-    total("grafana_stat_totals_data_keys", "Keys that seal secrets.", all.dataKeys);
+    total("grafana_stat_totals_data_keys", "Data keys that encrypt secrets.", all.dataKeys);
     MetricFamily sources{"grafana_stat_totals_datasource", "Data sources by type.", MetricType::Gauge, {}};
     for (const auto &[type, count] : all.dataSourcesByType) {
         ClientMetric metric;

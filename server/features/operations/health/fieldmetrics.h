@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/administration/statistics.h"
-#include "features/health/metricfamilies.h"
+#include "features/operations/administration/statistics.h"
+#include "features/operations/health/metricfamilies.h"
 
 namespace mdash {
 

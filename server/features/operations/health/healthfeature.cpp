@@ -1,6 +1,6 @@
-#include "features/health/healthfeature.h"
+#include "features/operations/health/healthfeature.h"
 
-#include "features/health/healthroutes.h"
+#include "features/operations/health/healthroutes.h"
 #include "platform/feature/buildinfo.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -18,9 +18,9 @@ void HealthNode::declare(DirectRoutes &routes)
     declareHealth(routes, m_health, {m_version.empty() ? compatibilityVersion : m_version, productCommit});
 }
 
-HealthWorker::HealthWorker(WorkerBase &worker, Needs needs)
+HealthWorker::HealthWorker(WorkerBase &worker, Dependencies deps)
     : m_servesMetrics(worker.node.settings->boolean(u"metrics"_s, u"enabled"_s)),
-      m_metricsRoutes(*worker.node.registry, needs.get<AdministrationWorker>().statistics, needs.get<AdministrationNode>().statistics,
+      m_metricsRoutes(*worker.node.registry, deps.get<AdministrationWorker>().statistics, deps.get<AdministrationNode>().statistics,
                       {worker.node.settings->text(u"metrics"_s, u"basic_auth_username"_s),
                        worker.node.settings->secret(u"metrics"_s, u"basic_auth_password"_s)})
 {}

@@ -1,27 +1,27 @@
 #pragma once
 
-#include "features/administration/administrationfeature.h"
-#include "features/health/metricsroutes.h"
+#include "features/operations/administration/administrationfeature.h"
+#include "features/operations/health/metricsroutes.h"
 
 namespace mdash {
 
 class DirectRoutes;
 
-struct HealthNode
+struct HealthNode final : NodePart
 {
     explicit HealthNode(NodeBase &node);
-    void declare(DirectRoutes &routes);
+    void declare(DirectRoutes &routes) override;
 
 private:
     const HealthService &m_health;
     const std::string m_version;
 };
 
-struct HealthWorker
+struct HealthWorker final : WorkerPart
 {
-    using Needs = Uses<AdministrationNode, AdministrationWorker>;
-    HealthWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router);
+    using Dependencies = Uses<AdministrationNode, AdministrationWorker>;
+    HealthWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override;
 
 private:
     const bool m_servesMetrics;

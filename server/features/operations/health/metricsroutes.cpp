@@ -1,8 +1,8 @@
-#include "features/health/metricsroutes.h"
+#include "features/operations/health/metricsroutes.h"
 
-#include "features/health/fieldmetrics.h"
-#include "features/health/openmetrics.h"
-#include "features/health/processmetrics.h"
+#include "features/operations/health/fieldmetrics.h"
+#include "features/operations/health/openmetrics.h"
+#include "features/operations/health/processmetrics.h"
 
 #include <prometheus/counter.h>
 #include <prometheus/gauge.h>
@@ -68,7 +68,7 @@ void registerBuildInfo(prometheus::Registry &registry, const std::string &versio
 {
     prometheus::BuildGauge()
         .Name("grafana_build_info")
-        .Help("Always 1; the labels say which program this is.")
+        .Help("Always 1; the labels identify the build.")
         .Register(registry)
         .Add({{"version", version}, {"revision", revision}, {"branch", "main"}, {"goversion", ""}, {"edition", "oss"}})
         .Set(1);

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/secret.h"
-#include "features/administration/statisticscache.h"
-#include "features/administration/statisticsstore.h"
+#include "features/operations/administration/statisticscache.h"
+#include "features/operations/administration/statisticsstore.h"
 #include "platform/http/router.h"
 
 #include <prometheus/registry.h>

@@ -1,4 +1,4 @@
-#include "features/health/openmetrics.h"
+#include "features/operations/health/openmetrics.h"
 
 #include <array>
 #include <charconv>

@@ -1,4 +1,4 @@
-#include "features/health/processmetrics.h"
+#include "features/operations/health/processmetrics.h"
 
 #include <sys/resource.h>
 #include <unistd.h>
@@ -43,21 +43,21 @@ void appendProcessMetrics(MetricFamilies &families)
     if (stat.size() > ResidentPages) {
         const auto ticks = static_cast<double>(sysconf(_SC_CLK_TCK));
         const auto page = static_cast<double>(sysconf(_SC_PAGESIZE));
-        appendMetric(families, "process_cpu_seconds_total", "User and system CPU time.", Type::Counter,
-               (stat[UserTime].toDouble() + stat[SystemTime].toDouble()) / ticks);
-        appendMetric(families, "process_start_time_seconds", "Start of the process, Unix time.", Type::Gauge,
-               bootTime() + stat[StartTime].toDouble() / ticks);
-        appendMetric(families, "process_virtual_memory_bytes", "Virtual memory.", Type::Gauge, stat[VirtualBytes].toDouble());
-        appendMetric(families, "process_resident_memory_bytes", "Resident memory.", Type::Gauge,
-               stat[ResidentPages].toDouble() * page);
+        appendMetric(families, "process_cpu_seconds_total", "User and system CPU time, in seconds.", Type::Counter,
+                     (stat[UserTime].toDouble() + stat[SystemTime].toDouble()) / ticks);
+        appendMetric(families, "process_start_time_seconds", "Start time of the process, in Unix seconds.", Type::Gauge,
+                     bootTime() + stat[StartTime].toDouble() / ticks);
+        appendMetric(families, "process_virtual_memory_bytes", "Virtual memory, in bytes.", Type::Gauge, stat[VirtualBytes].toDouble());
+        appendMetric(families, "process_resident_memory_bytes", "Resident memory, in bytes.", Type::Gauge,
+                     stat[ResidentPages].toDouble() * page);
         appendMetric(families, "md_process_threads", "Threads of the process.", Type::Gauge, stat[Threads].toDouble());
     }
     const auto open = QDir(u"/proc/self/fd"_s).entryList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot).size();
     appendMetric(families, "process_open_fds", "Open file descriptors.", Type::Gauge, static_cast<double>(open));
     rlimit limit{};
     if (getrlimit(RLIMIT_NOFILE, &limit) == 0)
-        appendMetric(families, "process_max_fds", "Most file descriptors it may open.", Type::Gauge,
-               static_cast<double>(limit.rlim_cur));
+        appendMetric(families, "process_max_fds", "Maximum number of open file descriptors.", Type::Gauge,
+                     static_cast<double>(limit.rlim_cur));
 }
 
 } // namespace mdash

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/health/metricfamilies.h"
+#include "features/operations/health/metricfamilies.h"
 
 namespace mdash {
 

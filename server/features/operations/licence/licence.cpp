@@ -1,4 +1,6 @@
-#include "features/licence/licence.h"
+#include "features/operations/licence/licence.h"
+
+#include "base/usertext.h"
 
 #include <QDateTime>
 #include <QUrl>
@@ -17,7 +19,7 @@ QString dayOf(qint64 seconds)
 
 } // namespace
 
-LicenceState judge(const Licence &licence, const QString &rootUrl, qint64 now)
+LicenceState validateLicence(const Licence &licence, const QString &rootUrl, qint64 now)
 {
     const QString host = licensedHost(licence.url);
     if (host.isEmpty() || host != licensedHost(rootUrl))
@@ -27,21 +29,24 @@ LicenceState judge(const Licence &licence, const QString &rootUrl, qint64 now)
     return now < licence.validUntil + leeway ? LicenceState::Valid : LicenceState::Expired;
 }
 
-QString sentenceOf(LicenceState state, const Licence &licence, const QString &rootUrl)
+UserText messageOf(LicenceState state, const Licence &licence, const QString &rootUrl)
 {
     switch (state) {
-    case LicenceState::Valid: return u"The licence is valid until %1."_s.arg(dayOf(licence.validUntil));
-    case LicenceState::NotYetValid: return u"The licence begins on %1."_s.arg(dayOf(licence.validFrom));
-    case LicenceState::Expired: return u"The licence ended on %1."_s.arg(dayOf(licence.validUntil));
+    case LicenceState::Valid: return userText("licence.validUntil", u"The licence is valid until %1."_s, dayOf(licence.validUntil));
+    case LicenceState::NotYetValid:
+        return userText("licence.notYetValid", u"The licence is not valid before %1."_s, dayOf(licence.validFrom));
+    case LicenceState::Expired: return userText("licence.expired", u"The licence expired on %1."_s, dayOf(licence.validUntil));
     case LicenceState::OtherHost: break;
     }
-    return u"The licence is for %1, and this installation is %2 ([server] root_url)."_s.arg(licence.url, rootUrl);
+    return userText("licence.wrongInstallation", u"The licence is for %1, but this installation is %2 ([server] root_url)."_s, licence.url,
+                    rootUrl);
 }
 
-QString sentenceOfRenamed(const Licence &licence, const QString &rootUrl, qint64 until)
+UserText messageOfRenamed(const Licence &licence, const QString &rootUrl, qint64 until)
 {
-    return u"This installation was renamed from %1 to %2. Its licence holds until %3."_s.arg(licensedHost(licence.url),
-                                                                                             licensedHost(rootUrl), dayOf(until));
+    return userText("licence.installationRenamed",
+                    u"The URL of this installation changed from %1 to %2. Its licence remains valid until %3."_s, licensedHost(licence.url),
+                    licensedHost(rootUrl), dayOf(until));
 }
 
 QString normalRootUrl(const QString &text)
@@ -54,7 +59,7 @@ QString normalRootUrl(const QString &text)
     if (url.port() == (isHttps ? httpsPort : httpPort))
         url.setPort(-1);
     QString host = url.host(QUrl::FullyEncoded);
-    if (host.endsWith(u'.')) { // the root of all names, which nobody writes
+    if (host.endsWith(u'.')) { // the DNS root, which is usually omitted
         host.chop(1);
         url.setHost(host);
     }

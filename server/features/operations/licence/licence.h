@@ -1,15 +1,17 @@
 #pragma once
 
+#include "base/usertext.h"
+
 #include <QString>
 
 namespace mdash {
 
-/// What a licence says. Times are seconds since 1970, UTC.
+/// The contents of a licence. Times are seconds since 1970, UTC.
 struct Licence
 {
     QString id; // of its token
     QString customer;
-    QString url; // of the installation that it is for, see normalRootUrl(); only the host counts
+    QString url; // of the licensed installation, see normalRootUrl(); only the host is compared
     qint64 issuedAt = 0;
     qint64 validFrom = 0;
     qint64 validUntil = 0;
@@ -19,17 +21,17 @@ struct Licence
 
 enum class LicenceState { Valid, NotYetValid, Expired, OtherHost };
 
-/// @p now in seconds. A clock may be five minutes wrong to either side.
-[[nodiscard]] LicenceState judge(const Licence &licence, const QString &rootUrl, qint64 now);
-/// The state as a sentence for people, who see what to do about it.
-[[nodiscard]] QString sentenceOf(LicenceState state, const Licence &licence, const QString &rootUrl);
-/// The same for one that holds under another host until @p until, s.
-[[nodiscard]] QString sentenceOfRenamed(const Licence &licence, const QString &rootUrl, qint64 until);
+/// @p now is in seconds. Tolerates five minutes of clock skew in either direction.
+[[nodiscard]] LicenceState validateLicence(const Licence &licence, const QString &rootUrl, qint64 now);
+/// A message for users that explains the state and what to do about it.
+[[nodiscard]] UserText messageOf(LicenceState state, const Licence &licence, const QString &rootUrl);
+/// The message for a licence that stays valid under a different host until @p until, in seconds.
+[[nodiscard]] UserText messageOfRenamed(const Licence &licence, const QString &rootUrl, qint64 until);
 
-/// One spelling for all that lead to the same place: scheme and host in lower case, no usual port, no credentials, query or fragment, a
-/// path that ends with '/'. Empty if it is no address of http or https.
+/// Normalises a URL: lower-case scheme and host, no default port, credentials, query or fragment, and a path that ends with '/'. Empty if
+/// it is not an http or https URL.
 [[nodiscard]] QString normalRootUrl(const QString &url);
-/// The host of @p url in one spelling; empty as for normalRootUrl().
+/// The normalised host of @p url. Empty in the same cases as normalRootUrl().
 [[nodiscard]] QString licensedHost(const QString &url);
 
 } // namespace mdash

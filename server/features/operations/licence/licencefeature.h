@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/licence/licenceroutes.h"
+#include "features/operations/licence/licenceroutes.h"
 #include "platform/cluster/eventbus.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/feature/partlist.h"
@@ -14,57 +14,59 @@ namespace mdash {
 
 struct LicenceWorker;
 
-/// What a node believes of the licence, and the settings that may bring a new one. Thread-safe but for start() and tick(), which are the
-/// main thread's.
-class LicenceNode
+/// A node's view of the licence, and the settings that may provide a new one. Thread-safe, except that start() and tick() run on the main
+/// thread.
+class LicenceNode final : public NodePartWithWorker<LicenceWorker>, public ChecksSettings
 {
 public:
-    using Worker = LicenceWorker;
-
     [[nodiscard]] static Result<void> check(const Settings &settings);
     explicit LicenceNode(NodeBase &node);
-    void attach(PostTo<Worker> post) { m_post = std::move(post); }
-    void follow(EventBus &bus);
-    void start() { m_isStarted = true; }
-    void stop() { m_isStarted = false; }
-    /// Offers the cluster what `[enterprise]` names, at the start and whenever the file has changed, and looks at the licence when that is
+    void attach(PostTo<Worker> post) override { m_post = std::move(post); }
+    void follow(EventBus &bus) override;
+    Result<void> start() override
+    {
+        m_isStarted = true;
+        return {};
+    }
+    void stop() override { m_isStarted = false; }
+    /// Offers the licence from `[enterprise]` to the cluster, at startup and whenever the file changes. Also polls the licence when that is
     /// due.
-    void tick();
-    void report(JsonWriter &heartbeat) const;
-    [[nodiscard]] std::vector<MustMatch> mustMatch() const;
+    void tick() override;
+    void report(JsonWriter &heartbeat) const override;
+    [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
 
     [[nodiscard]] const std::vector<VerifyingKey> &trustedKeys() const { return m_trusted; }
-    [[nodiscard]] LicenceMemory &memory() { return m_memory; }
+    [[nodiscard]] LicenceCache &cache() { return m_cache; }
     [[nodiscard]] const QString &rootUrl() const { return m_rootUrl; }
 
 private:
-    // On a worker's thread:
-    void look(Worker &worker);
-    /// Fails with Unavailable to be called again.
-    Result<void> offerAll(LicenceService &licences);
-    Result<void> offer(LicenceService &licences, const QString &token, const QString &setting);
+    // These run on a worker thread:
+    void checkLicence(Worker &worker);
+    /// Fails with Unavailable to request a retry.
+    Result<void> installConfigured(LicenceService &licences);
+    Result<void> installIfNewer(LicenceService &licences, const QString &token, const QString &setting);
 
     NodeBase &m_node;
     const QString m_rootUrl, m_text, m_path;
     const bool m_isPathConfigured;
     const std::vector<VerifyingKey> m_trusted;
-    LicenceMemory m_memory;
+    LicenceCache m_cache;
     bool m_isStarted = false;
-    std::pair<QDateTime, qint64> m_seen; // last change and size of the file that was offered
+    std::pair<QDateTime, qint64> m_seen; // modification time and size of the offered file
     PostTo<Worker> m_post;
-    std::atomic<bool> m_isOfferDue{true}, m_isLooking{false};
-    std::atomic<int> m_ticksToLook{0};
+    std::atomic<bool> m_isInstallDue{true}, m_isPolling{false};
+    std::atomic<int> m_ticksUntilCheck{0};
 };
 
-struct LicenceWorker
+struct LicenceWorker final : WorkerPart, HasJobs
 {
-    using Needs = Uses<LicenceNode>;
-    LicenceWorker(WorkerBase &worker, Needs needs)
+    using Dependencies = Uses<LicenceNode>;
+    LicenceWorker(WorkerBase &worker, Dependencies deps)
         : store(worker.database), usage(worker.database), nodes(worker.database),
-          service(store, needs.get<LicenceNode>().memory(), needs.get<LicenceNode>().rootUrl(), needs.get<LicenceNode>().trustedKeys()),
-          routes(service, usage, nodes, worker.node, needs.get<LicenceNode>().rootUrl())
+          service(store, deps.get<LicenceNode>().cache(), deps.get<LicenceNode>().rootUrl(), deps.get<LicenceNode>().trustedKeys()),
+          routes(service, usage, nodes, worker.node, deps.get<LicenceNode>().rootUrl())
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
 
     LicenceStore store;

@@ -1,4 +1,4 @@
-#include "features/licence/licencebeliefs.h"
+#include "features/operations/licence/licencenodestatus.h"
 
 #include "api/describedjson.h"
 
@@ -9,7 +9,7 @@ namespace {
 
 constexpr qint64 licenceCatchUpMs = 60'000;
 
-LicenceBelief beliefOfStatus(const LicenceStatus &status, const QString &rootUrl)
+LicenceNodeStatus toNodeStatus(const LicenceStatus &status, const QString &rootUrl)
 {
     return {.state = status.stateName(),
             .version = status.version,
@@ -17,17 +17,20 @@ LicenceBelief beliefOfStatus(const LicenceStatus &status, const QString &rootUrl
             .host = licensedHost(rootUrl)};
 }
 
-LicenceBelief beliefInHeartbeat(const ClusterNode &node)
+LicenceNodeStatus nodeStatusInHeartbeat(const ClusterNode &node)
 {
     const auto detail = JsonDocument::parse(node.detail.toStdString());
-    const JsonValue told = detail ? detail->root()["licence"] : JsonValue();
-    if (!told.isObject())
+    const JsonValue notified = detail ? detail->root()["licence"] : JsonValue();
+    if (!notified.isObject())
         return {.state = u"unknown"_s};
-    return {.state = told["state"].text(), .version = told["version"].integer(0), .jti = told["jti"].text(), .host = told["host"].text()};
+    return {.state = notified["state"].text(),
+            .version = notified["version"].integer(0),
+            .jti = notified["jti"].text(),
+            .host = notified["host"].text()};
 }
 
-/// States are not compared: all judge by one clock, and only look at it at different moments.
-QString agreementOfBeliefs(const LicenceBelief &other, const LicenceBelief &own, bool isChangeRecent)
+/// States are not compared, because all nodes use the same clock and only read it at different times.
+QString agreementOfNodeStatuses(const LicenceNodeStatus &other, const LicenceNodeStatus &own, bool isChangeRecent)
 {
     if (other.state == "unknown"_L1)
         return other.state;
@@ -38,28 +41,28 @@ QString agreementOfBeliefs(const LicenceBelief &other, const LicenceBelief &own,
 
 } // namespace
 
-void writeLicenceBelief(JsonWriter &heartbeat, const LicenceStatus &status, const QString &rootUrl)
+void writeLicenceNodeStatus(JsonWriter &heartbeat, const LicenceStatus &status, const QString &rootUrl)
 {
-    const LicenceBelief belief = beliefOfStatus(status, rootUrl);
-    heartbeat.key("licence").beginObject().member("state", belief.state).member("version", belief.version);
-    heartbeat.member("jti", belief.jti).member("host", belief.host).endObject();
+    const LicenceNodeStatus nodeStatus = toNodeStatus(status, rootUrl);
+    heartbeat.key("licence").beginObject().member("state", nodeStatus.state).member("version", nodeStatus.version);
+    heartbeat.member("jti", nodeStatus.jti).member("host", nodeStatus.host).endObject();
 }
 
-std::vector<LicenceBelief> licenceBeliefs(const ClusterState &cluster, const QString &ownId, const LicenceStatus &own,
-                                          const QString &rootUrl)
+std::vector<LicenceNodeStatus> licenceNodeStatuses(const ClusterState &cluster, const QString &ownId, const LicenceStatus &own,
+                                                   const QString &rootUrl)
 {
-    const LicenceBelief mine = beliefOfStatus(own, rootUrl);
-    std::vector<LicenceBelief> beliefs;
+    const LicenceNodeStatus mine = toNodeStatus(own, rootUrl);
+    std::vector<LicenceNodeStatus> nodeStatuses;
     for (const ClusterNode &node : cluster.nodes) {
         if (!node.isLive())
             continue;
-        LicenceBelief belief = node.id == ownId ? mine : beliefInHeartbeat(node);
-        belief.nodeId = node.id;
-        belief.name = node.name;
-        belief.agreement = agreementOfBeliefs(belief, mine, cluster.now < own.installedAt + licenceCatchUpMs);
-        beliefs.push_back(std::move(belief));
+        LicenceNodeStatus nodeStatus = node.id == ownId ? mine : nodeStatusInHeartbeat(node);
+        nodeStatus.nodeId = node.id;
+        nodeStatus.name = node.name;
+        nodeStatus.agreement = agreementOfNodeStatuses(nodeStatus, mine, cluster.now < own.installedAt + licenceCatchUpMs);
+        nodeStatuses.push_back(std::move(nodeStatus));
     }
-    return beliefs;
+    return nodeStatuses;
 }
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/licence/licencerequest.h"
+#include "features/operations/licence/licencerequest.h"
 
 #include "base/json.h"
 #include "platform/crypto/digest.h"
@@ -42,22 +42,28 @@ Result<LicenceRequest> readLicenceRequest(std::string_view text)
     const auto document = JsonDocument::parse(text);
     const JsonValue root = document ? document->root() : JsonValue();
     if (root["kind"].string() != licenceRequestKind)
-        return fail(ErrorCode::InvalidInput, u"That is no request file: expected what the console saves, or GET /api/licensing/request."_s);
+        return fail(
+            ErrorCode::InvalidInput,
+            userText("licence.invalidRequestFile",
+                     u"Not a valid request file: expected the file saved by the console or returned by GET /api/licensing/request."_s));
     const LicenceRequest request{root["for"].text(), root["clusterId"].text(), root["activeUsers"].integer(0), root["present"].text(),
                                  root["proof"].text()};
     if (normalRootUrl(request.url).isEmpty())
         return fail(ErrorCode::InvalidInput,
-                    u"\"for\" of the request is \"%1\": expected an address such as https://metrics.example.org/"_s.arg(request.url));
+                    userText("licence.invalidRequestUrl",
+                             uR"("for" in the request is "%1": expected a URL such as https://metrics.example.org/)"_s, request.url));
     return request;
 }
 
-/// Ed25519 signs the same text the same way each time, so the key's owner can make the site's token again.
-Result<Licence> provenLicence(const LicenceRequest &request, const SigningKey &key)
+/// Ed25519 signatures are deterministic, so the key's owner can reproduce the installation's token.
+Result<Licence> verifiedLicence(const LicenceRequest &request, const SigningKey &key)
 {
     const std::string signedText = request.present.toStdString();
     const std::string token = signedText + '.' + base64Url(key.sign(signedText));
     if (!equalInConstantTime(proofOfLicence(QString::fromStdString(token), request.url).toUtf8(), request.proof.toUtf8()))
-        return fail(ErrorCode::InvalidInput, u"The request was changed, or the licence that it names was not signed by this key."_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("licence.requestModified",
+                             u"The request was modified, or the licence that it refers to was not signed with this key."_s));
     return readLicence(token, {key.verifyingKey()});
 }
 

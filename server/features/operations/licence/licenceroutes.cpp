@@ -1,7 +1,8 @@
-#include "features/licence/licenceroutes.h"
+#include "features/operations/licence/licenceroutes.h"
 
 #include "api/describedjson.h"
-#include "features/licence/licencebeliefs.h"
+#include "base/try.h"
+#include "features/operations/licence/licencenodestatus.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -36,7 +37,7 @@ void LicenceRoutes::declare(Router &router)
     router.add({Method::Post, token, Access::to("licensing:write"), 16_KiB, handler(this, &LicenceRoutes::install)});
     router.add({Method::Delete, token, Access::to("licensing:delete"), 4_KiB, handler(this, &LicenceRoutes::remove)});
     router.add({Method::Post, token + "/preview", Access::to("licensing:read"), 16_KiB, handler(this, &LicenceRoutes::preview)});
-    router.add({Method::Get, "/api/licensing/nodes", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::beliefs)});
+    router.add({Method::Get, "/api/licensing/nodes", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::nodeStatuses)});
     router.add({Method::Get, "/api/licensing/history", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::history)});
     router.add({Method::Get, "/api/licensing/request", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::requestFile)});
     router.add({Method::Get, "/api/licensing/usage", Access::to("licensing:read"), 0, handler(this, &LicenceRoutes::usage)});
@@ -50,53 +51,48 @@ Result<Response> LicenceRoutes::check(const Request &, const Principal &)
 
 Result<Response> LicenceRoutes::show(const Request &, const Principal &)
 {
-    return m_licences.current().map([this](const LicenceStatus &status) { return answer(status); });
+    return m_licences.current().map([this](const LicenceStatus &status) { return toResponse(status); });
 }
 
 Result<Response> LicenceRoutes::install(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then([](const JsonDocument &document) { return readBody<NewLicence>(document.root()); })
-        .and_then([&](const NewLicence &given) { return m_licences.install(given.token, caller.login); })
-        .map([this](const LicenceStatus &status) { return answer(status); });
+    const JsonDocument document = TRY(request.json());
+    const NewLicence given = TRY(readBody<NewLicence>(document.root()));
+    return m_licences.install(given.token, caller.login).map([this](const LicenceStatus &status) { return toResponse(status); });
 }
 
 Result<Response> LicenceRoutes::remove(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then([](const JsonDocument &document) { return readBody<LicenceRemoval>(document.root()); })
-        .and_then([&](const LicenceRemoval &wanted) { return m_licences.remove(wanted.instance, caller.login); })
-        .map([] {
-            Response done = Response::message("The licence is removed");
-            done.status = 202;
-            return done;
-        });
+    const JsonDocument document = TRY(request.json());
+    const LicenceRemoval wanted = TRY(readBody<LicenceRemoval>(document.root()));
+    return m_licences.remove(wanted.instance, caller.login).map([] {
+        Response done = Response::message("Licence removed");
+        done.status = 202;
+        return done;
+    });
 }
 
 Result<Response> LicenceRoutes::preview(const Request &request, const Principal &)
 {
-    const auto prospect = request.json()
-                              .and_then([](const JsonDocument &document) { return readBody<NewLicence>(document.root()); })
-                              .and_then([this](const NewLicence &given) { return m_licences.preview(given.token); });
-    if (!prospect)
-        return tl::unexpected(prospect.error());
+    const JsonDocument document = TRY(request.json());
+    const NewLicence given = TRY(readBody<NewLicence>(document.root()));
+    const auto preview = TRY(m_licences.preview(given.token));
     return m_licences.current().map([&](const LicenceStatus &present) {
-        LicencePreview seen{!prospect->refusal,
-                            prospect->refusal ? prospect->refusal->detail : QString(),
+        LicencePreview seen{!preview.rejection,
+                            preview.rejection ? preview.rejection->detail : UserText(),
                             reportOf(present),
-                            reportOf(prospect->status),
+                            reportOf(preview.status),
                             {}};
         seen.changes = licenceChanges(seen.present, seen.offered);
         return Response::json(jsonOf(seen));
     });
 }
 
-Result<Response> LicenceRoutes::beliefs(const Request &, const Principal &)
+Result<Response> LicenceRoutes::nodeStatuses(const Request &, const Principal &)
 {
-    return m_licences.current().and_then([this](const LicenceStatus &own) {
-        return m_nodes.state().map([&](const ClusterState &cluster) {
-            return Response::json(jsonOf(LicenceBeliefList{licenceBeliefs(cluster, m_node.nodeId, own, m_rootUrl)}));
-        });
+    const LicenceStatus own = TRY(m_licences.current());
+    return m_nodes.state().map([&](const ClusterState &cluster) {
+        return Response::json(jsonOf(LicenceNodeStatusList{licenceNodeStatuses(cluster, m_node.nodeId, own, m_rootUrl)}));
     });
 }
 
@@ -107,13 +103,11 @@ Result<Response> LicenceRoutes::history(const Request &, const Principal &)
 
 Result<Response> LicenceRoutes::requestFile(const Request &, const Principal &)
 {
-    const auto cluster = m_nodes.state();
-    const auto today = m_usage.today();
-    if (!cluster || !today)
-        return tl::unexpected(cluster ? today.error() : cluster.error());
+    const auto cluster = TRY(m_nodes.state());
+    const auto today = TRY(m_usage.today());
     return m_licences.request().map([&](LicenceRequest wanted) {
-        wanted.clusterId = cluster->clusterId;
-        wanted.activeUsers = today->activeUsers;
+        wanted.clusterId = cluster.clusterId;
+        wanted.activeUsers = today.activeUsers;
         Response file = Response::json(writeLicenceRequest(wanted));
         file.header("Content-Disposition", "attachment; filename=\"licence-request.json\"");
         return file;
@@ -122,14 +116,15 @@ Result<Response> LicenceRoutes::requestFile(const Request &, const Principal &)
 
 Result<Response> LicenceRoutes::usage(const Request &, const Principal &)
 {
-    return m_licences.current().and_then([this](const LicenceStatus &status) -> Result<Response> {
-        if (!status.isValid())
-            return fail(ErrorCode::Forbidden, u"The history of active users needs a valid licence."_s, u"licence.needed"_s);
-        return m_usage.days().map([](std::vector<LicenceUsageDay> days) { return Response::json(jsonOf(LicenceUsage{std::move(days)})); });
-    });
+    const LicenceStatus status = TRY(m_licences.current());
+    if (!status.isValid())
+        return fail(ErrorCode::Forbidden,
+                    userText("licence.historyNeedsLicence", u"The history of active users requires a valid licence."_s),
+                    u"licence.needed"_s);
+    return m_usage.days().map([](std::vector<LicenceUsageDay> days) { return Response::json(jsonOf(LicenceUsage{std::move(days)})); });
 }
 
-Response LicenceRoutes::answer(const LicenceStatus &status) const
+Response LicenceRoutes::toResponse(const LicenceStatus &status) const
 {
     return Response::json(jsonOf(reportOf(status)));
 }
@@ -137,7 +132,7 @@ Response LicenceRoutes::answer(const LicenceStatus &status) const
 LicenceReport LicenceRoutes::reportOf(const LicenceStatus &status) const
 {
     LicenceReport report{.state = status.stateName(),
-                         .message = status.sentence,
+                         .message = status.message,
                          .warning = status.warning,
                          .instance = m_rootUrl,
                          .version = status.version,

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "features/licence/licenceservice.h"
-#include "features/licence/licenceusagestore.h"
+#include "features/operations/licence/licenceservice.h"
+#include "features/operations/licence/licenceusagestore.h"
 #include "platform/cluster/nodesstore.h"
 #include "platform/feature/nodebase.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// /api/licensing: the licence of the installation, for server administrators. One per worker.
+/// /api/licensing: the installation's licence, for server administrators. One per worker.
 class LicenceRoutes
 {
 public:
@@ -23,12 +23,12 @@ private:
     [[nodiscard]] Result<Response> install(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> remove(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> preview(const Request &request, const Principal &caller);
-    [[nodiscard]] Result<Response> beliefs(const Request &request, const Principal &caller);
+    [[nodiscard]] Result<Response> nodeStatuses(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> history(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> requestFile(const Request &request, const Principal &caller);
     [[nodiscard]] Result<Response> usage(const Request &request, const Principal &caller);
     [[nodiscard]] LicenceReport reportOf(const LicenceStatus &status) const;
-    [[nodiscard]] Response answer(const LicenceStatus &status) const;
+    [[nodiscard]] Response toResponse(const LicenceStatus &status) const;
 
     LicenceService &m_licences;
     LicenceUsageStore &m_usage;

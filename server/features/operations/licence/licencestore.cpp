@@ -1,7 +1,9 @@
-#include "features/licence/licencestore.h"
+#include "features/operations/licence/licencestore.h"
 
+#include "base/try.h"
 #include "platform/cluster/clusterhistory.h"
 #include "platform/crypto/digest.h"
+#include "platform/storage/columns.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -17,19 +19,21 @@ QString renameKeyOf(const Licence &licence)
 
 Result<StoredLicence> LicenceStore::find()
 {
-    return m_database
-        .selectOne(
-            u"SELECT version, token, issued_at, newest_issued_at, latest_time, installed_at, installed_by, DBNOW FROM licence WHERE one = 1"_s,
-            {},
-            [](const Row &row) {
-                return StoredLicence{row.integer(0), row.text(1),    row.integer(2), row.integer(3),
-                                     row.integer(4), row.integer(5), row.text(6),    row.integer(7)};
-            })
-        .and_then([](const std::optional<StoredLicence> &found) -> Result<StoredLicence> {
-            if (!found)
-                return fail(ErrorCode::Internal, u"table licence has lost its row"_s);
-            return *found;
-        });
+    static constexpr Columns columns(
+        {"version", "token", "issued_at", "newest_issued_at", "latest_time", "installed_at", "installed_by", {"now", "DBNOW"}});
+    const auto found = TRY(m_database.selectOne(columns.select(u"FROM licence WHERE one = 1"_s), {}, [](const Row &row) {
+        return StoredLicence{.version = row.integer(columns["version"]),
+                             .token = row.text(columns["token"]),
+                             .issuedAt = row.integer(columns["issued_at"]),
+                             .newestIssuedAt = row.integer(columns["newest_issued_at"]),
+                             .latestTime = row.integer(columns["latest_time"]),
+                             .installedAt = row.integer(columns["installed_at"]),
+                             .installedBy = row.text(columns["installed_by"]),
+                             .now = row.integer(columns["now"])};
+    }));
+    if (!found)
+        return fail(ErrorCode::Internal, u"the row of table licence is missing"_s);
+    return *found;
 }
 
 Result<bool> LicenceStore::install(const Given &given)
@@ -37,55 +41,51 @@ Result<bool> LicenceStore::install(const Given &given)
     return replace(given, u"issued_at <= ?"_s);
 }
 
-Result<bool> LicenceStore::offer(const Given &given)
+Result<bool> LicenceStore::installIfNewer(const Given &given)
 {
     return replace(given, u"newest_issued_at < ?"_s);
 }
 
-/// MySQL sees in each assignment what the ones before it have set, so newest_issued_at changes last. A newer licence also tells the time
-/// anew: a clock that once was wrong does not end it.
+/// In MySQL, each assignment sees the results of the earlier ones, so newest_issued_at is set last. A newer licence also resets
+/// latest_time, so a clock that was once wrong does not expire it.
 Result<bool> LicenceStore::replace(const Given &given, const QString &condition)
 {
     const qint64 issuedAt = given.licence.issuedAt;
     return m_database.transact([&](Transaction &transaction) -> Result<bool> {
-        const auto replaced = m_database.execute(
+        const auto replaced = TRY(m_database.execute(
             u"UPDATE licence SET version = version + 1, token = ?, issued_at = ?, installed_at = DBNOW, installed_by = ?,"
             " latest_time = CASE WHEN newest_issued_at < ? THEN DBNOW ELSE latest_time END,"
             " newest_issued_at = CASE WHEN newest_issued_at < ? THEN ? ELSE newest_issued_at END WHERE one = 1 AND "_s +
                 condition,
-            {given.token, issuedAt, given.by, issuedAt, issuedAt, issuedAt, issuedAt});
-        if (!replaced)
-            return tl::unexpected(replaced.error());
-        if (*replaced == 0)
+            {given.token, issuedAt, given.by, issuedAt, issuedAt, issuedAt, issuedAt}));
+        if (replaced == 0)
             return false;
         transaction.publish(licenceTopic, {});
-        return recordHistory(m_database, u"licence-installed"_s, {}, given.by, given.licence.customer)
-            .and_then([&] { return record(u"installed"_s, given.licence, given.by); })
-            .map([] { return true; });
+        TRY(recordHistory(m_database, u"licence-installed"_s, {}, given.by, given.licence.customer));
+        return record(u"installed"_s, given.licence, given.by).map([] { return true; });
     });
 }
 
-Result<bool> LicenceStore::remove(const Licence &held, const QString &by)
+Result<bool> LicenceStore::remove(const Licence &installed, const QString &by)
 {
     return m_database.transact([&](Transaction &transaction) -> Result<bool> {
-        const auto removed = m_database.execute(
+        const auto removed = TRY(m_database.execute(
             u"UPDATE licence SET version = version + 1, token = '', issued_at = 0, installed_at = DBNOW, installed_by = ?"
             " WHERE one = 1 AND token <> ''"_s,
-            {by});
-        if (!removed)
-            return tl::unexpected(removed.error());
-        if (*removed == 0)
+            {by}));
+        if (removed == 0)
             return false;
         transaction.publish(licenceTopic, {});
-        return recordHistory(m_database, u"licence-removed"_s, {}, by).and_then([&] { return record(u"removed"_s, held, by); }).map([] {
-            return true;
-        });
+        TRY(recordHistory(m_database, u"licence-removed"_s, {}, by));
+        TRY(record(u"removed"_s, installed, by));
+        return true;
     });
 }
 
-Result<void> LicenceStore::noteTime()
+Result<void> LicenceStore::recordTime()
 {
-    return m_database.execute(u"UPDATE licence SET latest_time = DBNOW WHERE one = 1 AND latest_time < DBNOW"_s).map([](qint64) {});
+    TRY(m_database.execute(u"UPDATE licence SET latest_time = DBNOW WHERE one = 1 AND latest_time < DBNOW"_s));
+    return {};
 }
 
 Result<qint64> LicenceStore::renamedAt(const Licence &licence)
@@ -96,34 +96,46 @@ Result<qint64> LicenceStore::renamedAt(const Licence &licence)
         .map([](std::optional<qint64> found) { return found.value_or(0); });
 }
 
-Result<qint64> LicenceStore::noteRename(const Licence &moved, qint64 at)
+Result<qint64> LicenceStore::recordRename(const Licence &moved, qint64 at)
 {
-    return m_database
-        .transact([&](Transaction &) {
-            return m_database.insertIfAbsent(u"licence_rename"_s, {u"licence_key"_s, u"renamed_at"_s}, {renameKeyOf(moved), at})
-                .and_then([&](bool isNew) { return isNew ? record(u"renamed"_s, moved, {}) : Result<void>(); });
-        })
-        .and_then([&] { return renamedAt(moved); });
+    TRY(m_database.transact([&](Transaction &) {
+        return m_database.insertIfAbsent(u"licence_rename"_s, {u"licence_key"_s, u"renamed_at"_s}, {renameKeyOf(moved), at})
+            .and_then([&](bool isNew) { return isNew ? record(u"renamed"_s, moved, {}) : Result<void>(); });
+    }));
+    return renamedAt(moved);
 }
 
-Result<void> LicenceStore::record(const QString &act, const Licence &licence, const QString &by)
+Result<void> LicenceStore::record(const QString &action, const Licence &licence, const QString &by)
 {
-    return m_database
-        .execute(u"INSERT INTO licence_history (happened_at, act, actor, licence_id, customer, url, valid_until)"
-                 " VALUES (DBNOW, ?, ?, ?, ?, ?, ?)"_s,
-                 {act, by, licence.id, licence.customer, licence.url, licence.validUntil})
-        .map([](qint64) {});
+    const ColumnValues row{
+        {"happened_at", SqlExpression("DBNOW")},
+        {"act", action},
+        {"actor", by},
+        {"licence_id", licence.id},
+        {"customer", licence.customer},
+        {"url", licence.url},
+        {"valid_until", licence.validUntil},
+    };
+    TRY(m_database.execute(row.insertInto(u"licence_history"_s), row.values()));
+    return {};
 }
 
 Result<LicenceHistory> LicenceStore::history()
 {
+    static constexpr Columns columns({"id", "happened_at", "act", "actor", "licence_id", "customer", "url", "valid_until"});
     return m_database
-        .select(u"SELECT id, happened_at, act, actor, licence_id, customer, url, valid_until FROM licence_history"
-                " ORDER BY id DESC LIMIT 200"_s,
+        .select(columns.select(u"FROM licence_history"
+                               " ORDER BY id DESC LIMIT 200"_s),
                 {},
                 [](const Row &row) {
-                    return LicenceEvent{row.integer(0), row.integer(1), row.text(2), row.text(3),
-                                        row.text(4),    row.text(5),    row.text(6), row.integer(7)};
+                    return LicenceEvent{.id = row.integer(columns["id"]),
+                                        .at = row.integer(columns["happened_at"]),
+                                        .action = row.text(columns["act"]),
+                                        .by = row.text(columns["actor"]),
+                                        .jti = row.text(columns["licence_id"]),
+                                        .company = row.text(columns["customer"]),
+                                        .sub = row.text(columns["url"]),
+                                        .exp = row.integer(columns["valid_until"])};
                 })
         .map([](std::vector<LicenceEvent> events) { return LicenceHistory{std::move(events)}; });
 }

@@ -1,6 +1,7 @@
-#include "features/licence/licencetoken.h"
+#include "features/operations/licence/licencetoken.h"
 
 #include "base/json.h"
+#include "base/try.h"
 #include "platform/crypto/digest.h"
 
 #include <QRegularExpression>
@@ -14,27 +15,28 @@ namespace mdash {
 namespace {
 
 constexpr std::string_view issuer = "metrics-dashboard-licence", product = "metrics-dashboard-server";
-constexpr std::size_t longestToken = 8'192;
+constexpr std::size_t maxTokenLength = 8'192;
 
-tl::unexpected<Error> refused(const QString &sentence)
+tl::unexpected<Error> rejected(const UserText &message)
 {
-    return fail(ErrorCode::InvalidInput, sentence, u"licence.refused"_s);
+    return fail(ErrorCode::InvalidInput, message, u"licence.refused"_s);
 }
 
 struct Parts
 {
-    std::string_view header, claims, signature, signedText; // the last is header and claims with their dot
+    std::string_view header, claims, signature, signedText; // signedText is header, dot and claims
 };
 
 Result<Parts> split(std::string_view token)
 {
     const std::size_t first = token.find('.'), last = token.rfind('.');
-    if (token.size() > longestToken || first == std::string_view::npos || first == last)
-        return refused(u"That is no licence: expected the text that the vendor sent, three parts with dots between them."_s);
+    if (token.size() > maxTokenLength || first == std::string_view::npos || first == last)
+        return rejected(userText("licence.malformed",
+                                 u"Not a valid licence: expected the text from the vendor, which has three parts separated by dots."_s));
     return Parts{token.substr(0, first), token.substr(first + 1, last - first - 1), token.substr(last + 1), token.substr(0, last)};
 }
 
-/// The first part of a token that @p key signs.
+/// The header part of a token signed by @p key.
 std::string headerFor(const VerifyingKey &key)
 {
     std::string text;
@@ -42,7 +44,7 @@ std::string headerFor(const VerifyingKey &key)
     return base64Url(text);
 }
 
-/// Nothing for what is not the one spelling of its bytes: padding, strange characters, or stray bits at the end.
+/// Rejects non-canonical encodings: padding, invalid characters or stray trailing bits.
 std::optional<QByteArray> decode(std::string_view text)
 {
     const auto decoded = QByteArray::fromBase64Encoding(QByteArray(text.data(), static_cast<qsizetype>(text.size())),
@@ -50,7 +52,7 @@ std::optional<QByteArray> decode(std::string_view text)
     return decoded && base64Url(*decoded) == text ? std::optional(*decoded) : std::nullopt;
 }
 
-bool hasEachMemberOnce(const JsonValue &object)
+bool hasUniqueFields(const JsonValue &object)
 {
     std::set<std::string_view> names;
     return std::ranges::all_of(object.members(), [&](const JsonMember &member) { return names.insert(member.key).second; });
@@ -60,20 +62,23 @@ Result<Licence> readClaims(std::string_view json)
 {
     const auto document = JsonDocument::parse(json);
     const JsonValue claims = document ? document->root() : JsonValue();
-    if (!claims.isObject() || !hasEachMemberOnce(claims) || claims["iss"].string() != issuer || claims["aud"].string() != product)
-        return refused(u"That is no licence for this product."_s);
+    if (!claims.isObject() || !hasUniqueFields(claims) || claims["iss"].string() != issuer || claims["aud"].string() != product)
+        return rejected(userText("licence.wrongProduct", u"This licence is not for this product."_s));
     const Licence licence{claims["jti"].text(),      claims["company"].text(),  claims["sub"].text(),
                           claims["iat"].integer(-1), claims["nbf"].integer(-1), claims["exp"].integer(-1)};
     if (licence.id.isEmpty() || licence.url.isEmpty() || std::min({licence.issuedAt, licence.validFrom, licence.validUntil}) < 0)
-        return refused(u"The licence lacks what this release needs: an id, an address, or one of its times."_s);
+        return rejected(
+            userText("licence.claimsMissing", u"The licence is missing a required field: its id, its URL or one of its dates."_s));
     return licence;
 }
 
 } // namespace
 
-QString noTrustedKeyText()
+UserText noTrustedKeyText()
 {
-    return u"No issuer key is trusted, so no licence can be used. Add the issuer's public key to [enterprise] license_public_keys on every node and restart it."_s;
+    return userText(
+        "licence.noTrustedKey",
+        u"No issuer key is trusted, so no licence can be used. Add the issuer's public key to [enterprise] license_public_keys on every node and restart it."_s);
 }
 
 std::string keyIdOf(const VerifyingKey &key)
@@ -94,28 +99,26 @@ std::string writeLicence(const Licence &licence, const SigningKey &key)
 
 Result<Licence> claimsOf(std::string_view token)
 {
-    return split(token).and_then([](const Parts &parts) -> Result<Licence> {
-        const auto claims = decode(parts.claims);
-        if (!claims)
-            return refused(u"The licence cannot be read: it was changed, or is not complete."_s);
-        return readClaims(claims->toStdString());
-    });
+    const Parts parts = TRY(split(token));
+    const auto claims = decode(parts.claims);
+    if (!claims)
+        return rejected(userText("licence.unreadable", u"The licence cannot be read: it was modified or is incomplete."_s));
+    return readClaims(claims->toStdString());
 }
 
 Result<Licence> readLicence(std::string_view token, const std::vector<VerifyingKey> &trusted)
 {
-    const auto parts = split(token);
-    if (!parts)
-        return tl::unexpected(parts.error());
+    const auto parts = TRY(split(token));
     if (trusted.empty())
-        return refused(noTrustedKeyText());
-    const auto key = std::ranges::find(trusted, parts->header, headerFor);
+        return rejected(noTrustedKeyText());
+    const auto key = std::ranges::find(trusted, parts.header, headerFor);
     if (key == trusted.end())
-        return refused(
-            u"The licence is not signed by a key that this program trusts. Add the issuer's public key to [enterprise] license_public_keys."_s);
-    const auto signature = decode(parts->signature);
-    if (!signature || !key->verifies(parts->signedText, *signature))
-        return refused(u"The licence was changed after it was signed, or is not complete."_s);
+        return rejected(
+            userText("licence.untrustedKey",
+                     u"The licence is not signed with a trusted key. Add the issuer's public key to [enterprise] license_public_keys."_s));
+    const auto signature = decode(parts.signature);
+    if (!signature || !key->verifies(parts.signedText, *signature))
+        return rejected(userText("licence.invalidSignature", u"The licence was modified after it was signed, or is incomplete."_s));
     return claimsOf(token);
 }
 
@@ -126,12 +129,16 @@ Result<std::vector<VerifyingKey>> parseLicenceKeys(const QString &text)
     for (const QString &each : text.split(between, Qt::SkipEmptyParts)) {
         const auto bytes = decode(each.toStdString());
         const auto key = bytes ? VerifyingKey::of(*bytes) : std::nullopt;
-        if (text.contains("PRIVATE KEY"_L1)) // not repeated in the message
+        if (text.contains("PRIVATE KEY"_L1)) // not quoted in the message
             return fail(ErrorCode::InvalidInput,
-                        u"expected a public key, as \"metrics-dashboard-licence public-key\" prints it, not the private one"_s);
+                        userText("licence.privateKeyGiven",
+                                 u"expected a public key, as printed by \"metrics-dashboard-licence public-key\", got a private key"_s));
         if (!key)
-            return fail(ErrorCode::InvalidInput,
-                        u"%1 is no public key: expected 43 characters as \"metrics-dashboard-licence make-key\" prints them"_s.arg(each));
+            return fail(
+                ErrorCode::InvalidInput,
+                userText("licence.invalidPublicKey",
+                         u"%1 is not a valid public key: expected 43 characters, as printed by \"metrics-dashboard-licence public-key\""_s,
+                         each));
         keys.push_back(*key);
     }
     return keys;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/licence/licence.h"
+#include "features/operations/licence/licence.h"
 #include "platform/crypto/ed25519.h"
 
 #include <string>
@@ -9,27 +9,27 @@
 
 namespace mdash {
 
-/// A licence as text: a JSON Web Signature (RFC 7515) with Ed25519. Its first part names the key and nothing else, in the one spelling
-/// that we write: so neither another algorithm nor a key that comes with the token is ever looked at.
+/// Serialises a licence as a JSON Web Signature (RFC 7515) with Ed25519. The header only identifies the key and must match our encoding
+/// exactly, so other algorithms and embedded keys are never considered.
 [[nodiscard]] std::string writeLicence(const Licence &licence, const SigningKey &key);
 
-/// Whether it is a licence that one of the @p trusted keys has signed; says nothing about its time and place. Fails with InvalidInput and a
-/// sentence.
+/// Verifies that one of the @p trusted keys signed the licence. Does not check its validity period or host. Fails with InvalidInput and a
+/// message for the user.
 [[nodiscard]] Result<Licence> readLicence(std::string_view token, const std::vector<VerifyingKey> &trusted);
 
-/// What a token says, whoever has signed it: to show it to people, never to decide by it. Fails as readLicence().
+/// Reads a token's claims without verifying the signature. Use only for display, never for decisions. Fails like readLicence().
 [[nodiscard]] Result<Licence> claimsOf(std::string_view token);
 
-/// By which a token names its key: 16 hexadecimal digits.
+/// The key id used in tokens: 16 hexadecimal digits.
 [[nodiscard]] std::string keyIdOf(const VerifyingKey &key);
 
-/// Keys as text: base64url, separated by white space, commas or semicolons. Fails with InvalidInput that names what is no key.
+/// Parses base64url keys separated by white space, commas or semicolons. Fails with InvalidInput, naming the invalid key.
 [[nodiscard]] Result<std::vector<VerifyingKey>> parseLicenceKeys(const QString &text);
-/// Those whose licences this build accepts (CMake: MDASH_LICENCE_KEYS).
+/// The keys whose licences this build accepts (CMake: MDASH_LICENCE_KEYS).
 [[nodiscard]] const std::vector<VerifyingKey> &builtInLicenceKeys();
-/// The built-in keys and those of @p added, each once and sorted by id. Fails as parseLicenceKeys().
+/// The built-in keys plus those in @p added, without duplicates and sorted by id. Fails like parseLicenceKeys().
 [[nodiscard]] Result<std::vector<VerifyingKey>> trustedLicenceKeys(const QString &added);
-/// Why no licence can be used where no key is trusted, and what to do.
-[[nodiscard]] QString noTrustedKeyText();
+/// Explains that no licence can be used without a trusted key, and what to do.
+[[nodiscard]] UserText noTrustedKeyText();
 
 } // namespace mdash

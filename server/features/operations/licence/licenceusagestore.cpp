@@ -1,5 +1,6 @@
-#include "features/licence/licenceusagestore.h"
+#include "features/operations/licence/licenceusagestore.h"
 
+#include "base/try.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -7,7 +8,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr qint64 usageDayMs = 86'400'000, usageActiveDays = 30, usageKeptDays = 400;
+constexpr qint64 usageDayMs = 86'400'000, usageActiveDays = 30, usageRetentionDays = 400;
 
 } // namespace
 
@@ -25,26 +26,22 @@ Result<LicenceUsageDay> LicenceUsageStore::today()
 
 Result<qint64> LicenceUsageStore::record()
 {
-    return today().and_then([this](const LicenceUsageDay &now) {
-        const qint64 number = now.day / usageDayMs;
-        return m_database
-            .execute(m_database.dialect().upsert(u"licence_usage"_s, {u"day_no"_s}, {u"active_users"_s}), {number, now.activeUsers})
-            .and_then(
-                [&](qint64) { return m_database.execute(u"DELETE FROM licence_usage WHERE day_no < ?"_s, {number - usageKeptDays}); });
-    });
+    const LicenceUsageDay now = TRY(today());
+    const qint64 number = now.day / usageDayMs;
+    TRY(m_database.execute(m_database.dialect().upsert(u"licence_usage"_s, {u"day_no"_s}, {u"active_users"_s}), {number, now.activeUsers}));
+    return m_database.execute(u"DELETE FROM licence_usage WHERE day_no < ?"_s, {number - usageRetentionDays});
 }
 
 Result<std::vector<LicenceUsageDay>> LicenceUsageStore::days()
 {
-    return today().and_then([this](const LicenceUsageDay &now) {
-        auto before = m_database.select(u"SELECT day_no, active_users FROM licence_usage WHERE day_no < ? ORDER BY day_no"_s,
-                                        {now.day / usageDayMs}, [](const Row &row) {
-                                            return LicenceUsageDay{row.integer(0) * usageDayMs, row.integer(1)};
-                                        });
-        if (before)
-            before->push_back(now);
-        return before;
-    });
+    const LicenceUsageDay now = TRY(today());
+    auto before = m_database.select(u"SELECT day_no, active_users FROM licence_usage WHERE day_no < ? ORDER BY day_no"_s,
+                                    {now.day / usageDayMs}, [](const Row &row) {
+                                        return LicenceUsageDay{row.integer(0) * usageDayMs, row.integer(1)};
+                                    });
+    if (before)
+        before->push_back(now);
+    return before;
 }
 
 } // namespace mdash

@@ -5,17 +5,17 @@
 
 namespace mdash {
 
-/// How many people use the installation, day by day.
+/// The daily number of active users.
 class LicenceUsageStore
 {
 public:
     explicit LicenceUsageStore(Database &database) : m_database(database) {}
 
-    /// People who are not disabled and were seen in the last 30 days, at the database's time.
+    /// Counts the users who are not disabled and were seen in the last 30 days, by the database's clock.
     [[nodiscard]] Result<LicenceUsageDay> today();
-    /// Keeps today() as this day's figure, and forgets those older than 400 days.
+    /// Stores today() as the current day's figure, and deletes figures older than 400 days.
     Result<qint64> record();
-    /// Oldest first; the last is today().
+    /// Oldest first. The last entry is today().
     [[nodiscard]] Result<std::vector<LicenceUsageDay>> days();
 
 private:

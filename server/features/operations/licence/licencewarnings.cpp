@@ -1,4 +1,4 @@
-#include "features/licence/licencefindings.h"
+#include "features/operations/licence/licencewarnings.h"
 
 #include <algorithm>
 
@@ -7,36 +7,43 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-Finding licenceFinding(const QString &kind, const QString &text, const QString &advice)
+Finding licenceWarning(const QString &kind, const UserText &text, const UserText &advice)
 {
     return {kind, FindingLevel::Yellow, {}, {}, text, advice};
 }
 
 } // namespace
 
-void setLicenceFindings(OwnFindings &findings, const LicenceStatus &status, const std::vector<LicenceBelief> &beliefs)
+void setLicenceWarnings(OwnFindings &warnings, const LicenceStatus &status, const std::vector<LicenceNodeStatus> &nodeStatuses)
 {
-    const QString renew = u"Send the vendor a request file, and install the answer. Dashboards and alerts go on either way."_s;
+    const UserText renew =
+        userText("licence.renewAdvice",
+                 u"Send a request file to the vendor, and install the licence that you receive. Dashboards and alerts are not affected."_s);
     const bool isRenamed = status.graceUntil > 0;
-    findings.set(licenceFinding(u"licence-ends"_s, status.sentence, renew), status.endsSoon() && !isRenamed);
-    findings.set(licenceFinding(u"licence-renamed"_s, status.sentence, renew), status.isValid() && isRenamed);
-    findings.set(licenceFinding(u"licence-invalid"_s, status.sentence,
-                                u"Install another licence, or remove this one. Dashboards and alerts go on either way."_s),
+    warnings.set(licenceWarning(u"licence-ends"_s, status.message, renew), status.expiresSoon() && !isRenamed);
+    warnings.set(licenceWarning(u"licence-renamed"_s, status.message, renew), status.isValid() && isRenamed);
+    warnings.set(licenceWarning(u"licence-invalid"_s, status.message,
+                                userText("licence.replaceAdvice",
+                                         u"Install another licence, or remove this one. Dashboards and alerts are not affected."_s)),
                  status.isInstalled && !status.isValid());
-    findings.set(
-        licenceFinding(
-            u"licence-differs"_s, u"The nodes do not agree about the licence."_s,
-            u"The console's Licence page shows the status of each node. Give all nodes the same root_url and [enterprise] license_public_keys."_s),
-        std::ranges::any_of(beliefs, [](const LicenceBelief &each) { return each.agreement == "differs"_L1; }));
+    warnings.set(
+        licenceWarning(
+            u"licence-differs"_s, userText("licence.nodesDisagree", u"The licence status differs between nodes."_s),
+            userText(
+                "licence.nodesDisagreeAdvice",
+                u"The console's Licence page shows the status of each node. Give all nodes the same root_url and [enterprise] license_public_keys."_s)),
+        std::ranges::any_of(nodeStatuses, [](const LicenceNodeStatus &each) { return each.agreement == "differs"_L1; }));
 }
 
-Finding refusedLicence(const QString &setting, const QString &reason)
+Finding rejectedLicence(const QString &setting, const UserText &reason)
 {
-    Finding finding =
-        licenceFinding(u"licence-refused"_s, u"The licence of [enterprise] %1 is not used: %2"_s.arg(setting, reason),
-                       u"Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on."_s);
-    finding.key = setting;
-    return finding;
+    Finding warning = licenceWarning(
+        u"licence-refused"_s, userText("licence.configuredIgnored", u"The licence in [enterprise] %1 is ignored: %2"_s, setting, reason),
+        userText(
+            "licence.configuredIgnoredAdvice",
+            u"Set it to the licence that the vendor issued for this URL, or remove the setting. The installed licence is not affected."_s));
+    warning.key = setting;
+    return warning;
 }
 
 } // namespace mdash

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "features/licence/licenceservice.h"
+#include "features/operations/licence/licenceservice.h"
 #include "platform/cluster/finding.h"
 
 namespace mdash {
 
-/// Raises and clears what is to be said of the licence. All are yellow: nothing that the cluster does depends on it.
-void setLicenceFindings(OwnFindings &findings, const LicenceStatus &status, const std::vector<LicenceBelief> &beliefs);
+/// Raises and clears the cluster warnings about the licence. All are yellow, because no cluster function depends on the licence.
+void setLicenceWarnings(OwnFindings &warnings, const LicenceStatus &status, const std::vector<LicenceNodeStatus> &nodeStatuses);
 
-/// The licence of `[enterprise]` @p setting is not used.
-[[nodiscard]] Finding refusedLicence(const QString &setting, const QString &reason);
+/// The warning that the licence in the `[enterprise]` key @p setting was rejected.
+[[nodiscard]] Finding rejectedLicence(const QString &setting, const UserText &reason);
 
 } // namespace mdash

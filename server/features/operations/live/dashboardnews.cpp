@@ -1,7 +1,7 @@
-#include "features/live/dashboardnews.h"
+#include "features/operations/live/dashboardnews.h"
 
 #include "base/json.h"
-#include "features/people/avatar.h"
+#include "features/identity/people/avatar.h"
 
 namespace mdash {
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/people/user.h"
+#include "features/identity/people/user.h"
 
 #include <string>
 

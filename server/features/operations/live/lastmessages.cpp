@@ -1,4 +1,4 @@
-#include "features/live/lastmessages.h"
+#include "features/operations/live/lastmessages.h"
 
 #include "base/json.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/live/minutecount.h"
+#include "features/operations/live/rateperminute.h"
 
 #include <map>
 #include <string>
@@ -31,7 +31,7 @@ private:
     {
         std::string dataJson;
         TimePoint at;
-        MinuteCount rate;
+        RatePerMinute rate;
     };
     void makeRoom();
 

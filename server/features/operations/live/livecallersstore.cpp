@@ -1,4 +1,4 @@
-#include "features/live/livecallersstore.h"
+#include "features/operations/live/livecallersstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

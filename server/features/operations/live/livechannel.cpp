@@ -1,4 +1,4 @@
-#include "features/live/livechannel.h"
+#include "features/operations/live/livechannel.h"
 
 #include <algorithm>
 #include <charconv>
@@ -25,7 +25,7 @@ bool isPathCharacter(char c)
 
 Result<LiveChannel> LiveChannel::parse(OrgId orgId, std::string_view address)
 {
-    const auto invalid = fail(ErrorCode::InvalidInput, u"invalid channel ID"_s);
+    const auto invalid = fail(ErrorCode::InvalidInput, userText("live.invalidChannel", u"invalid channel ID"_s));
     const std::size_t scope = address.find('/');
     const std::size_t space = scope == std::string_view::npos ? scope : address.find('/', scope + 1);
     if (space == std::string_view::npos || scope == 0 || space == scope + 1 || space + 1 == address.size())
@@ -44,7 +44,7 @@ Result<LiveChannel> LiveChannel::parseName(std::string_view name)
     qint64 org = 0;
     const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), org);
     if (error != std::errc() || org <= 0 || end == name.data() + name.size() || *end != '/')
-        return fail(ErrorCode::InvalidInput, u"invalid channel ID"_s);
+        return fail(ErrorCode::InvalidInput, userText("live.invalidChannel", u"invalid channel ID"_s));
     return parse(OrgId{org}, name.substr(static_cast<std::size_t>(end - name.data()) + 1));
 }
 

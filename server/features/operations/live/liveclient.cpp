@@ -1,8 +1,8 @@
-#include "features/live/liveclient.h"
+#include "features/operations/live/liveclient.h"
 
-#include "features/live/livehub.h"
-#include "features/live/liveprotocol.h"
-#include "features/live/liveservice.h"
+#include "features/operations/live/livehub.h"
+#include "features/operations/live/liveprotocol.h"
+#include "features/operations/live/liveservice.h"
 
 #include <QUuid>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/live/livepush.h"
+#include "features/operations/live/livepush.h"
 #include "model/principal.h"
 #include "platform/http/websocket.h"
 

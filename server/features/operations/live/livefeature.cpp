@@ -1,7 +1,7 @@
-#include "features/live/livefeature.h"
+#include "features/operations/live/livefeature.h"
 
 #include "api/livereports.h"
-#include "features/live/livenews.h"
+#include "features/operations/live/livenews.h"
 #include "platform/feature/buildinfo.h"
 #include "platform/feature/registeredmetrics.h"
 
@@ -12,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr int ticksBetweenReviews = 30;
+constexpr int ticksBetweenRevalidations = 30;
 constexpr auto liveEditorsTopic = "editors";
 
 LiveOptions liveOptions(const NodeBase &node)
@@ -25,13 +25,13 @@ LiveOptions liveOptions(const NodeBase &node)
 } // namespace
 
 LiveNode::LiveNode(NodeBase &node)
-    : hub(node.clock, liveOptions(node)), presence(hub, [this](const std::string &text) { tellOthers(liveEditorsTopic, text); }),
-      m_node(node), m_clients(registeredGauge(*node.registry, "md_live_clients", "Live connections of browsers and programs.")),
+    : hub(node.clock, liveOptions(node)), presence(hub, [this](const std::string &text) { publishToPeers(liveEditorsTopic, text); }),
+      m_node(node), m_clients(registeredGauge(*node.registry, "md_live_clients", "Open Live (WebSocket) connections.")),
       m_lost(registeredCounter(*node.registry, "md_live_lost_messages_total",
-                               "Live messages that came too fast for the other nodes, or while the database was away."))
+                               "Live messages not relayed to other nodes, because the rate was too high or the database was unavailable."))
 {
-    hub.onLeft([this](const LiveClient &client) { presence.review(client); });
-    listen(liveEditorsTopic, [this](const std::string &text) { presence.hear(text); });
+    hub.onLeft([this](const LiveClient &client) { presence.revalidate(client); });
+    listen(liveEditorsTopic, [this](const std::string &text) { presence.receive(text); });
 }
 
 void LiveNode::follow(EventBus &bus)
@@ -39,7 +39,7 @@ void LiveNode::follow(EventBus &bus)
     followEvents(bus, hub);
     if (m_node.database.kind != DatabaseKind::Sqlite)
         m_relay = std::make_unique<MessageRelay>(
-            m_node.database, m_node.redis, [this](const std::string &topic, const std::string &text) { take(topic, text); },
+            m_node.database, m_node.redis, [this](const std::string &topic, const std::string &text) { receive(topic, text); },
             [this] { return hub.clientCount() > 0; });
 }
 
@@ -47,13 +47,14 @@ void LiveNode::attach(PostTo<Worker> post)
 {
     hub.attach(
         [post = std::move(post)](LiveHub::Task task) { return post([task = std::move(task)](Worker &worker) { task(worker.service); }); },
-        [this](const std::string &channel, const std::string &data) { tellOthers(channel, data); });
+        [this](const std::string &channel, const std::string &data) { publishToPeers(channel, data); });
 }
 
-void LiveNode::start()
+Result<void> LiveNode::start()
 {
     if (m_relay)
         m_relay->start();
+    return {};
 }
 
 void LiveNode::stop()
@@ -62,13 +63,13 @@ void LiveNode::stop()
         m_relay->stop();
 }
 
-void LiveNode::tellOthers(const std::string &topic, const std::string &text)
+void LiveNode::publishToPeers(const std::string &topic, const std::string &text)
 {
     if (m_relay)
         m_relay->send(topic, text);
 }
 
-void LiveNode::take(const std::string &topic, const std::string &text)
+void LiveNode::receive(const std::string &topic, const std::string &text)
 {
     if (const auto listener = m_listeners.find(topic); listener != m_listeners.end())
         listener->second(text);
@@ -76,9 +77,9 @@ void LiveNode::take(const std::string &topic, const std::string &text)
         hub.deliver(topic, text);
 }
 
-LiveFigures LiveNode::figures() const
+LiveStats LiveNode::stats() const
 {
-    LiveFigures all = hub.figures();
+    LiveStats all = hub.figures();
     all.editors = presence.ownCount();
     return all;
 }
@@ -89,19 +90,19 @@ void LiveNode::tick()
     presence.tick();
     if (m_node.health.drainingFor() > m_node.drainDelay)
         hub.moveSome();
-    const bool isAway = m_node.database.gate && !m_node.database.gate->isOpen();
-    const bool isBack = std::exchange(m_wasAway, isAway) && !isAway;
-    if (++m_ticks % ticksBetweenReviews == 0 || isBack)
+    const bool isUnavailable = m_node.database.gate && !m_node.database.gate->isOpen();
+    const bool isBack = std::exchange(m_wasUnavailable, isUnavailable) && !isUnavailable;
+    if (++m_ticks % ticksBetweenRevalidations == 0 || isBack)
         reviewClients(hub);
     m_clients.Set(hub.clientCount());
     if (m_relay)
         moveTo(m_lost, static_cast<double>(m_relay->lostCount()));
 }
 
-void LiveNode::onLook(const NodeLook &look)
+void LiveNode::onPoll(const NodeLook &snapshot)
 {
     if (m_relay)
-        m_relay->tell(look.newestMessage);
+        m_relay->tell(snapshot.newestMessage);
 }
 
 } // namespace mdash

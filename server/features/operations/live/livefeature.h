@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/live/liveroutes.h"
-#include "features/queries/queriesfeature.h"
-#include "features/sessions/sessionsfeature.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
+#include "features/identity/sessions/sessionsfeature.h"
+#include "features/operations/live/liveroutes.h"
 #include "platform/cluster/messagerelay.h"
 #include "platform/cluster/nodemembership.h"
 
@@ -11,35 +11,33 @@ namespace mdash {
 
 struct LiveWorker;
 
-/// What a node does for its live clients: tells them of events, carries what they say to the other nodes, looks whether they may stay, and
-/// sends them away when it leaves.
-class LiveNode
+/// Serves a node's live clients: forwards events to them, relays their messages to the other nodes, rechecks their access, and disconnects
+/// them on shutdown.
+class LiveNode final : public NodePartWithWorker<LiveWorker>
 {
 public:
-    using Worker = LiveWorker;
-
     explicit LiveNode(NodeBase &node);
-    void follow(EventBus &bus);
-    void attach(PostTo<Worker> post);
-    void start();
-    void stop();
-    void tick();
-    void onLook(const NodeLook &look);
-    [[nodiscard]] bool isBusy() const { return hub.clientCount() > 0; }
+    void follow(EventBus &bus) override;
+    void attach(PostTo<Worker> post) override;
+    Result<void> start() override;
+    void stop() override;
+    void tick() override;
+    void onPoll(const NodeLook &snapshot) override;
+    [[nodiscard]] bool isBusy() const override { return hub.clientCount() > 0; }
 
-    [[nodiscard]] LiveFigures figures() const;
+    [[nodiscard]] LiveStats stats() const;
 
-    /// For words between nodes that no client hears. @p topic has no slash and no white space; @p listener runs on the relay's thread,
-    /// and must be quick. Before start().
+    /// Subscribes to node-to-node messages, which clients do not receive. @p topic must not contain slashes or white space. @p listener
+    /// runs on the relay thread and must be fast. Call before start().
     void listen(const std::string &topic, std::function<void(const std::string &)> listener) { m_listeners[topic] = std::move(listener); }
-    /// Any thread. May be lost; @p text has no line breaks.
-    void tellOthers(const std::string &topic, const std::string &text);
+    /// Callable from any thread. The message may be lost. @p text must not contain line breaks.
+    void publishToPeers(const std::string &topic, const std::string &text);
 
     LiveHub hub;
     LivePresence presence;
 
 private:
-    void take(const std::string &topic, const std::string &text);
+    void receive(const std::string &topic, const std::string &text);
 
     NodeBase &m_node;
     std::map<std::string, std::function<void(const std::string &)>> m_listeners;
@@ -47,20 +45,20 @@ private:
     prometheus::Gauge &m_clients;
     prometheus::Counter &m_lost;
     int m_ticks = 0;
-    bool m_wasAway = false; // the database, at the last tick
+    bool m_wasUnavailable = false; // the database was unavailable at the last tick
 };
 
-struct LiveWorker
+struct LiveWorker final : WorkerPart
 {
-    using Needs = Uses<SessionsNode, LiveNode, PeopleWorker, ContentWorker, PermissionsWorker, DashboardsWorker, QueriesWorker>;
-    LiveWorker(WorkerBase &worker, Needs needs)
+    using Dependencies = Uses<SessionsNode, LiveNode, PeopleWorker, ContentWorker, PermissionsWorker, DashboardsWorker, QueriesWorker>;
+    LiveWorker(WorkerBase &worker, Dependencies deps)
         : callers(worker.database),
-          service(needs.get<LiveNode>().hub, needs.get<LiveNode>().presence, needs.get<DashboardsWorker>().service,
-                  needs.get<ContentWorker>().dashboards, needs.get<PeopleWorker>().users, callers, needs.get<SessionsNode>().lifetimes,
-                  {needs.get<QueriesWorker>().service, needs.get<PermissionsWorker>().authorizer(), worker.node.clock}),
-          routes(needs.get<LiveNode>().hub, service)
+          service(deps.get<LiveNode>().hub, deps.get<LiveNode>().presence, deps.get<DashboardsWorker>().service,
+                  deps.get<ContentWorker>().dashboards, deps.get<PeopleWorker>().users, callers, deps.get<SessionsNode>().lifetimes,
+                  {deps.get<QueriesWorker>().service, deps.get<PermissionsWorker>().authorizer(), worker.node.clock}),
+          routes(deps.get<LiveNode>().hub, service)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     LiveCallersStore callers;
     LiveService service;

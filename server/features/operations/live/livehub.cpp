@@ -1,7 +1,7 @@
-#include "features/live/livehub.h"
+#include "features/operations/live/livehub.h"
 
 #include "api/livereports.h"
-#include "features/live/liveclient.h"
+#include "features/operations/live/liveclient.h"
 
 #include <QRandomGenerator>
 
@@ -91,9 +91,9 @@ Result<void> LiveHub::subscribe(LiveClient &client, qint64 id, const LiveChannel
     if (member == m_members.end())
         return {}; // gone meanwhile
     if (member->second.channels.contains(name))
-        return fail(ErrorCode::Conflict, u"already subscribed"_s);
+        return fail(ErrorCode::Conflict, userText("live.alreadySubscribed", u"already subscribed"_s));
     if (member->second.channels.size() >= mostSubscriptions)
-        return fail(ErrorCode::TooManyRequests, u"too many subscriptions"_s);
+        return fail(ErrorCode::TooManyRequests, userText("live.tooManySubscriptions", u"too many subscriptions"_s));
     client.send(liveSubscribed(id, position, channel.isRandomStream() ? std::string(RandomStream::schemaJson()) : m_last.find(name)));
     m_channels[name].isRandomStream = channel.isRandomStream();
     member->second.channels.insert(name);
@@ -161,12 +161,12 @@ std::vector<std::shared_ptr<LiveClient>> LiveHub::subscribersOf(const std::strin
     return all;
 }
 
-LiveFigures LiveHub::figures() const
+LiveStats LiveHub::figures() const
 {
     constexpr std::size_t mostNamed = 200;
-    LiveFigures all;
+    LiveStats all;
     if (m_options.mostClients != std::numeric_limits<int>::max())
-        all.mostSockets = m_options.mostClients;
+        all.maxSockets = m_options.mostClients;
     std::unique_lock lock(m_mutex);
     all.sockets = std::ssize(m_members);
     all.channelCount = std::ssize(m_channels);
@@ -178,7 +178,7 @@ LiveFigures LiveHub::figures() const
     }
     lock.unlock();
     std::ranges::sort(all.channels, std::greater(),
-                      [](const LiveChannelFigures &one) { return std::tie(one.perMinute, one.subscribers, one.channel); });
+                      [](const LiveChannelStats &one) { return std::tie(one.perMinute, one.subscribers, one.channel); });
     all.channels.resize(std::min(all.channels.size(), mostNamed));
     return all;
 }

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/live/lastmessages.h"
-#include "features/live/livechannel.h"
-#include "features/live/liveprotocol.h"
-#include "features/live/randomstream.h"
+#include "features/operations/live/lastmessages.h"
+#include "features/operations/live/livechannel.h"
+#include "features/operations/live/liveprotocol.h"
+#include "features/operations/live/randomstream.h"
 
 #include <functional>
 #include <memory>
@@ -15,7 +15,7 @@ namespace mdash {
 
 class LiveClient;
 class LiveService;
-struct LiveFigures;
+struct LiveStats;
 
 struct LiveOptions
 {
@@ -61,7 +61,7 @@ public:
     [[nodiscard]] bool isSubscribed(const LiveClient &client, const std::string &channel) const;
     [[nodiscard]] bool hasSubscribers(const std::string &channel) const;
     [[nodiscard]] std::vector<std::shared_ptr<LiveClient>> subscribersOf(const std::string &channel) const;
-    [[nodiscard]] LiveFigures figures() const;
+    [[nodiscard]] LiveStats figures() const;
 
     /// Tells all subscribers in the cluster.
     void publish(const LiveChannel &channel, const std::string &dataJson);
@@ -96,7 +96,7 @@ private:
     struct Audience
     {
         std::vector<Subscriber> subscribers; // at least one
-        MinuteCount rate;
+        RatePerMinute rate;
         bool isRandomStream = false;
     };
     void send(Audience &audience, std::string message, const std::function<bool(const LiveClient &)> &mayHear = {});

@@ -1,7 +1,8 @@
-// The commands by which a client asks about a channel: presence, presence_stats and history.
+// The client commands that query a channel: presence, presence_stats and history.
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/live/liveclient.h"
-#include "features/live/liveservice.h"
+#include "features/operations/live/liveclient.h"
+#include "features/operations/live/liveservice.h"
 #include "model/accessdenied.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -34,35 +35,31 @@ std::string livePresenceStatsJson(const std::vector<LiveEditor> &editors)
 
 Result<void> LiveService::lookUp(LiveClient &client, const LiveCommand &command)
 {
-    const auto channel = LiveChannel::parseName(command.body["channel"].string());
-    if (!channel)
-        return tl::unexpected(channel.error());
-    if (channel->orgId != client.caller().orgId)
-        return tl::unexpected(accessDenied(u"member of the channel's organisation"_s));
-    if (channel->dashboardUid().empty())
-        return fail(ErrorCode::Unprocessable, u"expected a dashboard's channel"_s);
-    const auto view = m_dashboards.get(client.caller(), fromUtf8(channel->dashboardUid()));
-    if (!view)
-        return tl::unexpected(view.error());
+    const auto channel = TRY(LiveChannel::parseName(command.body["channel"].string()));
+    if (channel.orgId != client.caller().orgId)
+        return tl::unexpected(accessDenied(userText("live.channelOrgMember", u"member of the channel's organisation"_s)));
+    if (channel.dashboardUid().empty())
+        return fail(ErrorCode::Unprocessable, userText("live.dashboardChannelRequired", u"expected a dashboard channel"_s));
+    const auto view = TRY(m_dashboards.get(client.caller(), fromUtf8(channel.dashboardUid())));
     if (command.kind == LiveCommand::Kind::History)
-        return history(view->record.entry, command.body).map([&](const std::string &json) {
+        return history(view.record.entry, command.body).map([&](const std::string &json) {
             client.send(liveReply(command.id, "history", json));
         });
-    const std::vector<LiveEditor> editors = m_presence.of(*channel);
+    const std::vector<LiveEditor> editors = m_presence.of(channel);
     client.send(command.kind == LiveCommand::Kind::Presence ? liveReply(command.id, "presence", livePresenceJson(editors))
                                                             : liveReply(command.id, "presence_stats", livePresenceStatsJson(editors)));
     return {};
 }
 
-/// Without a limit only the position; a negative one means all that the channel remembers.
-Result<std::string> LiveService::history(const DashboardEntry &dashboard, const JsonValue &question)
+/// Without a limit, returns only the position. A negative limit returns the channel's whole history.
+Result<std::string> LiveService::history(const DashboardEntry &dashboard, const JsonValue &request)
 {
     const std::string epoch = std::to_string(dashboard.id.value);
-    const JsonValue since = question["since"];
+    const JsonValue since = request["since"];
     if (!since["epoch"].string().empty() && since["epoch"].string() != epoch)
-        return fail(ErrorCode::PreconditionFailed, u"the dashboard was made anew"_s);
-    const bool isReverse = question["reverse"].boolean();
-    const qint64 limit = question["limit"].integer(), from = since["offset"].integer();
+        return fail(ErrorCode::PreconditionFailed, userText("live.dashboardRecreated", u"the dashboard was deleted and created again"_s));
+    const bool isReverse = request["reverse"].boolean();
+    const qint64 limit = request["limit"].integer(), from = since["offset"].integer();
     return savesAfter(dashboard, isReverse ? 0 : from).map([&](std::vector<DashboardNews> saves) {
         if (isReverse) {
             std::erase_if(saves, [&](const DashboardNews &one) { return since.exists() && one.version >= from; });

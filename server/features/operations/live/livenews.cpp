@@ -1,7 +1,7 @@
-#include "features/live/livenews.h"
+#include "features/operations/live/livenews.h"
 
-#include "features/live/livehub.h"
-#include "features/live/liveservice.h"
+#include "features/operations/live/livehub.h"
+#include "features/operations/live/liveservice.h"
 #include "platform/cluster/eventbus.h"
 
 #include <QLoggingCategory>
@@ -18,10 +18,10 @@ void run(const LiveHub &hub, std::function<Result<void>(LiveService &)> task)
 {
     const bool isTaken = hub.run([task = std::move(task)](LiveService &service) {
         if (const auto done = task(service); !done)
-            qCWarning(lcLive).noquote() << "live clients were not told:" << done.error().detail;
+            qCWarning(lcLive).noquote() << "failed to publish to Live clients:" << done.error().detail;
     });
     if (!isTaken)
-        qCWarning(lcLive) << "live clients were not told: all workers are busy";
+        qCWarning(lcLive) << "failed to publish to Live clients: all workers are busy";
 }
 
 void tellChanges(const LiveHub &hub, const std::vector<LiveChannel> &channels, UserId remover = {})

@@ -1,9 +1,9 @@
-#include "features/live/livepresence.h"
+#include "features/operations/live/livepresence.h"
 
 #include "api/describedjson.h"
 #include "base/utf8.h"
-#include "features/live/dashboardnews.h"
-#include "features/live/liveclient.h"
+#include "features/operations/live/dashboardnews.h"
+#include "features/operations/live/liveclient.h"
 
 #include <QUuid>
 
@@ -37,21 +37,21 @@ std::string LiveEditor::infoJson() const
     return text;
 }
 
-LivePresence::LivePresence(LiveHub &hub, Tell tell)
-    : m_hub(hub), m_tell(std::move(tell)), m_origin(QUuid::createUuid().toString(QUuid::Id128).toStdString())
+LivePresence::LivePresence(LiveHub &hub, Publish publish)
+    : m_hub(hub), m_publish(std::move(publish)), m_origin(QUuid::createUuid().toString(QUuid::Id128).toStdString())
 {}
 
 void LivePresence::enter(const LiveClient &client, LiveEditor editor)
 {
     const std::lock_guard lock(m_mutex);
     if (!m_hub.isSubscribed(client, editor.channel().name()))
-        return; // gone meanwhile
+        return; // unsubscribed in the meantime
     announce(editor, true);
     m_own.push_back(std::move(editor));
-    tellOwn();
+    publishOwn();
 }
 
-void LivePresence::review(const LiveClient &client)
+void LivePresence::revalidate(const LiveClient &client)
 {
     const auto hasLeft = [&](const LiveEditor &one) {
         return one.client == client.id() && !m_hub.isSubscribed(client, one.channel().name());
@@ -62,35 +62,35 @@ void LivePresence::review(const LiveClient &client)
     std::vector<LiveEditor> staying = m_own;
     std::erase_if(staying, hasLeft);
     replace(m_own, std::move(staying));
-    tellOwn();
+    publishOwn();
 }
 
-void LivePresence::tellOwn()
+void LivePresence::publishOwn()
 {
-    m_tell(m_origin + ' ' + jsonOf(m_own));
+    m_publish(m_origin + ' ' + jsonOf(m_own));
 }
 
-void LivePresence::hear(const std::string &text)
+void LivePresence::receive(const std::string &text)
 {
     const std::size_t space = text.find(' ');
-    auto editors = readAnswer<std::vector<LiveEditor>>(std::string_view(text).substr(space + 1));
+    auto editors = readResponse<std::vector<LiveEditor>>(std::string_view(text).substr(space + 1));
     if (!editors)
         return;
     const std::lock_guard lock(m_mutex);
-    Heard &heard = m_others[text.substr(0, space)];
-    heard.at = m_ticks;
-    replace(heard.editors, *std::move(editors));
+    PeerState &peers = m_others[text.substr(0, space)];
+    peers.at = m_ticks;
+    replace(peers.editors, *std::move(editors));
 }
 
 void LivePresence::tick()
 {
-    constexpr qint64 tellEvery = 5, goneAfter = 15;
+    constexpr qint64 notifyInterval = 5, goneAfter = 15;
     const std::lock_guard lock(m_mutex);
-    if (++m_ticks % tellEvery == 0 && !m_own.empty())
-        tellOwn();
-    for (auto &[origin, heard] : m_others) {
-        if (m_ticks - heard.at > goneAfter)
-            replace(heard.editors, {});
+    if (++m_ticks % notifyInterval == 0 && !m_own.empty())
+        publishOwn();
+    for (auto &[origin, peers] : m_others) {
+        if (m_ticks - peers.at > goneAfter)
+            replace(peers.editors, {});
     }
     std::erase_if(m_others, [](const auto &other) { return other.second.editors.empty(); });
 }
@@ -108,22 +108,22 @@ void LivePresence::announce(const LiveEditor &editor, bool hasCome)
 {
     const std::string channel = editor.channel().name();
     m_hub.push(channel, liveJoinOrLeave(channel, hasCome, editor.infoJson()));
-    DashboardNews news{fromUtf8(editor.uid), hasCome ? DashboardNews::Action::EditingStarted : DashboardNews::Action::EditingEnded};
-    news.user = User{.id = UserId{editor.userId}, .login = editor.login, .email = {}, .name = editor.name};
-    news.sessionId = fromUtf8(editor.client);
-    news.title = editor.title;
-    news.node = editor.node;
-    m_hub.deliver(LiveChannel::ofAllEditors(OrgId{editor.orgId}).name(), news.json());
+    DashboardNews event{fromUtf8(editor.uid), hasCome ? DashboardNews::Action::EditingStarted : DashboardNews::Action::EditingEnded};
+    event.user = User{.id = UserId{editor.userId}, .login = editor.login, .email = {}, .name = editor.name};
+    event.sessionId = fromUtf8(editor.client);
+    event.title = editor.title;
+    event.node = editor.node;
+    m_hub.deliver(LiveChannel::ofAllEditors(OrgId{editor.orgId}).name(), event.json());
 }
 
 std::vector<LiveEditor> LivePresence::of(const LiveChannel &channel) const
 {
     std::vector<LiveEditor> found;
-    const auto isThere = [&](const LiveEditor &one) { return one.orgId == channel.orgId.value && one.uid == channel.dashboardUid(); };
+    const auto exists = [&](const LiveEditor &one) { return one.orgId == channel.orgId.value && one.uid == channel.dashboardUid(); };
     const std::lock_guard lock(m_mutex);
-    std::ranges::copy_if(m_own, std::back_inserter(found), isThere);
-    for (const auto &[origin, heard] : m_others)
-        std::ranges::copy_if(heard.editors, std::back_inserter(found), isThere);
+    std::ranges::copy_if(m_own, std::back_inserter(found), exists);
+    for (const auto &[origin, peers] : m_others)
+        std::ranges::copy_if(peers.editors, std::back_inserter(found), exists);
     return found;
 }
 

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "features/live/livehub.h"
+#include "features/operations/live/livehub.h"
 
 #include <map>
 
 namespace mdash {
 
-/// One connection, and so one tab, that has a dashboard open in the editor.
+/// A connection, and therefore a browser tab, that has a dashboard open in the editor.
 struct LiveEditor
 {
     qint64 orgId = 0, userId = 0;
@@ -14,46 +14,46 @@ struct LiveEditor
     QString title, login, name, node;
 
     [[nodiscard]] LiveChannel channel() const { return LiveChannel::ofDashboard(OrgId{orgId}, uid); }
-    /// As the protocol describes a client.
+    /// The client info in the protocol's format.
     [[nodiscard]] std::string infoJson() const;
 };
 
-/// Who edits which dashboard, in the whole cluster. Each node tells the others all its editors when they change, and each 5 s; those of a
-/// node that is silent for 15 s are gone. Subscribers of this node learn of each who comes or goes. Thread-safe.
+/// Tracks who edits which dashboard, across the cluster. Each node broadcasts all its editors on every change and every 5 s. A node's
+/// editors expire after 15 s without a broadcast. Local subscribers are notified of each join and leave. Thread-safe.
 class LivePresence
 {
 public:
-    using Tell = std::function<void(const std::string &text)>;
-    /// What @p tell is given is for hear() of the other nodes.
-    LivePresence(LiveHub &hub, Tell tell);
+    using Publish = std::function<void(const std::string &text)>;
+    /// @p publish must deliver its text to receive() on the other nodes.
+    LivePresence(LiveHub &hub, Publish publish);
 
-    /// He is there while @p client stays subscribed to the dashboard's channel.
+    /// The editor is present as long as @p client stays subscribed to the dashboard's channel.
     void enter(const LiveClient &client, LiveEditor editor);
-    /// After subscriptions of @p client have ended.
-    void review(const LiveClient &client);
-    void hear(const std::string &text);
-    /// Each second.
+    /// Call after subscriptions of @p client have ended.
+    void revalidate(const LiveClient &client);
+    void receive(const std::string &text);
+    /// Call once a second.
     void tick();
 
     [[nodiscard]] std::vector<LiveEditor> of(const LiveChannel &channel) const;
     [[nodiscard]] qint64 ownCount() const;
 
 private:
-    struct Heard
+    struct PeerState
     {
         std::vector<LiveEditor> editors;
         qint64 at = 0; // ticks
     };
     void replace(std::vector<LiveEditor> &known, std::vector<LiveEditor> present);
     void announce(const LiveEditor &editor, bool hasCome);
-    void tellOwn();
+    void publishOwn();
 
     LiveHub &m_hub;
-    const Tell m_tell;
-    const std::string m_origin; // of this process
-    mutable std::mutex m_mutex; // guards what follows; taken before the hub's
+    const Publish m_publish;
+    const std::string m_origin; // identifies this process
+    mutable std::mutex m_mutex; // guards the members below; lock before the hub's mutex
     std::vector<LiveEditor> m_own;
-    std::map<std::string, Heard> m_others; // by origin
+    std::map<std::string, PeerState> m_others; // by origin
     qint64 m_ticks = 0;
 };
 

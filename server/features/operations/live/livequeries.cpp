@@ -1,6 +1,6 @@
-#include "features/live/livequeries.h"
+#include "features/operations/live/livequeries.h"
 
-#include "features/queries/queryjson.h"
+#include "features/datasources/queries/queryjson.h"
 #include "model/accessdenied.h"
 
 using namespace Qt::Literals::StringLiterals;

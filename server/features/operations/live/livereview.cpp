@@ -1,6 +1,6 @@
 #include "base/utf8.h"
-#include "features/live/liveclient.h"
-#include "features/live/liveservice.h"
+#include "features/operations/live/liveclient.h"
+#include "features/operations/live/liveservice.h"
 
 namespace mdash {
 namespace {

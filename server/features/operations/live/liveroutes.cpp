@@ -1,6 +1,6 @@
-#include "features/live/liveroutes.h"
+#include "features/operations/live/liveroutes.h"
 
-#include "features/live/liveclient.h"
+#include "features/operations/live/liveclient.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -24,7 +24,7 @@ Result<Response> LiveRoutes::connect(const Request &request, const Principal &ca
 Result<Response> LiveRoutes::open(const Request &request, const Principal &caller, std::optional<LivePush> push)
 {
     if (m_hub.options().mostClients == 0)
-        return fail(ErrorCode::NotFound, u"Live messages are off: [live] max_connections is 0"_s, u"live.off"_s);
+        return fail(ErrorCode::NotFound, userText("live.disabled", u"Live is disabled: [live] max_connections is 0"_s), u"live.off"_s);
     return upgradeToWebSocket(request, std::make_shared<LiveClient>(m_hub, caller, std::move(push)));
 }
 
@@ -43,7 +43,8 @@ Result<Response> LiveRoutes::push(const Request &request, const Principal &calle
 {
     const QString form = request.query("gf_live_frame_format").value_or(u"labels_column"_s);
     if (form != "labels_column"_L1 && form != "wide"_L1)
-        return fail(ErrorCode::InvalidInput, u"gf_live_frame_format is \"%1\": expected labels_column or wide"_s.arg(form));
+        return fail(ErrorCode::InvalidInput,
+                    userText("live.invalidFrameFormat", u"gf_live_frame_format is \"%1\": expected labels_column or wide"_s, form));
     const LivePush push{caller.orgId, request.param("streamId").toStdString(), form == "wide"_L1 ? LineForm::Wide : LineForm::LabelsColumn};
     if (request.method != Method::Post)
         return open(request, caller, push);
@@ -64,7 +65,7 @@ Result<Response> LiveRoutes::list(const Request &, const Principal &caller)
 
 Result<Response> LiveRoutes::info(const Request &, const Principal &)
 {
-    return fail(ErrorCode::NotFound, u"Info is not supported for this channel"_s);
+    return fail(ErrorCode::NotFound, userText("live.infoUnsupported", u"Info is not supported for this channel"_s));
 }
 
 } // namespace mdash

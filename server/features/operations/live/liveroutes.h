@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/live/livepush.h"
-#include "features/live/liveservice.h"
+#include "features/operations/live/livepush.h"
+#include "features/operations/live/liveservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,8 +1,8 @@
-#include "features/live/liveservice.h"
+#include "features/operations/live/liveservice.h"
 
 #include "base/utf8.h"
-#include "features/live/liveclient.h"
-#include "features/queries/queryjson.h"
+#include "features/datasources/queries/queryjson.h"
+#include "features/operations/live/liveclient.h"
 #include "model/accessdenied.h"
 #include "platform/work/continuation.h"
 
@@ -18,7 +18,10 @@ constexpr qint64 savesRemembered = 20; // by the channel of a dashboard
 
 Error notSupported()
 {
-    return {ErrorCode::NotFound, u"expected a channel grafana/dashboard/uid/…, grafana/broadcast/… or stream/…"_s, u"live.unknownChannel"_s, {}};
+    return {ErrorCode::NotFound,
+            userText("live.unknownChannel", u"expected a channel grafana/dashboard/uid/…, grafana/broadcast/… or stream/…"_s),
+            u"live.unknownChannel"_s,
+            {}};
 }
 
 std::string introduction(const LiveClient &client, const LiveOptions &options)
@@ -108,12 +111,12 @@ Result<void> LiveService::subscribe(LiveClient &client, const LiveCommand &comma
     if (!channel)
         return tl::unexpected(channel.error());
     if (channel->orgId != client.caller().orgId)
-        return tl::unexpected(accessDenied(u"member of the channel's organisation"_s));
+        return tl::unexpected(accessDenied(userText("live.channelOrgMember", u"member of the channel's organisation"_s)));
     if (!channel->dashboardUid().empty())
         return subscribeDashboard(client, command, *channel);
     const bool isOfAll = *channel == LiveChannel::ofAllSaves(channel->orgId) || *channel == LiveChannel::ofAllEditors(channel->orgId);
     if (isOfAll && client.caller().role != OrgRole::Admin)
-        return tl::unexpected(accessDenied(u"administrator of the organisation"_s));
+        return tl::unexpected(accessDenied(userText("access.orgAdmin", u"organisation administrator"_s)));
     if (isOfAll || *channel == LiveChannel::ofAlertStates(channel->orgId) || channel->isBroadcast() || channel->isStream() ||
         channel->isRandomStream())
         return m_hub.subscribe(client, command.id, *channel, std::nullopt);
@@ -149,7 +152,7 @@ Result<void> LiveService::subscribeDashboard(LiveClient &client, const LiveComma
 Result<void> LiveService::publish(const Principal &caller, const LiveChannel &channel, const JsonValue &data)
 {
     if (channel.orgId != caller.orgId)
-        return tl::unexpected(accessDenied(u"member of the channel's organisation"_s));
+        return tl::unexpected(accessDenied(userText("live.channelOrgMember", u"member of the channel's organisation"_s)));
     if (!channel.dashboardUid().empty())
         return editingStarted(caller, channel, data).map([&](const std::string &news) { m_hub.publish(channel, news); });
     if (!channel.isBroadcast() && !channel.isStream())

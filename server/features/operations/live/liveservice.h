@@ -1,12 +1,12 @@
 #pragma once
 
-#include "features/dashboards/dashboardsservice.h"
-#include "features/live/dashboardnews.h"
-#include "features/live/livecallersstore.h"
-#include "features/live/livepresence.h"
-#include "features/live/livequeries.h"
-#include "features/people/usersstore.h"
-#include "features/sessions/sessionrules.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/identity/people/usersstore.h"
+#include "features/identity/sessions/sessionrules.h"
+#include "features/operations/live/dashboardnews.h"
+#include "features/operations/live/livecallersstore.h"
+#include "features/operations/live/livepresence.h"
+#include "features/operations/live/livequeries.h"
 
 namespace mdash {
 

@@ -1,4 +1,4 @@
-#include "features/live/randomstream.h"
+#include "features/operations/live/randomstream.h"
 
 #include "base/json.h"
 

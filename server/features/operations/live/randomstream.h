@@ -7,14 +7,14 @@
 
 namespace mdash {
 
-/// The frames of TestData's channel `random-2s-stream`: a random walk with a band around it. Each node has its own.
+/// Generates the frames of TestData's channel `random-2s-stream`: a random walk with a band around it. Each node has its own.
 class RandomStream
 {
 public:
     static constexpr int intervalSeconds = 2;
 
     RandomStream();
-    /// What a subscriber gets first. The frames that follow have only data.
+    /// The first message to a subscriber. Later frames contain only data.
     [[nodiscard]] static std::string_view schemaJson();
     [[nodiscard]] std::string nextJson(TimePoint now);
 

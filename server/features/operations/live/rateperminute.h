@@ -6,8 +6,8 @@
 
 namespace mdash {
 
-/// How often something happens a minute: in this minute of the clock or in the one before, whichever is more.
-class MinuteCount
+/// Events per minute: the count of the current clock minute or of the previous one, whichever is higher.
+class RatePerMinute
 {
 public:
     void add(TimePoint now)

@@ -1,3 +1,3 @@
 mdash_add_feature(
     SERVICE nodeload.cpp nodesservice.cpp
-    ROUTES nodeanswers.cpp nodereportsroutes.cpp noderounds.cpp nodesjson.cpp nodesroutes.cpp roundreplies.cpp)
+    ROUTES nodereportbuilder.cpp nodereportsroutes.cpp clusterrpc.cpp nodesjson.cpp nodesroutes.cpp clusterrpcreplies.cpp)

@@ -9,43 +9,43 @@
 
 namespace mdash {
 
-/// What one node asks of others. A node that does not know its kind says nothing.
-struct NodeQuestion
+/// A request from one node to others. A node does not respond to a kind that it does not support.
+struct ClusterRequest
 {
-    enum class Kind { RollCall, Reach, Live, Log, Inside, Queries, CancelQuery, SourceHealth, ReceiverTest, ReceiverReach };
+    enum class Kind { Ping, Connectivity, Live, Log, Diagnostics, Queries, CancelQuery, SourceHealth, ReceiverTest, ReceiverConnectivity };
 
-    Kind kind = Kind::RollCall;
+    Kind kind = Kind::Ping;
     qint64 orgId = 0;
-    QString subject{}; // the uid of a data source or an integration, the id of a query
-    qint64 after = 0, limit = 1'000; // of the log
+    QString subject{}; // the uid of a data source or an integration, or the id of a query
+    qint64 after = 0, limit = 1'000; // for log requests
     LogLevel level = LogLevel::Debug;
-    QString round{}, from{};
+    QString call{}, from{};
     QStringList to{}; // ids
-    bool showsFailureReasons = false; // a server administrator wants to know
+    bool showsFailureReasons = false; // set for server administrators
 };
 template<>
-inline constexpr auto names<NodeQuestion::Kind> = std::array{named(NodeQuestion::Kind::RollCall, "roll-call"),
-                                                             named(NodeQuestion::Kind::Reach, "reach"),
-                                                             named(NodeQuestion::Kind::Live, "live"),
-                                                             named(NodeQuestion::Kind::Log, "log"),
-                                                             named(NodeQuestion::Kind::Inside, "inside"),
-                                                             named(NodeQuestion::Kind::Queries, "queries"),
-                                                             named(NodeQuestion::Kind::CancelQuery, "cancel-query"),
-                                                             named(NodeQuestion::Kind::SourceHealth, "source-health"),
-                                                             named(NodeQuestion::Kind::ReceiverTest, "receiver-test"),
-                                                             named(NodeQuestion::Kind::ReceiverReach, "receiver-reach")};
+inline constexpr auto names<ClusterRequest::Kind> = std::array{named(ClusterRequest::Kind::Ping, "roll-call"),
+                                                               named(ClusterRequest::Kind::Connectivity, "reach"),
+                                                               named(ClusterRequest::Kind::Live, "live"),
+                                                               named(ClusterRequest::Kind::Log, "log"),
+                                                               named(ClusterRequest::Kind::Diagnostics, "inside"),
+                                                               named(ClusterRequest::Kind::Queries, "queries"),
+                                                               named(ClusterRequest::Kind::CancelQuery, "cancel-query"),
+                                                               named(ClusterRequest::Kind::SourceHealth, "source-health"),
+                                                               named(ClusterRequest::Kind::ReceiverTest, "receiver-test"),
+                                                               named(ClusterRequest::Kind::ReceiverConnectivity, "receiver-reach")};
 template<>
 inline constexpr auto names<LogLevel> = std::array{named(LogLevel::Debug, logLevelNames[0]), named(LogLevel::Info, logLevelNames[1]),
                                                    named(LogLevel::Warn, logLevelNames[2]), named(LogLevel::Error, logLevelNames[3])};
 template<>
-inline constexpr auto members<NodeQuestion> =
-    std::tuple{member("kind", &NodeQuestion::kind),       sparse("orgId", &NodeQuestion::orgId),
-               sparse("subject", &NodeQuestion::subject), member("after", &NodeQuestion::after),
-               member("limit", &NodeQuestion::limit),     member("level", &NodeQuestion::level),
-               member("round", &NodeQuestion::round),     member("from", &NodeQuestion::from),
-               member("to", &NodeQuestion::to),           sparse("showsFailureReasons", &NodeQuestion::showsFailureReasons)};
+inline constexpr auto members<ClusterRequest> =
+    std::tuple{member("kind", &ClusterRequest::kind),       sparse("orgId", &ClusterRequest::orgId),
+               sparse("subject", &ClusterRequest::subject), member("after", &ClusterRequest::after),
+               member("limit", &ClusterRequest::limit),     member("level", &ClusterRequest::level),
+               member("round", &ClusterRequest::call),      member("from", &ClusterRequest::from),
+               member("to", &ClusterRequest::to),           sparse("showsFailureReasons", &ClusterRequest::showsFailureReasons)};
 
-/// Takes a node's answer as JSON: once, on any thread, also after the node has stopped.
-using TellAnswer = std::function<void(std::string)>;
+/// Receives a node's response as JSON. Call once, on any thread. May be called after the node has stopped.
+using RespondCallback = std::function<void(std::string)>;
 
 } // namespace mdash

@@ -1,144 +1,145 @@
-#include "features/nodes/noderounds.h"
+#include "features/operations/nodes/clusterrpc.h"
 
 #include "api/describedjson.h"
 #include "base/utf8.h"
-#include "features/live/livefeature.h"
+#include "features/operations/live/livefeature.h"
 #include "platform/crypto/random.h"
 
 namespace mdash {
 namespace {
 
-constexpr auto nodeQuestionTopic = "node-question"; // a NodeQuestion
-constexpr auto nodeAnswerTopic = "node-answer"; // round, node id and JSON, with a space between
+constexpr auto rpcRequestTopic = "node-question"; // a ClusterRequest
+constexpr auto rpcResponseTopic = "node-answer"; // call id, node id and JSON, separated by spaces
 
-std::chrono::seconds patienceOfRound(NodeQuestion::Kind kind)
+std::chrono::seconds rpcTimeoutOf(ClusterRequest::Kind kind)
 {
     switch (kind) {
-    case NodeQuestion::Kind::SourceHealth:
-    case NodeQuestion::Kind::ReceiverReach: return std::chrono::seconds(12); // each takes at most 10 s
-    case NodeQuestion::Kind::ReceiverTest: return std::chrono::seconds(20); // a test message has 15 s
+    case ClusterRequest::Kind::SourceHealth:
+    case ClusterRequest::Kind::ReceiverConnectivity: return std::chrono::seconds(12); // each takes at most 10 s
+    case ClusterRequest::Kind::ReceiverTest: return std::chrono::seconds(20); // a test notification times out after 15 s
     default: return std::chrono::seconds(5);
     }
 }
 
 } // namespace
 
-NodeRounds::NodeRounds(NodeBase &node, Needs needs) : m_node(node), m_live(needs.get<LiveNode>())
+ClusterRpc::ClusterRpc(NodeBase &node, Dependencies deps) : m_node(node), m_live(deps.get<LiveNode>())
 {
-    m_live.listen(nodeQuestionTopic, [this](const std::string &text) { takeQuestion(text); });
-    m_live.listen(nodeAnswerTopic, [this](const std::string &text) { takeAnswer(text); });
-    answerWith(NodeQuestion::Kind::RollCall, [](const NodeQuestion &, const TellAnswer &tell) { tell("{}"); });
+    m_live.listen(rpcRequestTopic, [this](const std::string &text) { onRequest(text); });
+    m_live.listen(rpcResponseTopic, [this](const std::string &text) { onResponse(text); });
+    setHandler(ClusterRequest::Kind::Ping, [](const ClusterRequest &, const RespondCallback &respond) { respond("{}"); });
 }
 
-/// Before nodes can say whom they hear, each has to speak once.
-void NodeRounds::ask(NodeQuestion question, Done done)
+/// A connectivity check starts with a roll call, so that every node has sent a message before the nodes report whose messages they
+/// received.
+void ClusterRpc::call(ClusterRequest rpcRequest, Done done)
 {
-    if (question.kind != NodeQuestion::Kind::Reach)
-        return begin(std::move(question), std::move(done));
-    begin({.to = question.to}, [this, done = std::move(done)](const Answers &present) {
-        NodeQuestion reach{.kind = NodeQuestion::Kind::Reach, .to = {m_node.nodeId}};
-        for (const auto &[id, answer] : present)
-            reach.to.append(id);
-        reach.to.removeDuplicates();
-        begin(reach, done);
+    if (rpcRequest.kind != ClusterRequest::Kind::Connectivity)
+        return begin(std::move(rpcRequest), std::move(done));
+    begin({.to = rpcRequest.to}, [this, done = std::move(done)](const Responses &present) {
+        ClusterRequest connectivity{.kind = ClusterRequest::Kind::Connectivity, .to = {m_node.nodeId}};
+        for (const auto &[id, result] : present)
+            connectivity.to.append(id);
+        connectivity.to.removeDuplicates();
+        begin(connectivity, done);
     });
 }
 
-void NodeRounds::begin(NodeQuestion question, Done done)
+void ClusterRpc::begin(ClusterRequest rpcRequest, Done done)
 {
-    if (question.to.isEmpty())
+    if (rpcRequest.to.isEmpty())
         return done({});
-    question.from = m_node.nodeId;
-    question.round = randomUid();
+    rpcRequest.from = m_node.nodeId;
+    rpcRequest.call = randomUid();
     {
-        const Instant deadline = std::chrono::steady_clock::now() + patienceOfRound(question.kind);
+        const Instant deadline = std::chrono::steady_clock::now() + rpcTimeoutOf(rpcRequest.kind);
         const std::lock_guard lock(m_mutex);
-        m_rounds[question.round] = {{question.to.begin(), question.to.end()}, {}, deadline, std::move(done)};
+        m_rounds[rpcRequest.call] = {{rpcRequest.to.begin(), rpcRequest.to.end()}, {}, deadline, std::move(done)};
     }
-    if (question.to != QStringList{m_node.nodeId})
-        m_live.tellOthers(nodeQuestionTopic, jsonOf(question));
-    answerIfAsked(question);
+    if (rpcRequest.to != QStringList{m_node.nodeId})
+        m_live.publishToPeers(rpcRequestTopic, jsonOf(rpcRequest));
+    respondIfAddressed(rpcRequest);
 }
 
-/// An answer goes by a worker: none runs once this object is gone.
-void NodeRounds::answerIfAsked(const NodeQuestion &question)
+/// The response is delivered on a worker, because no worker runs after this object is destroyed.
+void ClusterRpc::respondIfAddressed(const ClusterRequest &rpcRequest)
 {
-    const auto answerer = m_answerers.find(question.kind);
-    if (answerer == m_answerers.end() || !question.to.contains(m_node.nodeId))
+    const auto handler = m_handlers.find(rpcRequest.kind);
+    if (handler == m_handlers.end() || !rpcRequest.to.contains(m_node.nodeId))
         return;
-    const auto deliver = [this, round = question.round, isOwn = question.from == m_node.nodeId](const std::string &answer) {
+    const auto deliver = [this, call = rpcRequest.call, isOwn = rpcRequest.from == m_node.nodeId](const std::string &result) {
         if (isOwn)
-            note(round, m_node.nodeId, answer);
+            record(call, m_node.nodeId, result);
         else
-            m_live.tellOthers(nodeAnswerTopic, round.toStdString() + ' ' + m_node.nodeId.toStdString() + ' ' + answer);
+            m_live.publishToPeers(rpcResponseTopic, call.toStdString() + ' ' + m_node.nodeId.toStdString() + ' ' + result);
     };
-    answerer->second(question, [deliver, onWorker = m_node.workers.executor()](std::string json) {
-        onWorker([deliver, answer = std::move(json)] { deliver(answer); });
+    handler->second(rpcRequest, [deliver, onWorker = m_node.workers.executor()](std::string json) {
+        onWorker([deliver, result = std::move(json)] { deliver(result); });
     });
 }
 
-void NodeRounds::takeQuestion(const std::string &text)
+void ClusterRpc::onRequest(const std::string &text)
 {
-    if (const auto question = readAnswer<NodeQuestion>(text)) {
-        hear(question->from);
-        answerIfAsked(*question);
+    if (const auto rpcRequest = readResponse<ClusterRequest>(text)) {
+        markSeen(rpcRequest->from);
+        respondIfAddressed(*rpcRequest);
     }
 }
 
-void NodeRounds::takeAnswer(std::string_view text)
+void ClusterRpc::onResponse(std::string_view text)
 {
     const std::size_t first = text.find(' '), second = text.find(' ', first + 1);
     if (second == std::string_view::npos)
         return;
     const QString nodeId = fromUtf8(text.substr(first + 1, second - first - 1));
-    hear(nodeId);
-    note(fromUtf8(text.substr(0, first)), nodeId, text.substr(second + 1));
+    markSeen(nodeId);
+    record(fromUtf8(text.substr(0, first)), nodeId, text.substr(second + 1));
 }
 
-/// Rounds of other nodes are ignored.
-void NodeRounds::note(const QString &round, const QString &nodeId, std::string_view answer)
+/// Ignores responses to other nodes' calls.
+void ClusterRpc::record(const QString &call, const QString &nodeId, std::string_view result)
 {
     std::unique_lock lock(m_mutex);
-    const auto found = m_rounds.find(round);
+    const auto found = m_rounds.find(call);
     if (found == m_rounds.end() || found->second.awaited.erase(nodeId) == 0)
         return;
-    found->second.answers[nodeId] = answer;
+    found->second.responses[nodeId] = result;
     if (!found->second.awaited.empty())
         return;
-    Round whole = std::move(found->second);
+    Call whole = std::move(found->second);
     m_rounds.erase(found);
     lock.unlock();
-    whole.done(std::move(whole.answers));
+    whole.done(std::move(whole.responses));
 }
 
-void NodeRounds::tick()
+void ClusterRpc::tick()
 {
     const Instant now = std::chrono::steady_clock::now();
-    std::vector<Round> late;
+    std::vector<Call> late;
     {
         const std::lock_guard lock(m_mutex);
-        for (auto &[id, round] : m_rounds) {
-            if (round.deadline <= now)
-                late.push_back(std::move(round));
+        for (auto &[id, call] : m_rounds) {
+            if (call.deadline <= now)
+                late.push_back(std::move(call));
         }
         std::erase_if(m_rounds, [now](const auto &entry) { return entry.second.deadline <= now; });
-        std::erase_if(m_heardAt, [now](const auto &entry) { return now - entry.second > std::chrono::seconds(10); });
+        std::erase_if(m_lastSeenAt, [now](const auto &entry) { return now - entry.second > std::chrono::seconds(10); });
     }
-    for (Round &round : late)
-        round.done(std::move(round.answers));
+    for (Call &call : late)
+        call.done(std::move(call.responses));
 }
 
-void NodeRounds::hear(const QString &nodeId)
+void ClusterRpc::markSeen(const QString &nodeId)
 {
     const std::lock_guard lock(m_mutex);
-    m_heardAt[nodeId] = std::chrono::steady_clock::now();
+    m_lastSeenAt[nodeId] = std::chrono::steady_clock::now();
 }
 
-QStringList NodeRounds::heard() const
+QStringList ClusterRpc::recentlySeenNodes() const
 {
     const std::lock_guard lock(m_mutex);
     QStringList ids;
-    for (const auto &[id, at] : m_heardAt)
+    for (const auto &[id, at] : m_lastSeenAt)
         ids.append(id);
     return ids;
 }

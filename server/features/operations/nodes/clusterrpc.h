@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/nodes/nodequestion.h"
+#include "features/operations/nodes/clusterrequest.h"
 #include "platform/feature/nodebase.h"
 
 #include <chrono>
@@ -12,74 +12,74 @@ namespace mdash {
 
 class LiveNode;
 
-/// Asks nodes what only they know or can try, and has this one answer. Both travel as live messages do, so nothing of it is kept, and
-/// a node whose answer is lost counts as silent. Thread-safe.
-class NodeRounds
+/// Sends requests to nodes for information or tests that only they can provide, and responds to such requests. Requests and responses use
+/// the live message relay and are not stored. A node whose response is lost counts as unresponsive. Thread-safe.
+class ClusterRpc final : public NodePart
 {
 public:
-    using Needs = Uses<LiveNode>;
-    using Answers = std::map<QString, std::string>; // JSON by node id
-    /// On whichever thread ends the round; must be quick.
-    using Done = std::function<void(Answers)>;
-    /// Must be quick.
-    using Answerer = std::function<void(const NodeQuestion &, const TellAnswer &)>;
+    using Dependencies = Uses<LiveNode>;
+    using Responses = std::map<QString, std::string>; // JSON by node id
+    /// Runs on whichever thread completes the call. Must be fast.
+    using Done = std::function<void(Responses)>;
+    /// Must be fast.
+    using Handler = std::function<void(const ClusterRequest &, const RespondCallback &)>;
 
-    NodeRounds(NodeBase &node, Needs needs);
-    void tick();
+    ClusterRpc(NodeBase &node, Dependencies deps);
+    void tick() override;
 
-    /// Before the node serves.
-    void answerWith(NodeQuestion::Kind kind, Answerer answerer) { m_answerers[kind] = std::move(answerer); }
-    /// Of the nodes in `question.to`, which may name this one. Ends when all have answered, or had the time that the kind needs.
-    void ask(NodeQuestion question, Done done);
-    /// The other nodes whose questions or answers came within the last 10 s.
-    [[nodiscard]] QStringList heard() const;
+    /// Call before the node starts serving.
+    void setHandler(ClusterRequest::Kind kind, Handler handler) { m_handlers[kind] = std::move(handler); }
+    /// Sends the request to the nodes in `question.to`, which may include this one. Completes when all have responded or the kind's timeout
+    /// expires.
+    void call(ClusterRequest rpcRequest, Done done);
+    /// The other nodes that sent a request or response in the last 10 s.
+    [[nodiscard]] QStringList recentlySeenNodes() const;
 
 private:
     using Instant = std::chrono::steady_clock::time_point;
-    struct Round
+    struct Call
     {
         std::set<QString> awaited;
-        Answers answers;
+        Responses responses;
         Instant deadline;
         Done done;
     };
 
-    void begin(NodeQuestion question, Done done);
-    void answerIfAsked(const NodeQuestion &question);
-    void takeQuestion(const std::string &text);
-    void takeAnswer(std::string_view text);
-    void note(const QString &round, const QString &nodeId, std::string_view answer);
-    void hear(const QString &nodeId);
+    void begin(ClusterRequest rpcRequest, Done done);
+    void respondIfAddressed(const ClusterRequest &rpcRequest);
+    void onRequest(const std::string &text);
+    void onResponse(std::string_view text);
+    void record(const QString &call, const QString &nodeId, std::string_view result);
+    void markSeen(const QString &nodeId);
 
     NodeBase &m_node;
     LiveNode &m_live;
-    std::map<NodeQuestion::Kind, Answerer> m_answerers;
-    mutable std::mutex m_mutex; // guards what follows
-    std::map<QString, Round> m_rounds;
-    std::map<QString, Instant> m_heardAt;
+    std::map<ClusterRequest::Kind, Handler> m_handlers;
+    mutable std::mutex m_mutex; // guards the members below
+    std::map<QString, Call> m_rounds;
+    std::map<QString, Instant> m_lastSeenAt;
 };
 
-/// The node part of a feature that answers questions of these kinds, by `answer(question, tell)` of its worker part. Where all workers
-/// are too busy, the node counts as silent.
-template<class Part, NodeQuestion::Kind... kinds>
-class AnsweringNode
+/// The node part of a feature that handles requests of these kinds with `answer(question, tell)` of its worker part. If all workers are too
+/// busy, the node counts as unresponsive.
+template<class Part, ClusterRequest::Kind... kinds>
+class ClusterRpcHandler final : public NodePartWithWorker<Part>
 {
 public:
-    using Needs = Uses<NodeRounds>;
-    using Worker = Part;
+    using Dependencies = Uses<ClusterRpc>;
 
-    AnsweringNode(NodeBase &, Needs needs) : m_rounds(needs.get<NodeRounds>()) {}
-    void attach(PostTo<Part> post)
+    ClusterRpcHandler(NodeBase &, Dependencies deps) : m_rpc(deps.get<ClusterRpc>()) {}
+    void attach(PostTo<Part> post) override
     {
-        for (const NodeQuestion::Kind kind : {kinds...}) {
-            m_rounds.answerWith(kind, [post](const NodeQuestion &question, const TellAnswer &tell) {
-                post([question, tell](Part &worker) { worker.answer(question, tell); });
+        for (const ClusterRequest::Kind kind : {kinds...}) {
+            m_rpc.setHandler(kind, [post](const ClusterRequest &rpcRequest, const RespondCallback &respond) {
+                post([rpcRequest, respond](Part &worker) { worker.handle(rpcRequest, respond); });
             });
         }
     }
 
 private:
-    NodeRounds &m_rounds;
+    ClusterRpc &m_rpc;
 };
 
 } // namespace mdash

@@ -1,53 +1,62 @@
-#include "features/nodes/roundreplies.h"
+#include "features/operations/nodes/clusterrpcreplies.h"
 
 #include "api/sourcereports.h"
+#include "base/commontexts.h"
+#include "base/try.h"
 #include "platform/cluster/nodesstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-std::string healthAnswerOf(bool isWell, const QString &message, std::optional<double> ms, const SourceLoads::Load &load)
+std::string healthResponseOf(bool isHealthy, const UserText &message, std::optional<double> ms, const SourceLoads::Load &load)
 {
-    return jsonOf(SourceHealthAtNode{
-        {}, isWell ? u"OK"_s : u"ERROR"_s, message.left(1'000).remove(QChar::Null), ms, load.queries, load.errors, load.p95Ms});
+    return jsonOf(SourceHealthAtNode{{},
+                                     isHealthy ? u"OK"_s : u"ERROR"_s,
+                                     keepIdIfUnchanged(message, message.left(1'000).remove(QChar::Null)),
+                                     ms,
+                                     load.queries,
+                                     load.errors,
+                                     load.p95Ms});
 }
 
-Reply RoundReplies::after(NodeQuestion question, std::function<Result<Response>(const NodeRounds::Answers &)> respond)
+Reply ClusterRpcReplies::after(ClusterRequest rpcRequest, std::function<Result<Response>(const ClusterRpc::Responses &)> respond)
 {
-    const auto promise = std::make_shared<QPromise<NodeRounds::Answers>>();
+    const auto promise = std::make_shared<QPromise<ClusterRpc::Responses>>();
     promise->start();
     const auto reply = thenOn(m_node.workers.executor(), promise->future(), std::move(respond));
-    m_rounds.ask(std::move(question), [promise](NodeRounds::Answers answers) {
-        promise->addResult(std::move(answers));
+    m_rpc.call(std::move(rpcRequest), [promise](ClusterRpc::Responses responses) {
+        promise->addResult(std::move(responses));
         promise->finish();
     });
     return reply;
 }
 
-Reply RoundReplies::afterAll(NodeQuestion question, WriteReport write)
+Reply ClusterRpcReplies::afterAll(ClusterRequest rpcRequest, WriteReport write)
 {
-    const auto cluster = NodesStore(m_database).state();
-    if (!cluster)
-        return Result<Response>(tl::unexpected(cluster.error()));
+    const auto cluster = TRY(NodesStore(m_database).state());
     std::vector<NamedNode> nodes;
-    for (const ClusterNode &node : cluster->nodes) {
+    for (const ClusterNode &node : cluster.nodes) {
         if (!node.isLive() && node.id != m_node.nodeId)
             continue;
         nodes.push_back({node.id, node.name});
-        question.to.append(node.id);
+        rpcRequest.to.append(node.id);
     }
-    return after(std::move(question),
-                 [nodes, write = std::move(write)](const NodeRounds::Answers &answers) { return Response::json(write(nodes, answers)); });
+    return after(std::move(rpcRequest), [nodes, write = std::move(write)](const ClusterRpc::Responses &responses) {
+        return Response::json(write(nodes, responses));
+    });
 }
 
-Reply RoundReplies::healthOfAll(NodeQuestion question)
+Reply ClusterRpcReplies::healthOfAll(ClusterRequest rpcRequest)
 {
-    return afterAll(std::move(question), [](const std::vector<NamedNode> &nodes, const NodeRounds::Answers &answers) {
-        const SourceHealthAtNode silent{{}, u"SILENT"_s, u"The node did not answer: it is busy, cut off, or of an older release."_s};
+    return afterAll(std::move(rpcRequest), [](const std::vector<NamedNode> &nodes, const ClusterRpc::Responses &responses) {
+        const SourceHealthAtNode silent{
+            {},
+            u"SILENT"_s,
+            userText("nodes.noResponse", u"The node did not respond: it is busy, disconnected, or runs an older release."_s)};
         SourceHealthReport report;
         for (const NamedNode &node : nodes)
-            report.nodes.emplace_back(answerOfNode<SourceHealthAtNode>(answers, node.id).value_or(silent)).name = node.name;
+            report.nodes.emplace_back(responseOfNode<SourceHealthAtNode>(responses, node.id).value_or(silent)).name = node.name;
         std::ranges::sort(report.nodes, {}, &SourceHealthAtNode::name);
         return jsonOf(report);
     });

@@ -2,56 +2,56 @@
 
 #include "api/describedjson.h"
 #include "api/nodereports.h"
-#include "features/nodes/noderounds.h"
-#include "features/queries/sourceloads.h"
+#include "features/datasources/queries/sourceloads.h"
+#include "features/operations/nodes/clusterrpc.h"
 #include "platform/feature/workerbase.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// None if that node is silent, or is not understood.
-template<class Answer>
-[[nodiscard]] std::optional<Answer> answerOfNode(const NodeRounds::Answers &answers, const QString &nodeId)
+/// Empty if that node did not respond or its response cannot be parsed.
+template<class NodeResponse>
+[[nodiscard]] std::optional<NodeResponse> responseOfNode(const ClusterRpc::Responses &responses, const QString &nodeId)
 {
-    const auto found = answers.find(nodeId);
-    auto answer = readAnswer<Answer>(found == answers.end() ? std::string_view() : found->second);
-    return answer ? std::optional(*std::move(answer)) : std::nullopt;
+    const auto found = responses.find(nodeId);
+    auto result = readResponse<NodeResponse>(found == responses.end() ? std::string_view() : found->second);
+    return result ? std::optional(*std::move(result)) : std::nullopt;
 }
 
-/// What a node answers that was asked to try another server; with @p ms if that was timed.
-[[nodiscard]] std::string healthAnswerOf(bool isWell, const QString &message, std::optional<double> ms = {},
-                                         const SourceLoads::Load &load = {});
+/// A node's response to a request to test another server. Includes @p ms if the test was timed.
+[[nodiscard]] std::string healthResponseOf(bool isHealthy, const UserText &message, std::optional<double> ms = {},
+                                           const SourceLoads::Load &load = {});
 
-/// Replies to requests that wait for a round, holding no worker. One per worker.
-class RoundReplies
+/// Builds HTTP replies that wait for a cluster call without occupying a worker. One per worker.
+class ClusterRpcReplies
 {
 public:
-    RoundReplies(WorkerBase &worker, NodeRounds &rounds) : m_node(worker.node), m_database(worker.database), m_rounds(rounds) {}
+    ClusterRpcReplies(WorkerBase &worker, ClusterRpc &rpc) : m_node(worker.node), m_database(worker.database), m_rpc(rpc) {}
 
-    /// What @p respond makes of the answers of the nodes in `question.to`.
-    [[nodiscard]] Reply after(NodeQuestion question, std::function<Result<Response>(const NodeRounds::Answers &)> respond);
-    /// A Report with `nodes`: the `id` and `name` of each live node, and its `answer` unless it is silent.
+    /// Applies @p respond to the responses of the nodes in `question.to`.
+    [[nodiscard]] Reply after(ClusterRequest rpcRequest, std::function<Result<Response>(const ClusterRpc::Responses &)> respond);
+    /// A Report with `nodes`: the `id` and `name` of each live node, and its `answer` if it responded.
     template<class Report>
-    [[nodiscard]] Reply reportOfAll(NodeQuestion question)
+    [[nodiscard]] Reply reportOfAll(ClusterRequest rpcRequest)
     {
-        return afterAll(std::move(question), [](const std::vector<NamedNode> &nodes, const NodeRounds::Answers &answers) {
+        return afterAll(std::move(rpcRequest), [](const std::vector<NamedNode> &nodes, const ClusterRpc::Responses &responses) {
             Report report;
-            using Answer = typename decltype(report.nodes.front().answer)::value_type;
+            using NodeResponse = typename decltype(report.nodes.front().result)::value_type;
             for (const NamedNode &node : nodes)
-                report.nodes.push_back({node.id, node.name, answerOfNode<Answer>(answers, node.id)});
+                report.nodes.push_back({node.id, node.name, responseOfNode<NodeResponse>(responses, node.id)});
             return jsonOf(report);
         });
     }
-    /// A SourceHealthReport, of answers by healthAnswerOf().
-    [[nodiscard]] Reply healthOfAll(NodeQuestion question);
+    /// A SourceHealthReport, built from responses in the format of healthResponseOf().
+    [[nodiscard]] Reply healthOfAll(ClusterRequest rpcRequest);
 
 private:
-    using WriteReport = std::function<std::string(const std::vector<NamedNode> &, const NodeRounds::Answers &)>;
-    [[nodiscard]] Reply afterAll(NodeQuestion question, WriteReport write);
+    using WriteReport = std::function<std::string(const std::vector<NamedNode> &, const ClusterRpc::Responses &)>;
+    [[nodiscard]] Reply afterAll(ClusterRequest rpcRequest, WriteReport write);
 
     NodeBase &m_node;
     Database &m_database;
-    NodeRounds &m_rounds;
+    ClusterRpc &m_rpc;
 };
 
 } // namespace mdash

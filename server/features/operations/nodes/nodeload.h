@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/selfmetrics/figures.h"
+#include "features/operations/selfmetrics/figures.h"
 
 #include <chrono>
 #include <mutex>

@@ -1,35 +1,35 @@
 #pragma once
 
 #include "api/nodereports.h"
-#include "features/nodes/nodequestion.h"
+#include "features/operations/nodes/clusterrequest.h"
 #include "platform/feature/nodebase.h"
 
 namespace mdash {
 
 class LiveNode;
-class NodeRounds;
+class ClusterRpc;
 class NodesStore;
 class RunningQueries;
 
-/// What this node says of itself when it is asked. One per worker.
-class NodeAnswers
+/// Builds this node's responses to cluster requests. One per worker.
+class NodeReportBuilder
 {
 public:
-    NodeAnswers(NodeBase &node, NodesStore &store, const LiveNode &live, const NodeRounds &rounds, RunningQueries &queries)
-        : m_node(node), m_store(store), m_live(live), m_rounds(rounds), m_queries(queries)
+    NodeReportBuilder(NodeBase &node, NodesStore &store, const LiveNode &live, const ClusterRpc &rpc, RunningQueries &queries)
+        : m_node(node), m_store(store), m_live(live), m_rpc(rpc), m_queries(queries)
     {}
 
-    /// JSON: NodeReach, LiveFigures, NodeLogReport, NodeInside, NodeQueries, or whether a query was cancelled.
-    [[nodiscard]] std::string answer(const NodeQuestion &question);
+    /// Returns JSON: NodeConnectivity, LiveStats, NodeLogReport, NodeInternals, NodeQueries, or whether a query was cancelled.
+    [[nodiscard]] std::string handle(const ClusterRequest &rpcRequest);
 
 private:
-    [[nodiscard]] NodeReach reach();
-    [[nodiscard]] NodeLogReport log(const NodeQuestion &question) const;
+    [[nodiscard]] NodeConnectivity connectivity();
+    [[nodiscard]] NodeLogReport log(const ClusterRequest &rpcRequest) const;
 
     NodeBase &m_node;
     NodesStore &m_store;
     const LiveNode &m_live;
-    const NodeRounds &m_rounds;
+    const ClusterRpc &m_rpc;
     RunningQueries &m_queries;
 };
 

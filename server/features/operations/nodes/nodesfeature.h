@@ -1,32 +1,33 @@
 #pragma once
 
-#include "features/nodes/nodeload.h"
-#include "features/nodes/nodesroutes.h"
-#include "features/selfmetrics/selfmetricsfeature.h"
+#include "features/operations/nodes/nodeload.h"
+#include "features/operations/nodes/nodesroutes.h"
+#include "features/operations/selfmetrics/selfmetricsfeature.h"
 
 namespace mdash {
 
-struct NodesNode
+struct NodesNode final : NodePart
 {
-    using Needs = Uses<SelfMetricsNode>;
-    NodesNode(NodeBase &, Needs needs)
+    using Dependencies = Uses<SelfMetricsNode>;
+    NodesNode(NodeBase &, Dependencies deps)
     {
-        needs.get<SelfMetricsNode>().tell([this](const FigureValues &values) { load.update(values, std::chrono::steady_clock::now()); });
+        deps.get<SelfMetricsNode>().addListener(
+            [this](const FigureValues &values) { load.update(values, std::chrono::steady_clock::now()); });
     }
-    void report(JsonWriter &heartbeat) { heartbeat.rawMember("load", load.json()).member("shards", shards.load()); }
+    void report(JsonWriter &heartbeat) const override { heartbeat.rawMember("load", load.json()).member("shards", shards.load()); }
 
     NodeLoad load;
-    std::atomic<int> shards{0}; // whose alert rules this node evaluates for the cluster; set by who does
+    std::atomic<int> shards{0}; // alert rule shards that this node evaluates for the cluster; set by the evaluator
 };
 
-struct NodesWorker
+struct NodesWorker final : WorkerPart
 {
-    using Needs = Uses<SelfMetricsWorker>;
-    NodesWorker(WorkerBase &worker, Needs needs)
+    using Dependencies = Uses<SelfMetricsWorker>;
+    NodesWorker(WorkerBase &worker, Dependencies deps)
         : store(worker.database), service(store),
-          routes(service, needs.get<SelfMetricsWorker>().service, worker.node.clock, worker.node.nodeId)
+          routes(service, deps.get<SelfMetricsWorker>().service, worker.node.clock, worker.node.nodeId)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     NodesStore store;
     NodesService service;

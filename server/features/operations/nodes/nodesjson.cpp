@@ -1,4 +1,4 @@
-#include "features/nodes/nodesjson.h"
+#include "features/operations/nodes/nodesjson.h"
 
 #include "api/cluster.h"
 #include "api/describedjson.h"
@@ -19,7 +19,7 @@ QString levelName(ClusterHealth::Level level)
     return u"down"_s;
 }
 
-HealthSentence sentenceOf(const ClusterHealth &health)
+HealthMessage sentenceOf(const ClusterHealth &health)
 {
     return {health.messageId, health.text, {jsonBody([&](JsonWriter &json) {
                 json.beginArray().value(health.ready).value(health.nodes).value(health.names.join(u", "_s)).endArray();
@@ -56,9 +56,9 @@ MemberReport reportOf(const ClusterNode &node, bool isSelf)
     return report;
 }
 
-FindingReport reportOf(const Finding &finding)
+ClusterWarningReport reportOf(const Finding &finding)
 {
-    FindingReport report{finding.id(), finding.level == FindingLevel::Red ? u"red"_s : u"yellow"_s, finding.kind};
+    ClusterWarningReport report{finding.id(), finding.level == FindingLevel::Red ? u"red"_s : u"yellow"_s, finding.kind};
     if (!finding.key.isEmpty())
         report.key = finding.key;
     report.nodes = finding.nodes;
@@ -83,35 +83,48 @@ QStringList argumentsOf(const ClusterEventRow &event)
     return all;
 }
 
-/// What an event says to people; translations/serversentences.h has the same sentences.
-QString textOf(const ClusterEventRow &event)
+UserText textOf(const ClusterEventRow &event)
 {
     const QStringList arguments = argumentsOf(event);
-    const std::pair<QLatin1StringView, QString> sentences[] = {
-        {"node-joined"_L1, u"%1 started (%2)."_s},
-        {"node-restarted"_L1, u"%1 restarted (%2) after it stopped unexpectedly."_s},
-        {"node-left"_L1, u"%1 was shut down."_s},
-        {"node-lost"_L1, u"%1 has sent no heartbeat for 15 s."_s},
-        {"node-returned"_L1, u"%1 is sending heartbeats again."_s},
-        {"node-id-copied"_L1, u"%1 had the identity of another running node and was given a new one."_s},
-        {"drain-ordered"_L1, u"%2 drained %1."_s},
-        {"resume-ordered"_L1, u"%2 resumed %1."_s},
-        {"database-outage"_L1, u"The database was unavailable for %2."_s},
-        {"lease-taken-over"_L1, u"%1 took over %2."_s},
-        {"schema-made"_L1, u"%1 created schema version %2."_s},
-        {"schema-migrated"_L1, u"%1 migrated the schema from version %2 to %3."_s},
-        {"schema-contracted"_L1, u"%1 is removing the parts of the schema that only releases before %2 need."_s},
-        {"session-replayed"_L1, u"A session of %1 was ended: an old token of it came from %2, so somebody may have copied the cookie."_s},
-        {"licence-installed"_L1, u"%1 installed a licence for %2."_s},
-        {"licence-removed"_L1, u"%1 removed the licence."_s},
-        {"finding-came"_L1, u"%3"_s},
-        {"finding-went"_L1, u"Resolved: %3"_s},
-    };
-    for (const auto &[kind, sentence] : sentences) {
-        if (event.kind == kind)
-            return QString(sentence).replace(u"%1"_s, arguments.value(0)).replace(u"%2"_s, arguments.value(1)).replace(u"%3"_s, arguments.value(2));
-    }
-    return event.kind;
+    const QString first = arguments.value(0), second = arguments.value(1), third = arguments.value(2);
+    if (event.kind == "node-joined"_L1)
+        return userText("nodes.started", u"%1 started (%2)."_s, first, second);
+    if (event.kind == "node-restarted"_L1)
+        return userText("nodes.restartedAfterCrash", u"%1 restarted (%2) after it stopped unexpectedly."_s, first, second);
+    if (event.kind == "node-left"_L1)
+        return userText("nodes.shutDown", u"%1 was shut down."_s, first);
+    if (event.kind == "node-lost"_L1)
+        return userText("nodes.heartbeatLost", u"%1 has sent no heartbeat for 15 s."_s, first);
+    if (event.kind == "node-returned"_L1)
+        return userText("nodes.heartbeatResumed", u"%1 is sending heartbeats again."_s, first);
+    if (event.kind == "node-id-copied"_L1)
+        return userText("nodes.identityReplaced", u"%1 had the identity of another running node and was given a new one."_s, first);
+    if (event.kind == "drain-ordered"_L1)
+        return userText("nodes.drained", u"%1 drained %2."_s, second, first);
+    if (event.kind == "resume-ordered"_L1)
+        return userText("nodes.resumed", u"%1 resumed %2."_s, second, first);
+    if (event.kind == "database-outage"_L1)
+        return userText("nodes.databaseOutage", u"The database was unavailable for %1."_s, second);
+    if (event.kind == "lease-taken-over"_L1)
+        return userText("nodes.leaseTakenOver", u"%1 took over %2."_s, first, second);
+    if (event.kind == "schema-made"_L1)
+        return userText("nodes.schemaCreated", u"%1 created schema version %2."_s, first, second);
+    if (event.kind == "schema-migrated"_L1)
+        return userText("nodes.schemaMigrated", u"%1 migrated the schema from version %2 to %3."_s, first, second, third);
+    if (event.kind == "schema-contracted"_L1)
+        return userText("nodes.schemaCleanup", u"%1 is removing the parts of the schema that only releases before %2 need."_s, first,
+                        second);
+    if (event.kind == "session-replayed"_L1)
+        return userText("nodes.sessionTokenReused",
+                        u"A session of %1 was revoked: an outdated session token was used from %2, so the cookie may have been stolen."_s,
+                        first, second);
+    if (event.kind == "licence-installed"_L1)
+        return userText("nodes.licenceInstalled", u"%1 installed a licence for %2."_s, first, second);
+    if (event.kind == "licence-removed"_L1)
+        return userText("nodes.licenceRemoved", u"%1 removed the licence."_s, first);
+    if (event.kind == "finding-went"_L1)
+        return userText("cluster.warningResolved", u"Resolved: %1"_s, third);
+    return event.kind == "finding-came"_L1 ? third : event.kind;
 }
 
 } // namespace
@@ -129,7 +142,7 @@ ClusterReport clusterReportOf(const ClusterOverview &overview, const QString &se
         report.nodes.back().shards = overview.shards.value(u"%1/%2"_s.arg(node.id).arg(node.incarnation));
     }
     for (const Finding &finding : overview.findings)
-        report.findings.push_back(reportOf(finding));
+        report.warnings.push_back(reportOf(finding));
     for (const ClusterLease &lease : overview.leases)
         report.leases.push_back(reportOf(lease, overview.state));
     for (const ClusterJob &job : overview.jobs)

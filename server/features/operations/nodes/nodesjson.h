@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/nodereports.h"
-#include "features/nodes/nodesservice.h"
+#include "features/operations/nodes/nodesservice.h"
 
 namespace mdash {
 

@@ -1,10 +1,10 @@
-#include "features/nodes/nodesroutes.h"
+#include "features/operations/nodes/nodesroutes.h"
 
 #include "api/describedjson.h"
 #include "api/framejson.h"
 #include "base/duration.h"
-#include "features/nodes/nodesjson.h"
-#include "features/nodes/querynumber.h"
+#include "features/operations/nodes/nodesjson.h"
+#include "features/operations/nodes/querynumber.h"
 #include "platform/work/executor.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -32,7 +32,9 @@ Result<Millis> stepIn(const Request &request, const TimeRange &range)
     const qint64 number = text.toLongLong(&isNumber);
     const auto step = isNumber ? Result<Millis>(Millis(number)) : parseDuration(text.toStdString());
     if (!step || *step < std::chrono::seconds(1) || range.length() / *step > mostPoints)
-        return fail(ErrorCode::InvalidInput, u"step is \"%1\", expected a duration of at least 1s that makes at most %2 points"_s.arg(text).arg(mostPoints));
+        return fail(ErrorCode::InvalidInput,
+                    userText("nodes.invalidStep", u"step is \"%1\", expected a duration of at least 1s that results in at most %2 points"_s,
+                             text, mostPoints));
     return *step;
 }
 
@@ -40,13 +42,17 @@ Result<QStringList> namesIn(const Request &request)
 {
     const QStringList names = request.query("names").value_or(QString()).split(u',', Qt::SkipEmptyParts);
     if (names.isEmpty() || names.size() > mostNames)
-        return fail(ErrorCode::InvalidInput, u"names has %1 names, expected 1 to %2 of metrics such as md_up, separated by commas"_s.arg(names.size()).arg(mostNames));
+        return fail(ErrorCode::InvalidInput,
+                    userText("nodes.invalidMetricCount",
+                             u"names has %1 entries, expected 1 to %2 metric names such as md_up, separated by commas"_s, names.size(),
+                             mostNames));
     for (const QString &name : names) {
         const bool isKnown = std::any_of(figures().begin(), figures().end(), [&](const Figure &figure) {
             return name == QLatin1StringView(figure.name.data(), static_cast<qsizetype>(figure.name.size()));
         });
         if (!isKnown)
-            return fail(ErrorCode::InvalidInput, u"names has \"%1\", expected key figures of nodes such as md_up"_s.arg(name));
+            return fail(ErrorCode::InvalidInput,
+                        userText("nodes.unknownMetric", u"names contains \"%1\", expected node metrics such as md_up"_s, name));
     }
     return names;
 }
@@ -145,7 +151,7 @@ Result<Response> NodesRoutes::drain(const Request &request, const Principal &cal
 
 Result<Response> NodesRoutes::resume(const Request &request, const Principal &caller)
 {
-    return m_nodes.resume(caller, request.param("id")).map([] { return accepted("The node will serve again."); });
+    return m_nodes.resume(caller, request.param("id")).map([] { return accepted("The node will resume serving requests."); });
 }
 
 Result<Response> NodesRoutes::runJob(const Request &request, const Principal &caller)

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "base/clock.h"
-#include "features/nodes/nodesservice.h"
-#include "features/selfmetrics/selfmetricsbackend.h"
+#include "features/operations/nodes/nodesservice.h"
+#include "features/operations/selfmetrics/selfmetricsbackend.h"
 #include "platform/http/router.h"
 
 namespace mdash {

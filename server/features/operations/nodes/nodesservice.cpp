@@ -1,4 +1,4 @@
-#include "features/nodes/nodesservice.h"
+#include "features/operations/nodes/nodesservice.h"
 
 #include "base/json.h"
 #include "platform/cluster/mustmatch.h"
@@ -15,7 +15,7 @@ namespace {
 
 Error unknownNode(const QString &id)
 {
-    return {ErrorCode::NotFound, u"Node \"%1\" not found"_s.arg(id), u"cluster.nodeNotFound"_s, {}};
+    return {ErrorCode::NotFound, userText("nodes.notFound", u"Node \"%1\" not found"_s, id), u"cluster.nodeNotFound"_s, {}};
 }
 
 struct Published
@@ -123,7 +123,9 @@ Result<ClusterNode> NodesService::living(const QString &nodeId)
     if (!*node)
         return tl::unexpected(unknownNode(nodeId));
     if ((*node)->state == NodeState::Gone || (*node)->state == NodeState::Starting)
-        return fail(ErrorCode::Conflict, u"%1 is %2; expected a node that is ready or draining"_s.arg((*node)->name, nodeStateName((*node)->state)),
+        return fail(ErrorCode::Conflict,
+                    userText("nodes.wrongState", u"%1 is %2; expected a node that is ready or draining"_s, (*node)->name,
+                             nodeStateName((*node)->state)),
                     u"cluster.nodeNotServing"_s);
     return **node;
 }
@@ -136,7 +138,7 @@ Result<void> NodesService::order(const Principal &caller, const QString &nodeId,
     const QString verb = drain ? u"drain"_s : u"resume"_s;
     const auto ordered = m_store.order(*node, drain, caller.login);
     if (ordered)
-        qCInfo(lcAudit).noquote() << "node" << verb << "ordered"
+        qCInfo(lcAudit).noquote() << "node" << verb << "requested"
                                   << "node" << node->name << "by" << caller.login;
     return ordered;
 }
@@ -148,12 +150,14 @@ Result<void> NodesService::runJob(const Principal &caller, const QString &name)
         return tl::unexpected(jobs.error());
     const auto job = std::find_if(jobs->begin(), jobs->end(), [&](const ClusterJob &each) { return each.name == name; });
     if (job == jobs->end())
-        return fail(ErrorCode::NotFound, u"Job \"%1\" not found"_s.arg(name), u"cluster.jobNotFound"_s);
+        return fail(ErrorCode::NotFound, userText("nodes.jobNotFound", u"Job \"%1\" not found"_s, name), u"cluster.jobNotFound"_s);
     if (job->isRunning)
-        return fail(ErrorCode::Conflict, u"Job \"%1\" is running on %2"_s.arg(name, job->runner), u"cluster.jobRunning"_s);
+        return fail(ErrorCode::Conflict, userText("nodes.jobRunning", u"Job \"%1\" is running on %2"_s, name, job->runner),
+                    u"cluster.jobRunning"_s);
     const auto due = m_store.makeDue(name);
     if (due)
-        qCInfo(lcAudit).noquote() << "job run ordered" << "job" << name << "by" << caller.login;
+        qCInfo(lcAudit).noquote() << "job run requested"
+                                  << "job" << name << "by" << caller.login;
     return due.map([](bool) {});
 }
 

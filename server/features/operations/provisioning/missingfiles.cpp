@@ -1,9 +1,10 @@
-#include "features/provisioning/missingfiles.h"
+#include "features/operations/provisioning/missingfiles.h"
 
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/dashboards/dashboardsservice.h"
-#include "features/trash/trashservice.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/trash/trashservice.h"
 #include "panels/upgrade/dashboardforms.h"
 
 #include <QLoggingCategory>
@@ -17,10 +18,10 @@ namespace {
 
 QString missingFileName(const DashboardProvider &provider, const QString &path)
 {
-    return u"dashboard provider %1: the file %2"_s.arg(provider.name, path);
+    return userText("provisioning.providerFile", u"dashboard provider %1: file %2"_s, provider.name, path);
 }
 
-/// Empty if the file names none.
+/// Empty if the file has no uid.
 QString uidInDashboardFile(const std::string &content)
 {
     return JsonDocument::parse(content)
@@ -34,10 +35,8 @@ QString uidInDashboardFile(const std::string &content)
 
 Result<void> MissingFiles::follow(const DashboardProvider &provider, const Provisioned &dashboard, bool isMissing)
 {
-    if (isMissing != dashboard.missingFor.has_value()) {
-        if (auto noted = m_store.setFileMissing(dashboard.id, isMissing); !noted)
-            return noted;
-    }
+    if (isMissing != dashboard.missingFor.has_value())
+        TRY(m_store.setFileMissing(dashboard.id, isMissing));
     if (!isMissing)
         return {};
     const QString file = missingFileName(provider, dashboard.externalId);
@@ -56,13 +55,11 @@ Result<std::optional<MissingFiles::Provisioned>> MissingFiles::restore(const Das
                                                                        const std::string &content,
                                                                        const std::function<Result<QString>()> &folderOfFile)
 {
-    const auto trashed = m_store.trashedBy(provider.orgId, provider.name);
-    if (!trashed)
-        return tl::unexpected(trashed.error());
-    const QString uid = trashed->empty() ? QString() : uidInDashboardFile(content);
+    const auto trashed = TRY(m_store.trashedBy(provider.orgId, provider.name));
+    const QString uid = trashed.empty() ? QString() : uidInDashboardFile(content);
     const auto found =
-        std::ranges::find_if(*trashed, [&](const Provisioned &each) { return uid.isEmpty() ? each.externalId == path : each.uid == uid; });
-    if (found == trashed->end())
+        std::ranges::find_if(trashed, [&](const Provisioned &each) { return uid.isEmpty() ? each.externalId == path : each.uid == uid; });
+    if (found == trashed.end())
         return std::nullopt;
     const auto done = m_trash.restoreProvisioned(provisioner(provider.orgId), found->id, folderOfFile);
     const QString file = missingFileName(provider, path);

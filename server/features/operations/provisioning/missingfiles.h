@@ -1,16 +1,16 @@
 #pragma once
 
 #include "base/clock.h"
-#include "features/content/dashboardsstore.h"
-#include "features/provisioning/provisioningfiles.h"
+#include "features/dashboards/content/dashboardsstore.h"
+#include "features/operations/provisioning/provisioningfiles.h"
 
 namespace mdash {
 
 class DashboardsService;
 class TrashService;
 
-/// Provisioned dashboards whose files disappear: they stay for a grace period, then move to the trash, and are restored if the same
-/// provider has the file again. One per worker.
+/// Handles provisioned dashboards whose files disappear. They stay for a grace period and then move to the trash. They are restored if the
+/// file reappears in the same provider. One per worker.
 class MissingFiles
 {
 public:
@@ -24,8 +24,8 @@ public:
     Result<void> follow(const DashboardProvider &provider, const Provisioned &dashboard, bool isMissing);
     /// Whether the grace period of any dashboard is over.
     [[nodiscard]] Result<bool> isAnyDue() { return m_store.hasFileMissingFor(m_gracePeriod.count()); }
-    /// Restores the dashboard that the file @p path with the JSON @p content had, if it is in the trash and would not be more open than it
-    /// was. @p folderOfFile finds or creates the folder that the provider wants.
+    /// Restores the dashboard of the file @p path with the JSON @p content, if it is in the trash and restoring it does not widen access.
+    /// @p folderOfFile finds or creates the provider's target folder.
     Result<std::optional<Provisioned>> restore(const DashboardProvider &provider, const QString &path, const std::string &content,
                                                const std::function<Result<QString>()> &folderOfFile);
 

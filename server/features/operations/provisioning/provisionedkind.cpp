@@ -1,4 +1,6 @@
-#include "features/provisioning/provisionedkind.h"
+#include "features/operations/provisioning/provisionedkind.h"
+
+#include "base/commontexts.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -8,8 +10,8 @@ void UnreadItems::add(const Error &error, const QString &path, const YamlValue &
 {
     m_names.insert(name);
     const QString which = name.isEmpty() ? item.field() : u"%1 \"%2\""_s.arg(item.field(), name);
-    const QString why = error.detail.startsWith(path + u": "_s) ? error.detail.mid(path.size() + 2) : error.detail;
-    m_rules.report(u"%1 was not applied: %2"_s.arg(path + u": "_s + which, why));
+    const QString reason = error.detail.startsWith(path + u": "_s) ? UserText(error.detail.mid(path.size() + 2)) : error.detail;
+    m_rules.report(withLabel(path, userText("provisioning.notApplied", u"%1 was not applied: %2"_s, which, reason)));
 }
 
 std::vector<YamlValue> UnreadItems::list(const QString &path, const YamlValue &value)

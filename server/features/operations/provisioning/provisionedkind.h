@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/yaml/yamlvalue.h"
 #include "model/principal.h"
+#include "platform/yaml/yamlvalue.h"
 
 #include <QSet>
 
@@ -12,23 +12,24 @@ namespace mdash {
 
 struct ProvisioningRules
 {
-    bool mayDelete = true; // what no file names any more
-    bool mayDeleteAll = false; // also what came from a folder without any file
-    std::function<bool()> goesOn = [] { return true; }; // false: stop before the next file
-    std::function<void(const QString &)> tell = [](const QString &) {}; // a remark for the log
-    /// An item that was not applied, and why: for the log and as a cluster warning. May be called twice with one text.
+    bool mayDelete = true; // objects that are no longer in any file
+    bool mayDeleteAll = false; // also objects from a directory that has no files at all
+    std::function<bool()> continuesOnError = [] { return true; }; // false: stop before the next file
+    std::function<void(const QString &)> publish = [](const QString &) {}; // logs a message
+    /// Reports an item that was not applied, and why, in the log and as a cluster warning. May be called twice with the same text.
     std::function<void(const QString &)> report = [](const QString &) {};
     /// The same for a whole file.
     std::function<void(const QString &)> reportFile = [](const QString &) {};
 };
 
-/// The items of one kind that could not be read. They are reported and skipped, and what they provisioned before must not be deleted.
+/// The items of one kind that could not be read. They are reported and skipped. Objects that they provisioned earlier must not be deleted.
 class UnreadItems
 {
 public:
     explicit UnreadItems(ProvisioningRules rules = {}) : m_rules(std::move(rules)) {}
 
-    /// The value of @p read. If it failed, nothing: @p item of the file @p path is unread, and is known by its field @p nameKey.
+    /// Returns the value of @p read. On failure, returns nothing and records @p item of the file @p path as unread, identified by its field
+    /// @p nameKey.
     template<class T>
     std::optional<T> take(Result<T> read, const QString &path, const YamlValue &item, const char *nameKey)
     {
@@ -37,19 +38,19 @@ public:
         add(read.error(), path, item, item[nameKey].text().value_or(QString()));
         return std::nullopt;
     }
-    /// The elements of the list @p value. If it is something else, none, and any item may be unread.
+    /// The elements of the list @p value. If it is not a list, returns nothing, and any item may be unread.
     [[nodiscard]] std::vector<YamlValue> list(const QString &path, const YamlValue &value);
     void addFile(const Error &error);
 
     [[nodiscard]] bool isEmpty() const { return m_names.isEmpty(); }
-    /// Whether an item of that name or uid may be among them.
+    /// Whether an item with that name or uid may be unread.
     [[nodiscard]] bool mayInclude(const QString &name) const { return m_names.contains(name) || m_names.contains(QString()); }
 
 private:
     void add(const Error &error, const QString &path, const YamlValue &item, const QString &name);
 
     ProvisioningRules m_rules;
-    QSet<QString> m_names; // an empty one stands for items whose names are unknown
+    QSet<QString> m_names; // an empty name stands for items whose names are unknown
 };
 
 struct ProvisioningFile
@@ -58,27 +59,27 @@ struct ProvisioningFile
     YamlValue content;
 };
 
-/// Something that a feature reads from provisioning files of its own. One per worker.
+/// A kind of object that a feature reads from its own provisioning files. One per worker.
 class ProvisionedKind
 {
 public:
     virtual ~ProvisionedKind() = default;
-    /// Where its YAML files are, below the provisioning path: "alerting". Several kinds may share a folder, and its files.
+    /// The directory of its YAML files below the provisioning path, such as "alerting". Several kinds may share a directory and its files.
     [[nodiscard]] virtual QString folder() const = 0;
-    /// Members of a file that it reads. A file without a member that anybody reads is refused.
+    /// The top-level keys that this kind reads. A file is rejected if no kind reads any of its keys.
     [[nodiscard]] virtual QStringList keys() const = 0;
-    /// Brings what all files together say into the database; the same files again write nothing. What cannot be read is added
-    /// to @p unread, which has the files that could not be read. False if something could not be saved: that is reported and tried again.
+    /// Applies the combined content of all files to the database. Applying the same files again writes nothing. Adds unreadable items to @p
+    /// unread, which already lists the unreadable files. Returns false if something could not be saved. That is reported and retried.
     virtual Result<bool> apply(const std::vector<ProvisioningFile> &files, UnreadItems &unread, const ProvisioningRules &rules) = 0;
 };
 using ProvisionedKinds = std::vector<ProvisionedKind *>;
 
-/// Provisioning acts as an administrator of the organisation who is no user.
+/// Provisioning acts as an organisation administrator without a user account.
 [[nodiscard]] Principal provisioner(OrgId orgId);
 
-/// The folders of @p kinds, each once, sorted.
+/// The distinct directories of @p kinds, sorted.
 [[nodiscard]] QStringList foldersOf(const ProvisionedKinds &kinds);
-/// What the kinds of @p folder read.
+/// The keys that the kinds in @p folder read.
 [[nodiscard]] QStringList keysIn(const ProvisionedKinds &kinds, const QString &folder);
 
 } // namespace mdash

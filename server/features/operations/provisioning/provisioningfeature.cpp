@@ -1,7 +1,7 @@
-#include "features/provisioning/provisioningfeature.h"
+#include "features/operations/provisioning/provisioningfeature.h"
 
-#include "features/audit/auditstore.h"
-#include "features/trash/trashfeature.h"
+#include "features/dashboards/trash/trashfeature.h"
+#include "features/operations/audit/auditstore.h"
 #include "platform/storage/sqlfailure.h"
 
 #include <QDebug>
@@ -15,7 +15,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::chrono::seconds LongestProvisioning{15}; // by another node, before this one is ready
+constexpr std::chrono::seconds MaxProvisioningTime{15}; // wait for another node's provisioning before becoming ready
 constexpr std::chrono::milliseconds ProvisioningPause{100};
 
 QMap<QString, QString> environmentOfProcess()
@@ -27,18 +27,19 @@ QMap<QString, QString> environmentOfProcess()
     return variables;
 }
 
-Finding provisioningFaultsFinding(const QStringList &faults)
+Finding provisioningFaultsWarning(const QStringList &faults)
 {
-    constexpr qsizetype mostNamed = 10, longest = 400; // it travels in each heartbeat
+    constexpr qsizetype maxNamed = 10, maxLength = 400; // sent in every heartbeat
     QStringList named;
-    for (const QString &fault : faults.mid(0, mostNamed))
-        named.append(fault.section(u", got \""_s, 0, 0).left(longest)); // a misplaced value may be a secret
+    for (const QString &fault : faults.mid(0, maxNamed))
+        named.append(fault.section(u", got \""_s, 0, 0).left(maxLength)); // a misplaced value may be a secret
     return {u"provisioning-faults"_s,
             FindingLevel::Yellow,
             {},
             {},
-            u"Items of the provisioning files were not applied (%1): %2"_s.arg(QString::number(faults.size()), named.join("; "_L1)),
-            u"Correct the files. The log lists every item."_s};
+            userText("provisioning.itemsNotApplied", u"Some items in the provisioning files were not applied (%1): %2"_s, faults.size(),
+                     named.join("; "_L1)),
+            userText("provisioning.correctFilesAdvice", u"Correct the files. The log lists every item."_s)};
 }
 
 } // namespace
@@ -47,10 +48,10 @@ Result<void> ProvisioningNode::start()
 {
     using Outcome = ProvisioningTurn::Outcome;
     m_ticks = 1;
-    const auto givesUpAt = std::chrono::steady_clock::now() + LongestProvisioning;
+    const auto givesUpAt = std::chrono::steady_clock::now() + MaxProvisioningTime;
     for (;;) {
         std::promise<Result<Outcome>> applied;
-        const bool isPosted = m_post([this, &applied](Worker &worker) { applied.set_value(look(worker, true)); });
+        const bool isPosted = m_post([this, &applied](Worker &worker) { applied.set_value(poll(worker, true)); });
         const auto outcome = isPosted ? applied.get_future().get() : Result<Outcome>(Outcome::Applied);
         const bool isAgain =
             outcome ? *outcome == Outcome::Busy && std::chrono::steady_clock::now() < givesUpAt : isAway(outcome.error(), m_node.database);
@@ -60,9 +61,9 @@ Result<void> ProvisioningNode::start()
     }
 }
 
-Result<ProvisioningTurn::Outcome> ProvisioningNode::look(Worker &worker, bool areDashboardsDue)
+Result<ProvisioningTurn::Outcome> ProvisioningNode::poll(Worker &worker, bool areDashboardsDue)
 {
-    const std::unique_lock lock(m_looking, std::try_to_lock);
+    const std::unique_lock lock(m_polling, std::try_to_lock);
     if (!lock)
         return ProvisioningTurn::Outcome::Busy;
     const QString yaml = worker.service.yamlHash();
@@ -77,13 +78,13 @@ void ProvisioningNode::tick()
     if (m_ticks == 0)
         return;
     const QStringList faults = hash.faults().texts;
-    m_node.findings.set(provisioningFaultsFinding(faults), !faults.isEmpty());
+    m_node.warnings.set(provisioningFaultsWarning(faults), !faults.isEmpty());
     const bool areDashboardsDue = ++m_ticks % m_updateSeconds == 0;
     if (!areDashboardsDue && m_ticks % usualUpdateSeconds != 0)
         return;
     static_cast<void>(m_post([this, areDashboardsDue](Worker &worker) {
-        const auto applied = look(worker, areDashboardsDue);
-        if (!applied && applied.error().code != ErrorCode::Unavailable) // the log says once that the database is away
+        const auto applied = poll(worker, areDashboardsDue);
+        if (!applied && applied.error().code != ErrorCode::Unavailable) // a database outage is logged once elsewhere
             qWarning().noquote() << applied.error().detail;
     }));
 }
@@ -94,16 +95,18 @@ std::vector<MustMatch> ProvisioningNode::mustMatch() const
     return files.isEmpty() ? std::vector<MustMatch>() : std::vector<MustMatch>{{provisioningFilesName(), files}};
 }
 
-ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Needs needs)
-    : missingFiles(worker.database, needs.get<DashboardsWorker>().service, needs.get<TrashWorker>().service,
+ProvisioningWorker::ProvisioningWorker(WorkerBase &worker, Dependencies deps)
+    : missingFiles(worker.database, deps.get<DashboardsWorker>().service, deps.get<TrashWorker>().service,
                    worker.node.settings->duration(u"dashboards"_s, u"missing_file_grace_period"_s)),
-      service(worker.database, needs.get<DataSourcesWorker>().service, needs.get<DashboardsWorker>().service,
-              needs.get<FoldersWorker>().service, missingFiles, kinds, worker.node.settings->path(u"paths"_s, u"provisioning"_s),
+      service(worker.database, deps.get<DataSourcesWorker>().service, deps.get<DashboardsWorker>().service,
+              deps.get<FoldersWorker>().service, missingFiles, kinds, worker.node.settings->path(u"paths"_s, u"provisioning"_s),
               environmentOfProcess()),
       turn(
           worker.database, service, *worker.node.leases, worker.node.nodeId,
-          [&prints = needs.get<ProvisioningNode>().prints](const QString &hash) { return prints.print(provisioningFilesName(), hash); },
-          needs.get<ProvisioningNode>().hash),
+          [&fingerprints = deps.get<ProvisioningNode>().fingerprints](const QString &hash) {
+              return fingerprints.print(provisioningFilesName(), hash);
+          },
+          deps.get<ProvisioningNode>().hash),
       routes(turn)
 {
     turn.onApplied = [&database = worker.database, node = worker.node.name()] {

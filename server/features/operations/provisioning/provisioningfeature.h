@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/datasources/datasourcesfeature.h"
-#include "features/folders/foldersfeature.h"
-#include "features/provisioning/provisioningroutes.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/dashboards/folders/foldersfeature.h"
+#include "features/datasources/datasources/datasourcesfeature.h"
+#include "features/operations/provisioning/provisioningroutes.h"
 #include "platform/cluster/mustmatch.h"
 
 namespace mdash {
@@ -11,40 +11,38 @@ namespace mdash {
 struct ProvisioningWorker;
 struct TrashWorker;
 
-/// Has a worker apply the provisioning files: at the start, and when they have changed.
-class ProvisioningNode
+/// Applies the provisioning files on a worker, at startup and whenever they change.
+class ProvisioningNode final : public NodePartWithWorker<ProvisioningWorker>
 {
 public:
-    using Worker = ProvisioningWorker;
-
-    explicit ProvisioningNode(NodeBase &node) : prints(node.secretKey), m_node(node) {}
-    void attach(PostTo<Worker> post) { m_post = std::move(post); }
-    /// Waits until the files are applied, so that a node that is ready has what they say: as far as they are the cluster's.
-    Result<void> start();
-    void stop() { m_ticks = 0; }
-    void tick();
-    [[nodiscard]] std::vector<MustMatch> mustMatch() const;
+    explicit ProvisioningNode(NodeBase &node) : fingerprints(node.secretKey), m_node(node) {}
+    void attach(PostTo<Worker> post) override { m_post = std::move(post); }
+    /// Waits until the files are applied, so that a ready node has their content. This covers only the set of files that the cluster uses.
+    Result<void> start() override;
+    void stop() override { m_ticks = 0; }
+    void tick() override;
+    [[nodiscard]] std::vector<MustMatch> mustMatch() const override;
 
     ProvisioningHash hash;
-    const Fingerprints prints;
+    const Fingerprints fingerprints;
 
 private:
-    Result<ProvisioningTurn::Outcome> look(Worker &worker, bool areDashboardsDue);
+    Result<ProvisioningTurn::Outcome> poll(Worker &worker, bool areDashboardsDue);
 
     NodeBase &m_node;
     PostTo<Worker> m_post;
-    int m_ticks = 0; // since start(), and 1
+    int m_ticks = 0; // ticks since start(), plus 1
     std::atomic<qint64> m_updateSeconds{usualUpdateSeconds};
-    std::mutex m_looking;
-    QString m_yamlHash; // guarded by m_looking
+    std::mutex m_polling;
+    QString m_yamlHash; // guarded by m_polling
 };
 
-struct ProvisioningWorker
+struct ProvisioningWorker final : WorkerPart
 {
-    using Needs = Uses<ProvisioningNode, DataSourcesWorker, FoldersWorker, DashboardsWorker, TrashWorker>;
-    ProvisioningWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router) { routes.declare(router); }
-    /// Called by the feature that reads them, when its worker part is made.
+    using Dependencies = Uses<ProvisioningNode, DataSourcesWorker, FoldersWorker, DashboardsWorker, TrashWorker>;
+    ProvisioningWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override { routes.declare(router); }
+    /// Called by the feature that reads this kind, when its worker part is created.
     void add(ProvisionedKind &kind) { kinds.push_back(&kind); }
 
     ProvisionedKinds kinds;

@@ -1,9 +1,10 @@
-#include "features/provisioning/provisioningfiles.h"
+#include "features/operations/provisioning/provisioningfiles.h"
 
+#include "base/commontexts.h"
 #include "base/textfile.h"
-#include "features/datasources/datasourcetypes.h"
-#include "features/provisioning/yamlfields.h"
-#include "features/yaml/references.h"
+#include "features/datasources/datasources/datasourcetypes.h"
+#include "features/operations/provisioning/yamlfields.h"
+#include "platform/yaml/references.h"
 
 #include <QCryptographicHash>
 #include <QDirIterator>
@@ -65,7 +66,7 @@ Result<DashboardProvider> readProvider(const YamlValue &value, const QString &fi
     constexpr qsizetype longestName = 190;
     provider.name = fields.text("name", u"default"_s);
     if (provider.name.size() > longestName)
-        return value["name"].failExpecting(u"at most %1 characters"_s.arg(longestName));
+        return value["name"].failExpecting(userText("expected.maxCharacters", u"at most %1 characters"_s, longestName));
     provider.orgId = OrgId{fields.integer("orgId", 1)};
     provider.folder = fields.text("folder");
     provider.folderUid = fields.text("folderUid");
@@ -96,7 +97,8 @@ Result<void> checkKeys(const YamlValue &document, const QString &path, const QSt
     }
     if (others.isEmpty())
         return {};
-    return fail(ErrorCode::InvalidInput, u"%1: expected the key %2, got only %3"_s.arg(path, known.join(u" or "_s), others.join(u", "_s)));
+    return fail(ErrorCode::InvalidInput, withLabel(path, userText("provisioning.keyMissing", u"expected the key %1, got only %2"_s,
+                                                                  joinWithOr(known), others.join(u", "_s))));
 }
 
 /// The document of the file @p path, if it can be read and has one of @p keys.
@@ -205,7 +207,7 @@ std::vector<ProvisioningFile> readProvisioningFiles(const QString &folder, const
             if (const auto good = checkKeys(document, path, keys); good)
                 files.push_back({path, document});
             else if (path.endsWith(".json"_L1)) // people keep answers of the API beside their files
-                rules.tell(u"a file is left out: "_s + good.error().detail);
+                rules.publish(userText("provisioning.fileSkipped", u"skipped a file: %1"_s, good.error().detail));
             else
                 unread.addFile(good.error());
         }

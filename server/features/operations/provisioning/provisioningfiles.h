@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/datasources/datasource.h"
-#include "features/provisioning/provisionedkind.h"
+#include "features/datasources/datasources/datasource.h"
+#include "features/operations/provisioning/provisionedkind.h"
 
 #include "base/error.h"
 

@@ -1,4 +1,4 @@
-#include "features/provisioning/provisioningroutes.h"
+#include "features/operations/provisioning/provisioningroutes.h"
 
 #include "api/warnings.h"
 
@@ -11,7 +11,8 @@ void ProvisioningRoutes::declare(Router &router)
     for (const QString &kind : {u"Alerting"_s, u"Dashboards"_s, u"Datasources"_s, u"Notifications"_s, u"Plugins"_s}) {
         const auto answer = [this, kind](const Request &, const Principal &) -> Reply {
             return reload().map([&] {
-                return Response::json(messageWithWarnings(kind.toStdString() + " config reloaded", m_provisioning.faults().texts));
+                return Response::json(
+                    messageWithWarnings(kind.toStdString() + " config reloaded", plainTexts(m_provisioning.faults().texts)));
             });
         };
         router.add(
@@ -27,9 +28,13 @@ Result<void> ProvisioningRoutes::reload()
         return tl::unexpected(outcome.error());
     switch (*outcome) {
     case ProvisioningTurn::Outcome::Applied: break;
-    case ProvisioningTurn::Outcome::Busy: return fail(ErrorCode::Conflict, u"Another node is applying the provisioning files"_s, u"provisioning.busy"_s);
+    case ProvisioningTurn::Outcome::Busy:
+        return fail(ErrorCode::Conflict, userText("provisioning.inProgress", u"Another node is applying the provisioning files"_s),
+                    u"provisioning.busy"_s);
     case ProvisioningTurn::Outcome::Outvoted:
-        return fail(ErrorCode::Conflict, u"Most nodes have other provisioning files than this one"_s, u"provisioning.outvoted"_s);
+        return fail(ErrorCode::Conflict,
+                    userText("provisioning.filesInMinority", u"The provisioning files of this node differ from those of most nodes"_s),
+                    u"provisioning.outvoted"_s);
     }
     if (const QString unreadFile = m_provisioning.faults().ofFile; !unreadFile.isEmpty())
         return fail(ErrorCode::InvalidInput, unreadFile);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/provisioning/provisioningturn.h"
+#include "features/operations/provisioning/provisioningturn.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,6 +1,7 @@
-#include "features/provisioning/provisioningservice.h"
+#include "features/operations/provisioning/provisioningservice.h"
 
-#include "features/dashboards/dashboardtext.h"
+#include "base/commontexts.h"
+#include "features/dashboards/dashboards/dashboardtext.h"
 #include "panels/upgrade/dashboardfile.h"
 #include "platform/crypto/digest.h"
 
@@ -16,7 +17,7 @@ namespace {
 
 QString notApplied(const QString &what, const Error &error)
 {
-    return u"%1 was not applied: %2"_s.arg(what, error.detail);
+    return userText("provisioning.notApplied", u"%1 was not applied: %2"_s, what, error.detail);
 }
 
 /// The uid of a source whose file gives none. Dashboards made elsewhere name such sources by it, so it is the field's: P and
@@ -49,7 +50,9 @@ void keepOneDefault(std::vector<DataSourcesFile> &files, const std::function<voi
             defaults.insert(each.orgId.value, first);
             source.isDefault = first == source.name;
             if (!source.isDefault)
-                tell(u"%1: %2 is not made the default data source: %3 is it already"_s.arg(file.path, source.name, first));
+                tell(withLabel(file.path,
+                               userText("provisioning.defaultAlreadySet",
+                                        u"%1 was not set as the default data source: %2 is already the default"_s, source.name, first)));
         }
     }
 }
@@ -111,14 +114,16 @@ Result<void> ProvisioningService::checkOrganisation(OrgId orgId)
     const auto found = m_organisations.find(orgId);
     if (!found)
         return tl::unexpected(found.error());
-    return *found ? Result<void>() : fail(ErrorCode::NotFound, u"orgId: there is no organisation %1"_s.arg(orgId.value));
+    return *found ? Result<void>()
+                  : fail(ErrorCode::NotFound,
+                         withLabel(u"orgId"_s, userText("provisioning.orgNotFound", u"there is no organisation %1"_s, orgId.value)));
 }
 
 Result<bool> ProvisioningService::applyDataSources(const Rules &rules)
 {
     UnreadItems unread(rules);
     auto files = readDataSourceFiles(m_root, m_environment, unread);
-    keepOneDefault(files, rules.tell);
+    keepOneDefault(files, rules.publish);
     bool isComplete = true;
     const auto note = [&](const QString &what, const Result<void> &done) {
         if (!done)
@@ -224,13 +229,16 @@ Result<bool> ProvisioningService::applyDashboards(const Rules &rules)
     for (const DashboardProvider &provider : providers) {
         // Each would delete what only the other has files for.
         const bool isNew = names.emplace(provider.orgId, provider.name).second;
-        const auto done = isNew ? applyProvider(provider, rules)
-                                : Result<bool>(fail(ErrorCode::InvalidInput, u"name: another provider is called so too, expected one of its own"_s));
+        const auto done =
+            isNew ? applyProvider(provider, rules)
+                  : Result<bool>(fail(ErrorCode::InvalidInput,
+                                      withLabel(u"name"_s, userText("provisioning.duplicateProviderName",
+                                                                    u"another provider has the same name, expected a unique name"_s))));
         if (!done)
-            rules.report(notApplied(u"dashboard provider "_s + provider.name, done.error()));
+            rules.report(notApplied(userText("provisioning.provider", u"dashboard provider %1"_s, provider.name), done.error()));
         isComplete = isComplete && done && *done;
     }
-    if (!rules.mayDelete || !unread.isEmpty() || !rules.goesOn())
+    if (!rules.mayDelete || !unread.isEmpty() || !rules.continuesOnError())
         return isComplete;
     return releaseOthers(providers).map([&] { return isComplete; });
 }
@@ -240,9 +248,10 @@ Result<bool> ProvisioningService::applyProvider(const DashboardProvider &provide
     if (auto good = checkOrganisation(provider.orgId); !good)
         return tl::unexpected(good.error());
     if (!QDir(provider.path).exists())
-        return fail(ErrorCode::NotFound, u"options.path: there is no folder %1"_s.arg(provider.path));
+        return fail(ErrorCode::NotFound,
+                    withLabel(u"options.path"_s, userText("provisioning.folderNotFound", u"there is no folder %1"_s, provider.path)));
     const auto isComplete = applyFiles(provider, rules);
-    if (!isComplete || !rules.mayDelete || !rules.goesOn())
+    if (!isComplete || !rules.mayDelete || !rules.continuesOnError())
         return isComplete;
     return deleteUnnamed(provider, rules.mayDeleteAll).map([&] { return *isComplete; });
 }
@@ -273,10 +282,11 @@ Result<ProvisioningService::File> ProvisioningService::readFile(const DashboardP
     constexpr qint64 largest = 16 << 20;
     constexpr qsizetype longestPath = 500;
     if (path.size() > longestPath)
-        return fail(ErrorCode::InvalidInput, u"its path has %1 characters: at most %2 are accepted"_s.arg(path.size()).arg(longestPath));
+        return fail(ErrorCode::InvalidInput, userText("provisioning.pathTooLong", u"its path has %1 characters: at most %2 are accepted"_s,
+                                                      path.size(), longestPath));
     QFile content(QDir(provider.path).filePath(path));
     if (!content.open(QIODevice::ReadOnly) || content.size() > largest)
-        return fail(ErrorCode::InvalidInput, u"it cannot be read or is larger than 16 MiB"_s);
+        return fail(ErrorCode::InvalidInput, userText("provisioning.fileUnreadable", u"it cannot be read or is larger than 16 MiB"_s));
     const QByteArray bytes = content.readAll();
     auto dashboard = (path.endsWith(".json"_L1, Qt::CaseInsensitive) ? dashboardInFile : dashboardInText)(bytes.toStdString());
     if (!dashboard)
@@ -295,7 +305,7 @@ Result<bool> ProvisioningService::applyFiles(const DashboardProvider &provider, 
         return tl::unexpected(known.error());
     bool isComplete = true;
     for (const QString &path : dashboardFilesOf(provider)) {
-        if (!rules.goesOn())
+        if (!rules.continuesOnError())
             return false;
         const auto done = readFile(provider, path).and_then([&](const File &file) { return applyFile(provider, file, *known); });
         if (!done)
@@ -340,8 +350,10 @@ Result<void> ProvisioningService::checkOwner(const DashboardProvider &provider, 
     });
     if (other == known.end())
         return {};
-    return fail(ErrorCode::Conflict, u"%1 has the same %2: expected one of its own"_s.arg(
-                                         other->externalId, uid.isEmpty() ? u"title, and neither has a uid"_s : u"uid"_s));
+    return fail(ErrorCode::Conflict,
+                uid.isEmpty() ? userText("provisioning.duplicateTitle",
+                                         u"%1 has the same title, and neither has a uid: give each a unique uid"_s, other->externalId)
+                              : userText("provisioning.duplicateUid", u"%1 has the same uid: give each a unique uid"_s, other->externalId));
 }
 
 Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, const File &file, Known &known)
@@ -368,7 +380,7 @@ Result<void> ProvisioningService::applyFile(const DashboardProvider &provider, c
         return tl::unexpected(model.error());
     save.model = *model;
     save.folderUid = *folder;
-    save.message = u"Provisioned from a file"_s;
+    save.message = userText("provisioning.fromFile", u"Provisioned from a file"_s);
     save.overwrite = true;
     save.isProvisioning = true;
     save.beforeCommit = [&](Transaction &, const DashboardEntry &entry) {

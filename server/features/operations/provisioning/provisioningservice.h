@@ -1,12 +1,12 @@
 #pragma once
 
-#include "features/dashboards/dashboardsservice.h"
-#include "features/datasources/datasourcesservice.h"
-#include "features/folders/foldersservice.h"
-#include "features/people/organisationsstore.h"
-#include "features/provisioning/missingfiles.h"
-#include "features/provisioning/provisioningfiles.h"
-#include "features/provisioning/provisioningstore.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/folders/foldersservice.h"
+#include "features/datasources/datasources/datasourcesservice.h"
+#include "features/identity/people/organisationsstore.h"
+#include "features/operations/provisioning/missingfiles.h"
+#include "features/operations/provisioning/provisioningfiles.h"
+#include "features/operations/provisioning/provisioningstore.h"
 
 namespace mdash {
 

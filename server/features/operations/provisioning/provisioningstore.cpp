@@ -1,4 +1,4 @@
-#include "features/provisioning/provisioningstore.h"
+#include "features/operations/provisioning/provisioningstore.h"
 
 #include "platform/storage/dialect.h"
 

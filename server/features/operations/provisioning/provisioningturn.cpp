@@ -1,6 +1,6 @@
-#include "features/provisioning/provisioningturn.h"
+#include "features/operations/provisioning/provisioningturn.h"
 
-#include "features/compatibility/compatibilitystore.h"
+#include "features/operations/compatibility/compatibilitystore.h"
 #include "platform/cluster/mustmatch.h"
 #include "platform/crypto/digest.h"
 
@@ -116,8 +116,8 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
     };
     const ProvisioningService::Rules rules{.mayDelete = wanted.hasDeleted,
                                            .mayDeleteAll = m_hash.hasChanged(),
-                                           .goesOn = [&] { return m_leases.isHeld(lease); },
-                                           .tell = tell,
+                                           .continuesOnError = [&] { return m_leases.isHeld(lease); },
+                                           .publish = tell,
                                            .report = report,
                                            .reportFile = reportFile};
     const auto hasSources = m_provisioning.applyDataSources(rules);
@@ -134,7 +134,7 @@ Result<ProvisioningTurn::Outcome> ProvisioningTurn::apply(const ProvisioningStor
     faults.texts.removeDuplicates();
     faults.settledHash = isSaved ? hash : QString();
     m_hash.setFaults(faults);
-    if (!isSaved && !rules.goesOn())
+    if (!isSaved && !rules.continuesOnError())
         return Outcome::Applied;
     return record({hash, wanted.hasDeleted}, lease, isSaved).map([] { return Outcome::Applied; });
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/provisioning/provisioningservice.h"
-#include "features/provisioning/provisioningstore.h"
+#include "features/operations/provisioning/provisioningservice.h"
+#include "features/operations/provisioning/provisioningstore.h"
 #include "platform/cluster/leases.h"
 #include "platform/cluster/nodesstore.h"
 

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "features/yaml/yamlvalue.h"
+#include "platform/yaml/yamlvalue.h"
 
 #include <optional>
 
 namespace mdash {
 
-/// Reads members one after another and keeps the first error, so that a reader is a list of lines.
+/// Reads fields in sequence and keeps the first error, so that callers need no check after each field.
 class YamlFields
 {
 public:
@@ -15,7 +15,7 @@ public:
     QString text(const char *key, const QString &fallback = {}) { return take(m_value[key].text(fallback), fallback); }
     bool boolean(const char *key, bool fallback = false) { return take(m_value[key].boolean(fallback), fallback); }
     qint64 integer(const char *key, qint64 fallback) { return take(m_value[key].integer(fallback), fallback); }
-    /// A mapping as JSON.
+    /// Returns a mapping as JSON.
     std::string object(const char *key)
     {
         const YamlValue value = m_value[key];
@@ -27,7 +27,7 @@ public:
     {
         const QString value = text(key);
         if (value.isEmpty() && !m_error)
-            m_error = m_value[key].failExpecting(QStringLiteral("text")).value();
+            m_error = m_value[key].failExpecting(userText("expected.string", QStringLiteral("a string"))).value();
         return value;
     }
 

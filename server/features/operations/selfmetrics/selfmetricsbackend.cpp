@@ -1,12 +1,12 @@
-#include "features/selfmetrics/selfmetricsbackend.h"
+#include "features/operations/selfmetrics/selfmetricsbackend.h"
 
 #include "base/queryinterval.h"
 #include "base/utf8.h"
-#include "features/queries/prometheus/promframes.h"
-#include "features/queries/prometheus/promtarget.h"
-#include "features/queries/prometheus/promvariable.h"
-#include "features/queries/querymodel.h"
-#include "features/selfmetrics/selfqueryevaluator.h"
+#include "features/datasources/queries/prometheus/promframes.h"
+#include "features/datasources/queries/prometheus/promtarget.h"
+#include "features/datasources/queries/prometheus/promvariable.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/operations/selfmetrics/selfqueryevaluator.h"
 #include "platform/work/executor.h"
 
 #include <chrono>
@@ -41,7 +41,7 @@ Result<Asked> readAsked(const DataQuery &query)
         return tl::unexpected(target.error());
     auto node = parseSelfQuery(target->expr);
     if (!node)
-        return fail(node.error().code, u"Query %1, %2"_s.arg(fromUtf8(query.refId), node.error().detail));
+        return fail(node.error().code, userText("selfMetrics.queryError", u"Query %1, %2"_s, query.refId, node.error().detail));
     return Asked{std::move(*target), std::shared_ptr<const SelfQueryNode>(std::move(*node))};
 }
 
@@ -159,9 +159,9 @@ QFuture<QueryResults> SelfMetricsBackend::query(const DataSourceSettings &, std:
     return readyFuture(std::move(results));
 }
 
-QFuture<Result<std::string>> SelfMetricsBackend::checkHealth(const DataSourceSettings &)
+QFuture<Result<UserText>> SelfMetricsBackend::checkHealth(const DataSourceSettings &)
 {
-    return readyFuture(Result<std::string>("The nodes write their key figures every 15 s."));
+    return readyFuture(Result<UserText>(userText("selfMetrics.sampleInterval", u"Nodes record their metrics every 15 s."_s)));
 }
 
 QFuture<Result<std::vector<std::string>>> SelfMetricsBackend::variableValues(const DataSourceSettings &, std::string query, TimeRange range)
@@ -190,7 +190,7 @@ Result<std::vector<std::string>> SelfMetricsBackend::values(const std::string &q
         return promValuesOf(*variable, promSampleTexts(toAnswer(std::move(*set), now, true)));
     }
     if ((*node)->kind != SelfQueryNode::Kind::Selector)
-        return fail(ErrorCode::InvalidInput, u"expected a selector such as md_up"_s);
+        return fail(ErrorCode::InvalidInput, userText("selfMetrics.selectorMissing", u"expected a selector such as md_up"_s));
     const auto series = selectSeries(**node, *samples);
     if (!series)
         return tl::unexpected(series.error());

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
-#include "features/selfmetrics/selfmetricsservice.h"
+#include "features/datasources/queries/datasourcequery.h"
+#include "features/operations/selfmetrics/selfmetricsservice.h"
 
 namespace mdash {
 
@@ -13,7 +13,7 @@ public:
     explicit SelfMetricsBackend(SelfMetricsService &metrics) : m_metrics(metrics) {}
 
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override;
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query,
                                                              TimeRange range) override;
 

@@ -1,7 +1,7 @@
-#include "features/selfmetrics/selfmetricsfeature.h"
+#include "features/operations/selfmetrics/selfmetricsfeature.h"
 
-#include "features/health/processmetrics.h"
-#include "features/queries/countedbackend.h"
+#include "features/datasources/queries/countedbackend.h"
+#include "features/operations/health/processmetrics.h"
 
 #include <malloc.h>
 
@@ -10,15 +10,16 @@ using namespace std::chrono_literals;
 
 namespace mdash {
 
-void SelfMetricsNode::start()
+Result<void> SelfMetricsNode::start()
 {
-    for (const auto delay : {500ms, 5'000ms}) // two make a rate: who opens a page at once sees one
+    for (const auto delay : {500ms, 5'000ms}) // a rate needs two samples, so take both early
         QTimer::singleShot(delay, &m_timer, [this] { collect(); });
     QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { collect(); });
     m_timer.start(SelfMetricsService::interval);
+    return {};
 }
 
-/// Collected here, written by a worker. A database that does not answer costs a gap in the figures, no more.
+/// Collects the metrics here and stores them on a worker. An unresponsive database only causes a gap in the data.
 void SelfMetricsNode::collect()
 {
     auto families = m_registry.Collect();
@@ -26,14 +27,14 @@ void SelfMetricsNode::collect()
     static_cast<void>(m_post([values = m_collector.collect(families)](Worker &worker) { worker.record(values); }));
 }
 
-SelfMetricsWorker::SelfMetricsWorker(WorkerBase &worker, Needs needs)
-    : store(worker.database), service(store, worker.node.name()), m_sessions(needs.get<SessionsWorker>().service),
-      m_listeners(needs.get<SelfMetricsNode>().listeners())
+SelfMetricsWorker::SelfMetricsWorker(WorkerBase &worker, Dependencies deps)
+    : store(worker.database), service(store, worker.node.name()), m_sessions(deps.get<SessionsWorker>().service),
+      m_listeners(deps.get<SelfMetricsNode>().listeners())
 {
-    needs.get<QueriesWorker>().backends.add({"metrics-dashboard-self"},
-                                            std::make_shared<CountedBackend>(std::make_shared<SelfMetricsBackend>(service),
-                                                                             needs.get<QueriesNode>().counters(),
-                                                                             needs.get<QueriesNode>().running()));
+    deps.get<QueriesWorker>().backends.add({"metrics-dashboard-self"},
+                                           std::make_shared<CountedBackend>(std::make_shared<SelfMetricsBackend>(service),
+                                                                            deps.get<QueriesNode>().counters(),
+                                                                            deps.get<QueriesNode>().running()));
 }
 
 std::vector<PeriodicJob> SelfMetricsWorker::jobs(NodeBase &)
@@ -47,11 +48,11 @@ void SelfMetricsWorker::record(FigureValues values)
 {
     if (const auto sessions = m_sessions.countOfLastQuarterHour())
         setFigure(values, "md_sessions", static_cast<double>(*sessions));
-    for (const auto &tell : m_listeners)
-        tell(values);
+    for (const auto &publish : m_listeners)
+        publish(values);
     if (const auto done = service.record(values); !done && done.error().code != ErrorCode::Unavailable)
-        qWarning().noquote() << "key figures not written:" << done.error().detail;
-    malloc_trim(0); // what large dashboards left free lies between what is kept, so that the library would keep it
+        qWarning().noquote() << "failed to record node metrics:" << done.error().detail;
+    malloc_trim(0); // large dashboards fragment the heap, and the allocator would keep the free memory
 }
 
 } // namespace mdash

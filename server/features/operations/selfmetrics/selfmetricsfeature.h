@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/queries/queriesfeature.h"
-#include "features/selfmetrics/figurecollector.h"
-#include "features/selfmetrics/selfmetricsbackend.h"
-#include "features/sessions/sessionsfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
+#include "features/identity/sessions/sessionsfeature.h"
+#include "features/operations/selfmetrics/figurecollector.h"
+#include "features/operations/selfmetrics/selfmetricsbackend.h"
 
 #include <QTimer>
 
@@ -11,20 +11,19 @@ namespace mdash {
 
 struct SelfMetricsWorker;
 
-/// Picks the node's key figures out of its metrics every so often. On the main thread.
-class SelfMetricsNode
+/// Periodically samples the node's key metrics. Runs on the main thread.
+class SelfMetricsNode final : public NodePartWithWorker<SelfMetricsWorker>
 {
 public:
-    using Worker = SelfMetricsWorker;
     using Listener = std::function<void(const FigureValues &)>;
 
     explicit SelfMetricsNode(NodeBase &node) : m_registry(*node.registry) {}
-    void attach(PostTo<Worker> post) { m_post = std::move(post); }
-    void start();
-    void stop() { m_timer.stop(); }
+    void attach(PostTo<Worker> post) override { m_post = std::move(post); }
+    Result<void> start() override;
+    void stop() override { m_timer.stop(); }
 
-    /// Before start(). @p listener is called on a worker with each set of figures.
-    void tell(Listener listener) { m_listeners.push_back(std::move(listener)); }
+    /// Call before start(). @p listener is called on a worker with each set of samples.
+    void addListener(Listener listener) { m_listeners.push_back(std::move(listener)); }
     [[nodiscard]] const std::vector<Listener> &listeners() const { return m_listeners; }
 
 private:
@@ -32,18 +31,18 @@ private:
 
     prometheus::Registry &m_registry;
     PostTo<Worker> m_post;
-    std::vector<Listener> m_listeners; // read only once workers run
+    std::vector<Listener> m_listeners; // read-only once the workers run
     FigureCollector m_collector;
     QTimer m_timer;
 };
 
-struct SelfMetricsWorker
+struct SelfMetricsWorker final : WorkerPart, HasJobs
 {
-    using Needs = Uses<QueriesNode, SelfMetricsNode, QueriesWorker, SessionsWorker>;
-    SelfMetricsWorker(WorkerBase &worker, Needs needs);
+    using Dependencies = Uses<QueriesNode, SelfMetricsNode, QueriesWorker, SessionsWorker>;
+    SelfMetricsWorker(WorkerBase &worker, Dependencies deps);
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &node);
 
-    /// Writes the node's key figures, and how many sessions the cluster has. Then gives free memory back to the system.
+    /// Stores the node's key metrics and the cluster's session count. Then returns free memory to the system.
     void record(FigureValues values);
 
     SelfMetricsStore store;

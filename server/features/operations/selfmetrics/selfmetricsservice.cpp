@@ -1,4 +1,4 @@
-#include "features/selfmetrics/selfmetricsservice.h"
+#include "features/operations/selfmetrics/selfmetricsservice.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -16,7 +16,8 @@ Result<std::vector<SelfMetricsStore::Sample>> SelfMetricsService::samples(const 
     constexpr qint64 most = 500'000;
     auto samples = m_store.samples(range, most + 1);
     if (samples && static_cast<qint64>(samples->size()) > most)
-        return fail(ErrorCode::TooLarge, u"The range has more than %1 samples of nodes"_s.arg(most));
+        return fail(ErrorCode::TooLarge,
+                    userText("selfMetrics.tooManySamples", u"The time range contains more than %1 node samples"_s, most));
     return samples;
 }
 

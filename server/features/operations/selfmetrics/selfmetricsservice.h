@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/selfmetrics/figures.h"
-#include "features/selfmetrics/selfmetricsstore.h"
+#include "features/operations/selfmetrics/figures.h"
+#include "features/operations/selfmetrics/selfmetricsstore.h"
 
 namespace mdash {
 

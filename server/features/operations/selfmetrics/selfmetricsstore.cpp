@@ -1,4 +1,4 @@
-#include "features/selfmetrics/selfmetricsstore.h"
+#include "features/operations/selfmetrics/selfmetricsstore.h"
 
 using namespace Qt::Literals::StringLiterals;
 

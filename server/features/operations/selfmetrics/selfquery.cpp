@@ -1,8 +1,8 @@
-#include "features/selfmetrics/selfquery.h"
+#include "features/operations/selfmetrics/selfquery.h"
 
 #include "base/duration.h"
 #include "base/utf8.h"
-#include "features/selfmetrics/selfqueryfunctions.h"
+#include "features/operations/selfmetrics/selfqueryfunctions.h"
 
 #include <array>
 #include <charconv>
@@ -50,7 +50,7 @@ public:
         Node root = parseComparison();
         skipSpace();
         if (root && m_at < m_text.size())
-            refuse(u"an operator or the end"_s);
+            refuse(userText("expected.operatorOrEnd", u"an operator or the end of the expression"_s));
         if (m_error)
             return tl::unexpected(*m_error);
         return root;
@@ -133,7 +133,7 @@ private:
         if (peek() == '{')
             return parseSelector({});
         if (!startsName(peek()))
-            return refuse(u"a metric, a function, a number or ("_s);
+            return refuse(userText("expected.promqlOperand", u"a metric, a function, a number or ("_s));
         const std::size_t begin = m_at;
         const std::string_view name = takeName();
         const SelfFunction function = selfFunction(name);
@@ -145,7 +145,7 @@ private:
         if (function != SelfFunction::Unknown)
             return parseFunction(name, function);
         m_at = begin;
-        return refuse(u"a function of the self metrics (%1)"_s.arg(selfFunctionNames()));
+        return refuse(userText("expected.selfMetricsFunction", u"a supported function (%1)"_s, selfFunctionNames()));
     }
 
     Node parseNumber()
@@ -154,7 +154,7 @@ private:
         const char *end = m_text.data() + m_text.size();
         const auto read = std::from_chars(m_text.data() + m_at, end, node->number);
         if (read.ec != std::errc{} || (read.ptr < end && startsName(*read.ptr)))
-            return refuse(u"a number"_s);
+            return refuse(userText("expected.number", u"a number"_s));
         m_at = static_cast<std::size_t>(read.ptr - m_text.data());
         return node;
     }
@@ -171,7 +171,8 @@ private:
         const bool isWindow = argument->kind == SelfQueryNode::Kind::Selector && argument->windowMs > 0;
         if (isWindow != (function == SelfFunction::OverWindow)) {
             m_at = argumentAt;
-            return refuse(isWindow ? u"a selector without a window"_s : u"a selector with a window such as x[5m]"_s);
+            return refuse(isWindow ? userText("expected.instantSelector", u"an instant vector selector"_s)
+                                   : userText("expected.rangeSelector", u"a range vector selector such as x[5m]"_s));
         }
         node->arguments.push_back(std::move(argument));
         return take(')') ? std::move(node) : nullptr;
@@ -205,7 +206,7 @@ private:
             return false;
         for (skipSpace(); peek() != ')'; skipSpace()) {
             if (!startsName(peek()))
-                return refuse(u"a label or )"_s) != nullptr;
+                return refuse(userText("expected.labelOrParenthesis", u"a label or )"_s)) != nullptr;
             node.labels.emplace_back(takeName());
             skipSpace();
             if (peek() == ',')
@@ -227,7 +228,7 @@ private:
         if (peek() == '[' && !takeWindow(*node))
             return nullptr;
         if (name.empty() && node->matchers.empty())
-            return refuse(u"a metric or a matcher"_s);
+            return refuse(userText("expected.metricOrMatcher", u"a metric or a matcher"_s));
         return node;
     }
 
@@ -236,7 +237,7 @@ private:
         ++m_at;
         for (skipSpace(); peek() != '}'; skipSpace()) {
             if (!startsName(peek()))
-                return refuse(u"a label or }"_s) != nullptr;
+                return refuse(userText("expected.labelOrBrace", u"a label or }"_s)) != nullptr;
             SeriesMatcher matcher;
             matcher.label = takeName();
             matcher.operation = takeOneOf(matchOperators);
@@ -263,7 +264,7 @@ private:
         const auto close = m_text.find(']', m_at);
         const auto window = parseDuration(m_text.substr(m_at, close == std::string_view::npos ? close : close - m_at));
         if (close == std::string_view::npos || !window || window->count() <= 0)
-            return refuse(u"a duration such as 5m and ]"_s) != nullptr;
+            return refuse(userText("expected.durationAndBracket", u"a duration such as 5m and ]"_s)) != nullptr;
         node.windowMs = window->count();
         m_at = close + 1;
         return true;
@@ -274,7 +275,7 @@ private:
         skipSpace();
         const char quote = peek();
         if (quote != '"' && quote != '\'' && quote != '`') {
-            refuse(u"a text in quotes"_s);
+            refuse(userText("expected.quotedString", u"a quoted string"_s));
             return std::nullopt;
         }
         std::string value;
@@ -285,7 +286,7 @@ private:
                 value += m_text[m_at];
         }
         if (m_at >= m_text.size()) {
-            refuse(u"the closing quote"_s);
+            refuse(userText("expected.closingQuote", u"the closing quote"_s));
             return std::nullopt;
         }
         ++m_at;
@@ -346,19 +347,20 @@ private:
         Parser &m_parser;
     };
 
-    Node refuse(const QString &expected)
+    Node refuse(const UserText &expected)
     {
         if (m_error)
             return nullptr;
         const std::size_t at = m_at + 1;
         const QString found = fromUtf8(takeName());
-        m_error = Error{ErrorCode::InvalidInput, u"at character %1: expected %2"_s.arg(at).arg(expected), {}, {}};
+        m_error =
+            Error{ErrorCode::InvalidInput, userText("expressions.syntaxError", u"at character %1: expected %2"_s, at, expected), {}, {}};
         if (!found.isEmpty())
-            m_error->detail += u", not \"%1\""_s.arg(found);
+            m_error->detail = userText("expected.insteadOf", u"%1, not \"%2\""_s, m_error->detail, found);
         return nullptr;
     }
 
-    Node tooDeep() { return refuse(u"at most %1 levels of nesting"_s.arg(deepest)); }
+    Node tooDeep() { return refuse(userText("expected.maxNesting", u"at most %1 levels of nesting"_s, deepest)); }
 
     std::string_view m_text;
     std::size_t m_at = 0;
@@ -371,7 +373,8 @@ private:
 Result<std::unique_ptr<SelfQueryNode>> parseSelfQuery(std::string_view text)
 {
     if (text.size() > mostCharacters)
-        return fail(ErrorCode::InvalidInput, u"the query has %1 characters: at most %2 are accepted"_s.arg(text.size()).arg(mostCharacters));
+        return fail(ErrorCode::InvalidInput, userText("selfMetrics.queryTooLong", u"the query has %1 characters: at most %2 are accepted"_s,
+                                                      text.size(), mostCharacters));
     return Parser(text).parse();
 }
 

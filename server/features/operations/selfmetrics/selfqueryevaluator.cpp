@@ -1,10 +1,10 @@
-#include "features/selfmetrics/selfqueryevaluator.h"
+#include "features/operations/selfmetrics/selfqueryevaluator.h"
 
 #include "base/goregex.h"
 #include "base/utf8.h"
-#include "features/selfmetrics/figures.h"
-#include "features/selfmetrics/selfqueryfunctions.h"
-#include "features/selfmetrics/windowfunctions.h"
+#include "features/operations/selfmetrics/figures.h"
+#include "features/operations/selfmetrics/selfqueryfunctions.h"
+#include "features/operations/selfmetrics/windowfunctions.h"
 
 #include <cmath>
 #include <limits>
@@ -193,14 +193,17 @@ private:
     {
         auto series = selectSeries(node, m_samples);
         if (series && series->size() * m_grid.count > mostCells)
-            return fail(ErrorCode::TooLarge, u"%1 series at %2 times: at most %3 points are calculated"_s.arg(series->size()).arg(m_grid.count).arg(mostCells));
+            return fail(ErrorCode::TooLarge,
+                        userText("selfMetrics.tooManyPoints", u"%1 series with %2 steps each: the limit is %3 points"_s, series->size(),
+                                 m_grid.count, mostCells));
         return series;
     }
 
     Result<GridSet> selector(const SelfQueryNode &node) const
     {
         if (node.windowMs > 0)
-            return fail(ErrorCode::InvalidInput, u"a selector with a window needs a function such as rate around it"_s);
+            return fail(ErrorCode::InvalidInput, userText("selfMetrics.rangeNeedsFunction",
+                                                          u"a range vector selector must be wrapped in a function such as rate"_s));
         const auto series = stored(node);
         if (!series)
             return tl::unexpected(series.error());
@@ -264,7 +267,7 @@ private:
         std::map<Labels, Accumulator> groups;
         for (const GridSeries &series : *set) {
             if (series.isScalar)
-                return fail(ErrorCode::InvalidInput, u"%1 needs series, not a number"_s.arg(fromUtf8(node.name)));
+                return fail(ErrorCode::InvalidInput, userText("selfMetrics.needsSeries", u"%1 needs series, not a number"_s, node.name));
             groups.try_emplace(groupOf(node, series.labels), m_grid.count).first->second.add(series.values);
         }
         GridSet result;

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/selfmetrics/selfmetricsstore.h"
-#include "features/selfmetrics/selfquery.h"
+#include "features/operations/selfmetrics/selfmetricsstore.h"
+#include "features/operations/selfmetrics/selfquery.h"
 #include "frames/frame.h"
 
 #include <limits>

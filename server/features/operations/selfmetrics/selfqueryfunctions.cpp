@@ -1,4 +1,4 @@
-#include "features/selfmetrics/selfqueryfunctions.h"
+#include "features/operations/selfmetrics/selfqueryfunctions.h"
 
 #include "base/utf8.h"
 

@@ -1,4 +1,4 @@
-#include "features/selfmetrics/windowfunctions.h"
+#include "features/operations/selfmetrics/windowfunctions.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,19 +1,18 @@
-#include "features/sourcereports/sourcereportsfeature.h"
+#include "features/operations/sourcereports/sourcereportsfeature.h"
 
 #include "model/failurereason.h"
 #include "platform/work/continuation.h"
 
 namespace mdash {
 
-void SourceReportsWorker::answer(const NodeQuestion &question, const TellAnswer &tell)
+void SourceReportsWorker::handle(const ClusterRequest &rpcRequest, const RespondCallback &respond)
 {
-    const OrgId orgId{question.orgId};
-    const std::string uid = question.subject.toStdString();
+    const OrgId orgId{rpcRequest.orgId};
+    const std::string uid = rpcRequest.subject.toStdString();
     const SourceLoads::Load load = loads.of(orgId, uid);
     whenFinished(
-        queries.checkHealth(orgId, {{}, uid}), [tell, load, shows = question.showsFailureReasons](const Result<std::string> &health) {
-            tell(healthAnswerOf(health.has_value(),
-                                health ? QString::fromStdString(*health) : withFailureReason(health.error(), shows).detail, {}, load));
+        queries.checkHealth(orgId, {{}, uid}), [respond, load, shows = rpcRequest.showsFailureReasons](const Result<UserText> &health) {
+            respond(healthResponseOf(health.has_value(), health ? *health : withFailureReason(health.error(), shows).detail, {}, load));
         });
 }
 

@@ -1,26 +1,26 @@
 #pragma once
 
-#include "features/queries/queriesfeature.h"
-#include "features/sourcereports/sourcereportsroutes.h"
+#include "features/datasources/queries/queriesfeature.h"
+#include "features/operations/sourcereports/sourcereportsroutes.h"
 
 namespace mdash {
 
-struct SourceReportsWorker
+struct SourceReportsWorker final : WorkerPart
 {
-    using Needs = Uses<NodeRounds, QueriesNode, DataSourcesWorker, QueriesWorker>;
-    SourceReportsWorker(WorkerBase &worker, Needs needs)
-        : queries(needs.get<QueriesWorker>().service), loads(needs.get<QueriesNode>().counters().bySource),
-          routes(worker, needs.get<DataSourcesWorker>().service, needs.get<NodeRounds>())
+    using Dependencies = Uses<ClusterRpc, QueriesNode, DataSourcesWorker, QueriesWorker>;
+    SourceReportsWorker(WorkerBase &worker, Dependencies deps)
+        : queries(deps.get<QueriesWorker>().service), loads(deps.get<QueriesNode>().counters().bySource),
+          routes(worker, deps.get<DataSourcesWorker>().service, deps.get<ClusterRpc>())
     {}
-    void declare(Router &router) { routes.declare(router); }
-    /// Checks a data source.
-    void answer(const NodeQuestion &question, const TellAnswer &tell);
+    void declare(Router &router) override { routes.declare(router); }
+    /// Runs the health check of a data source.
+    void handle(const ClusterRequest &rpcRequest, const RespondCallback &respond);
 
     QueryService &queries;
     SourceLoads &loads;
     SourceReportsRoutes routes;
 };
 
-using SourceReportsNode = AnsweringNode<SourceReportsWorker, NodeQuestion::Kind::SourceHealth>;
+using SourceReportsNode = ClusterRpcHandler<SourceReportsWorker, ClusterRequest::Kind::SourceHealth>;
 
 } // namespace mdash

@@ -1,7 +1,8 @@
-#include "features/sourcereports/sourcereportsroutes.h"
+#include "features/operations/sourcereports/sourcereportsroutes.h"
 
 #include "api/describedjson.h"
-#include "features/sourcereports/sourceusage.h"
+#include "base/try.h"
+#include "features/operations/sourcereports/sourceusage.h"
 
 namespace mdash {
 
@@ -16,9 +17,8 @@ void SourceReportsRoutes::declare(Router &router)
 Reply SourceReportsRoutes::healthByNode(const Request &request, const Principal &caller)
 {
     const QString uid = request.param("uid");
-    if (const auto source = m_sources.byUid(caller.orgId, uid); !source)
-        return Result<Response>(tl::unexpected(source.error()));
-    return m_replies.healthOfAll({.kind = NodeQuestion::Kind::SourceHealth,
+    TRY(m_sources.byUid(caller.orgId, uid));
+    return m_replies.healthOfAll({.kind = ClusterRequest::Kind::SourceHealth,
                                   .orgId = caller.orgId.value,
                                   .subject = uid,
                                   .showsFailureReasons = caller.isServerAdmin});
@@ -26,13 +26,10 @@ Reply SourceReportsRoutes::healthByNode(const Request &request, const Principal 
 
 Result<Response> SourceReportsRoutes::usage(const Request &request, const Principal &caller)
 {
-    const auto source = m_sources.byUid(caller.orgId, request.param("uid"));
-    if (!source)
-        return tl::unexpected(source.error());
+    const auto source = TRY(m_sources.byUid(caller.orgId, request.param("uid")));
     SourceUsageStore store(m_database);
-    return m_sources.list(caller.orgId)
-        .and_then([&](const std::vector<DataSource> &all) { return usageOfSource(store, caller.orgId, *source, all); })
-        .map([](const SourceUsage &found) { return Response::json(jsonOf(found)); });
+    const std::vector<DataSource> all = TRY(m_sources.list(caller.orgId));
+    return usageOfSource(store, caller.orgId, source, all).map([](const SourceUsage &found) { return Response::json(jsonOf(found)); });
 }
 
 } // namespace mdash

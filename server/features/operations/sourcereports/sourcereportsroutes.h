@@ -1,16 +1,16 @@
 #pragma once
 
-#include "features/datasources/datasourcesservice.h"
-#include "features/nodes/roundreplies.h"
+#include "features/datasources/datasources/datasourcesservice.h"
+#include "features/operations/nodes/clusterrpcreplies.h"
 
 namespace mdash {
 
-/// What administrators ask about a data source: which nodes reach it, and what uses it. One per worker.
+/// Reports on a data source for administrators: which nodes can reach it, and what uses it. One per worker.
 class SourceReportsRoutes
 {
 public:
-    SourceReportsRoutes(WorkerBase &worker, DataSourcesService &sources, NodeRounds &rounds)
-        : m_database(worker.database), m_sources(sources), m_replies(worker, rounds)
+    SourceReportsRoutes(WorkerBase &worker, DataSourcesService &sources, ClusterRpc &rpc)
+        : m_database(worker.database), m_sources(sources), m_replies(worker, rpc)
     {}
 
     void declare(Router &router);
@@ -21,7 +21,7 @@ private:
 
     Database &m_database;
     DataSourcesService &m_sources;
-    RoundReplies m_replies;
+    ClusterRpcReplies m_replies;
 };
 
 } // namespace mdash

@@ -1,7 +1,8 @@
-#include "features/sourcereports/sourceusage.h"
+#include "features/operations/sourcereports/sourceusage.h"
 
 #include "api/describedjson.h"
 #include "api/missingsourcetypes.h"
+#include "base/try.h"
 #include "panels/upgrade/upgrade.h"
 
 #include <QDeadlineTimer>
@@ -13,9 +14,10 @@ namespace mdash {
 
 namespace {
 
-constexpr std::size_t mostSourceUsers = 100;
+constexpr std::size_t maxSourceUsers = 100;
 
-/// What every dashboard has that names @p source, however its JSON is escaped. Empty if it may be meant without being named.
+/// A substring of every dashboard that refers to @p source by name, regardless of JSON escaping. Empty if a dashboard can use the source
+/// without naming it.
 QString wordOfSource(const DataSource &source, const DataSourceList &sources)
 {
     static const QRegularExpression escapable(u"[^A-Za-z0-9 ._-]"_s);
@@ -31,7 +33,7 @@ bool dashboardUses(const SourceUsageStore::Candidate &candidate, DataSourceList 
     if (!model)
         return false;
     std::vector<NamedSource> named = namedSources(**model);
-    addStandIns(sources, named, readAnswer<SourceChoiceList>(candidate.choices).value_or(SourceChoiceList()).choices);
+    addSubstitutes(sources, named, readResponse<SourceChoiceList>(candidate.choices).value_or(SourceChoiceList()).choices);
     for (const VariableModel &variable : (*model)->variables) {
         if (variable.kind == VariableKind::DataSource) {
             const SourceRef saved{variable.currentValues.empty() ? std::string() : variable.currentValues.front(), variable.query};
@@ -46,22 +48,20 @@ bool dashboardUses(const SourceUsageStore::Candidate &candidate, DataSourceList 
 
 using UsagePages = std::function<Result<std::vector<SourceUsageStore::Candidate>>(const QString &after)>;
 
-/// Whether all pages were read.
+/// Returns whether all pages were read.
 Result<bool> findSourceUsers(std::vector<SourceUser> &users, const UsagePages &pageAfter, const DataSourceList &sources,
                              const std::string &uid)
 {
-    const QDeadlineTimer patience(std::chrono::seconds(3));
-    for (QString after = u""_s; users.size() <= mostSourceUsers && !patience.hasExpired();) {
-        const auto page = pageAfter(after);
-        if (!page)
-            return tl::unexpected(page.error());
-        if (page->empty())
+    const QDeadlineTimer timeout(std::chrono::seconds(3));
+    for (QString after = u""_s; users.size() <= maxSourceUsers && !timeout.hasExpired();) {
+        const auto page = TRY(pageAfter(after));
+        if (page.empty())
             return true;
-        for (const SourceUsageStore::Candidate &candidate : *page) {
+        for (const SourceUsageStore::Candidate &candidate : page) {
             if (!candidate.json.empty() && dashboardUses(candidate, sources, uid))
                 users.push_back(candidate.user);
         }
-        after = page->back().user.uid;
+        after = page.back().user.uid;
     }
     return false;
 }
@@ -74,24 +74,20 @@ Result<SourceUsage> usageOfSource(SourceUsageStore &store, OrgId orgId, const Da
     for (const DataSource &each : all)
         entries.push_back({each.uid.toStdString(), each.name.toStdString(), each.type.toStdString(), each.isDefault});
     const DataSourceList sources(std::move(entries));
-    auto rules = store.rules(orgId, source.uid, mostSourceUsers + 1);
-    if (!rules)
-        return tl::unexpected(rules.error());
+    auto rules = TRY(store.rules(orgId, source.uid, maxSourceUsers + 1));
 
-    SourceUsage usage{{}, {}, std::move(*rules), false};
+    SourceUsage usage{{}, {}, std::move(rules), false};
     const QString word = wordOfSource(source, sources);
     const UsagePages dashboards = [&](const QString &after) { return store.dashboards(orgId, after, source.uid, word); };
     const UsagePages panels = [&](const QString &after) { return store.libraryPanels(orgId, after); };
     for (const auto &[users, pages] : {std::pair{&usage.dashboards, dashboards}, std::pair{&usage.libraryPanels, panels}}) {
-        const auto isWhole = findSourceUsers(*users, pages, sources, source.uid.toStdString());
-        if (!isWhole)
-            return tl::unexpected(isWhole.error());
-        usage.more = usage.more || !*isWhole;
+        const auto isComplete = TRY(findSourceUsers(*users, pages, sources, source.uid.toStdString()));
+        usage.more = usage.more || !isComplete;
     }
     for (std::vector<SourceUser> *users : {&usage.dashboards, &usage.libraryPanels, &usage.rules}) {
-        usage.more = usage.more || users->size() > mostSourceUsers;
+        usage.more = usage.more || users->size() > maxSourceUsers;
         std::ranges::sort(*users, {}, &SourceUser::title);
-        users->resize(std::min(users->size(), mostSourceUsers));
+        users->resize(std::min(users->size(), maxSourceUsers));
     }
     return usage;
 }

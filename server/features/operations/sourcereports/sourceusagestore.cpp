@@ -1,4 +1,4 @@
-#include "features/sourcereports/sourceusagestore.h"
+#include "features/operations/sourcereports/sourceusagestore.h"
 
 using namespace Qt::StringLiterals;
 
@@ -35,10 +35,10 @@ Result<std::vector<SourceUsageStore::Candidate>> SourceUsageStore::libraryPanels
         });
 }
 
-Result<std::vector<SourceUser>> SourceUsageStore::rules(OrgId orgId, const QString &uid, qint64 most)
+Result<std::vector<SourceUser>> SourceUsageStore::rules(OrgId orgId, const QString &uid, qint64 limit)
 {
     return m_database.select(u"SELECT uid, title FROM alert_rule WHERE org_id = ? AND definition LIKE ? ESCAPE '!' ORDER BY uid LIMIT ?"_s,
-                             {orgId, likeAnywhere(u"\"datasourceUid\":\"%1\""_s.arg(uid)), most}, [](const Row &row) {
+                             {orgId, likeAnywhere(u"\"datasourceUid\":\"%1\""_s.arg(uid)), limit}, [](const Row &row) {
                                  return SourceUser{row.text(0), row.text(1)};
                              });
 }

@@ -5,23 +5,23 @@
 
 namespace mdash {
 
-/// Searches the texts of dashboards, library panels and alert rules.
+/// Searches the stored JSON of dashboards, library panels and alert rules.
 class SourceUsageStore
 {
 public:
     struct Candidate
     {
         SourceUser user;
-        std::string json, choices; // both empty if neither has one of the words
+        std::string json, choices; // both empty if neither contains a search term
     };
 
     explicit SourceUsageStore(Database &database) : m_database(database) {}
 
-    /// The next few dashboards after the uid @p after, with their texts if these have @p uid or @p word.
+    /// The next page of dashboards after the uid @p after. Includes their JSON if it contains @p uid or @p word.
     [[nodiscard]] Result<std::vector<Candidate>> dashboards(OrgId orgId, const QString &after, const QString &uid, const QString &word);
-    /// The next few, each as a dashboard of that one panel.
+    /// The next page of library panels, each as a dashboard with that one panel.
     [[nodiscard]] Result<std::vector<Candidate>> libraryPanels(OrgId orgId, const QString &after);
-    [[nodiscard]] Result<std::vector<SourceUser>> rules(OrgId orgId, const QString &uid, qint64 most);
+    [[nodiscard]] Result<std::vector<SourceUser>> rules(OrgId orgId, const QString &uid, qint64 limit);
 
 private:
     Database &m_database;

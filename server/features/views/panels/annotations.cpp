@@ -1,8 +1,8 @@
-#include "features/panels/annotations.h"
+#include "features/views/panels/annotations.h"
 
 #include "base/queryinterval.h"
-#include "features/panels/eventqueries.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/views/panels/eventqueries.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/queries/querytext.h"
 #include "panels/variables/interpolate.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/panels/queryplanner.h"
+#include "features/views/panels/queryplanner.h"
 #include "panels/panelview.h"
 
 namespace mdash {

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/panels/flights.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/resultmemory.h"
+#include "features/views/panels/flights.h"
 
 namespace mdash {
 

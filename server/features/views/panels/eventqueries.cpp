@@ -1,16 +1,16 @@
-#include "features/panels/eventqueries.h"
+#include "features/views/panels/eventqueries.h"
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
-#include "features/queries/framevalues.h"
-#include "features/queries/querymodel.h"
-#include "features/queries/sql/sqlrows.h"
+#include "features/datasources/queries/framevalues.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/sql/sqlrows.h"
 
 namespace mdash {
 
 namespace {
 
-/// Where one part of each event comes from: a column, or a fixed text.
+/// The source of one event property: a column or a fixed string.
 class EventPart
 {
 public:
@@ -67,7 +67,7 @@ private:
     std::string m_fixed;
 };
 
-/// `a, b`, or an array of JSON or of PostgreSQL.
+/// Parses `a, b`, a JSON array or a PostgreSQL array.
 std::vector<std::string> eventTags(const std::string &text)
 {
     std::vector<std::string> tags;
@@ -123,12 +123,12 @@ std::string eventQueryOf(const JsonValue &annotation, QueryLanguage language)
 
 void appendEvents(const Frame &frame, const JsonValue &annotation, const AnnotationItem &pattern, std::vector<AnnotationItem> &items)
 {
-    constexpr std::size_t mostEvents = 10'000;
+    constexpr std::size_t maxEvents = 10'000;
     const EventPart time(frame, annotation, "time"), end(frame, annotation, "timeEnd"), title(frame, annotation, "title"),
         text(frame, annotation, "text"), tags(frame, annotation, "tags");
     const std::vector<const Column *> tagColumns = listedTagColumns(frame, annotation);
     const bool isSeries = frame.meta.type == "timeseries-multi";
-    for (std::size_t row = 0; row < frame.rows() && items.size() < mostEvents; ++row) {
+    for (std::size_t row = 0; row < frame.rows() && items.size() < maxEvents; ++row) {
         const auto begin = time.time(row);
         if (!begin || (isSeries && frame.fields.back().values.asNumber(row).value_or(0) == 0))
             continue;

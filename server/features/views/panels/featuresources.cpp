@@ -1,10 +1,10 @@
-#include "features/panels/featuresources.h"
+#include "features/views/panels/featuresources.h"
 
 #include "api/describedjson.h"
 #include "api/missingsourcetypes.h"
-#include "features/content/slug.h"
-#include "features/datasources/builtinsources.h"
-#include "features/panels/storedannotations.h"
+#include "features/dashboards/content/slug.h"
+#include "features/datasources/datasources/builtinsources.h"
+#include "features/views/panels/storedannotations.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -74,7 +74,7 @@ Result<std::vector<SourceChoice>> FeatureSources::sourceChoices(DashboardId id)
 {
     return m_choices.find(id)
         .and_then([](const std::optional<QString> &json) {
-            return json ? readAnswer<SourceChoiceList>(json->toStdString()) : SourceChoiceList();
+            return json ? readResponse<SourceChoiceList>(json->toStdString()) : SourceChoiceList();
         })
         .map([](SourceChoiceList list) { return std::move(list.choices); });
 }
@@ -109,7 +109,7 @@ Result<std::shared_ptr<const DataSourceSettings>> FeatureSources::settings(OrgId
 {
     auto found = m_dataSources.find(orgId, {{}, uid});
     if (found && !*found)
-        return fail(ErrorCode::NotFound, u"Data source not found"_s, u"datasources.notFound"_s);
+        return fail(ErrorCode::NotFound, userText("datasources.notFound", u"Data source not found"_s), u"datasources.notFound"_s);
     if (found) {
         m_seen.putSettings(orgId, uid, *found);
     } else if (found.error().code == ErrorCode::Unavailable) {

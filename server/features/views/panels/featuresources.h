@@ -1,15 +1,15 @@
 #pragma once
 
-#include "features/annotations/annotationsservice.h"
-#include "features/dashboards/dashboardsservice.h"
-#include "features/datasources/datasourcesservice.h"
-#include "features/library/libraryservice.h"
-#include "features/organisations/organisationsservice.h"
-#include "features/panels/panelsources.h"
-#include "features/panels/seensources.h"
-#include "features/panels/sourcechoicesstore.h"
-#include "features/queries/querybackends.h"
-#include "features/search/searchservice.h"
+#include "features/dashboards/annotations/annotationsservice.h"
+#include "features/dashboards/dashboards/dashboardsservice.h"
+#include "features/dashboards/library/libraryservice.h"
+#include "features/dashboards/search/searchservice.h"
+#include "features/datasources/datasources/datasourcesservice.h"
+#include "features/datasources/queries/querybackends.h"
+#include "features/identity/organisations/organisationsservice.h"
+#include "features/views/panels/panelsources.h"
+#include "features/views/panels/seensources.h"
+#include "features/views/panels/sourcechoicesstore.h"
 
 namespace mdash {
 

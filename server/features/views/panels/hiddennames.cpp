@@ -1,4 +1,4 @@
-#include "features/panels/hiddennames.h"
+#include "features/views/panels/hiddennames.h"
 
 #include "frames/fieldnames.h"
 #include "frames/transformations.h"
@@ -14,7 +14,7 @@ std::string literalPattern(std::string_view text)
     return escaped(text, "\\^$*+?.()|[]{}/", "\\");
 }
 
-/// What the transformation @p step, given as JSON, calls a series named @p name; nothing if it removes the series.
+/// The name of the series @p name after the transformation @p step, given as JSON. Empty if the step removes the series.
 std::optional<std::string> nameAfterStep(const std::string &step, const std::string &name)
 {
     const auto document = JsonDocument::parse(step);
@@ -43,13 +43,13 @@ class AliasWriter
 public:
     AliasWriter(std::string &out, HiddenNames names) : m_json(out), m_names(std::move(names)) {}
 
-    void writeLook(const JsonValue &look)
+    void writeStyle(const JsonValue &style)
     {
         m_json.beginObject().key("transformations").beginArray();
-        for (const JsonValue &step : look["transformations"].elements())
+        for (const JsonValue &step : style["transformations"].elements())
             writeStep(step);
         m_json.endArray();
-        for (const auto &[key, value] : look.members()) { // after the steps, which may rename the series
+        for (const auto &[key, value] : style.members()) { // after the steps, which may rename the series
             if (key == "options" || key == "fieldConfig")
                 write(m_json.key(key), value, false);
             else if (key != "transformations")
@@ -73,7 +73,7 @@ private:
             json.beginObject();
             for (const auto &[key, field] : value.members()) {
                 const bool selectsFields = (key == "options" && value["id"].string() == "byRegexp") || key == "fields" ||
-                                           (key == "pattern" && !value["result"].exists()); // with `result` it maps values
+                                           (key == "pattern" && !value["result"].exists()); // with `result` it is a value mapping
                 write(json.key(withAliases(std::string(key), m_names)), field, selectsFields);
             }
             json.endObject();
@@ -82,7 +82,7 @@ private:
         }
     }
 
-    /// After `renameByRegex` follows a step that gives each alias the name that its series would have got.
+    /// After `renameByRegex`, adds a step that gives each alias the name that its series would have received.
     void writeStep(const JsonValue &step)
     {
         std::string text;
@@ -97,7 +97,7 @@ private:
             const std::string wanted = withAliases(renamed, m_names), got = nameAfterStep(text, hidden.alias).value_or(hidden.alias);
             if (got != wanted)
                 corrections[got] = wanted;
-            if (renamed != hidden.name && renamed != wanted && m_names.size() < mostNames)
+            if (renamed != hidden.name && renamed != wanted && m_names.size() < maxNames)
                 m_names.insert(m_names.begin(), {renamed, wanted});
         }
         if (corrections.empty())
@@ -108,7 +108,7 @@ private:
         m_json.endObject().endObject().endObject();
     }
 
-    /// A pattern that selects an alias if and only if @p original selects its name.
+    /// A pattern that matches an alias if and only if @p original matches its name.
     [[nodiscard]] std::string patternForAliases(const std::string &original) const
     {
         std::string pattern = original, selected, left;
@@ -127,7 +127,7 @@ private:
                (left.empty() ? "" : "(?!(?:" + left.substr(1) + ")$)") + ".*?(?:" + body + ')' + (close > 0 ? pattern.substr(close) : "/");
     }
 
-    static constexpr std::size_t mostNames = 200; // each step could double them
+    static constexpr std::size_t maxNames = 200; // each step could double them
     JsonWriter m_json;
     HiddenNames m_names;
 };
@@ -143,10 +143,10 @@ std::string withAliases(std::string text, const HiddenNames &names)
     return text;
 }
 
-std::string lookWithAliases(const JsonValue &look, HiddenNames names)
+std::string styleWithAliases(const JsonValue &style, HiddenNames names)
 {
     std::string out;
-    AliasWriter(out, std::move(names)).writeLook(look);
+    AliasWriter(out, std::move(names)).writeStyle(style);
     return out;
 }
 

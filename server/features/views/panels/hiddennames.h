@@ -5,18 +5,18 @@
 
 namespace mdash {
 
-/// A series that is named by its query, and the name that visitors see instead.
+/// A series whose name is its query text, and the alias that visitors see instead.
 struct HiddenName
 {
     std::string name, alias;
 };
 using HiddenNames = std::vector<HiddenName>;
 
-/// @p text with the alias wherever it has one of @p names.
+/// Returns @p text with each of @p names replaced by its alias.
 [[nodiscard]] std::string withAliases(std::string text, const HiddenNames &names);
 
-/// @p look, a panel's JSON object, rewritten so that its options, overrides and transformations do to the aliases what they did to
-/// @p names. That includes regular expressions.
-[[nodiscard]] std::string lookWithAliases(const JsonValue &look, HiddenNames names);
+/// Rewrites the panel JSON @p style so that its options, overrides and transformations apply to the aliases as they did to @p names. This
+/// includes regular expressions.
+[[nodiscard]] std::string styleWithAliases(const JsonValue &style, HiddenNames names);
 
 } // namespace mdash

@@ -1,6 +1,6 @@
-#include "features/panels/modelcache.h"
+#include "features/views/panels/modelcache.h"
 
-#include "features/library/libraryreferences.h"
+#include "features/dashboards/library/libraryreferences.h"
 #include "panels/queries/querytext.h"
 #include "panels/variables/interpolate.h"
 

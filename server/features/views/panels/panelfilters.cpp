@@ -1,4 +1,4 @@
-#include "features/panels/panelfilters.h"
+#include "features/views/panels/panelfilters.h"
 
 #include "panels/variables/interpolate.h"
 

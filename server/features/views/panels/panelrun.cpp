@@ -1,9 +1,10 @@
-#include "features/panels/panelrun.h"
+#include "features/views/panels/panelrun.h"
 
 #include "api/framejson.h"
-#include "base/regexwatch.h"
-#include "features/queries/expressions/expressionengine.h"
-#include "features/queries/prometheus/promframes.h"
+#include "base/commontexts.h"
+#include "base/regexbudget.h"
+#include "features/datasources/queries/expressions/expressionengine.h"
+#include "features/datasources/queries/prometheus/promframes.h"
 #include "frames/fieldnames.h"
 #include "frames/transformations.h"
 #include "panels/variables/builtins.h"
@@ -103,12 +104,12 @@ void orderPromFormats(const PanelPlan &plan, Frames &frames)
 Frames afterSteps(Frames frames, const std::vector<JsonValue> &steps, const ViewContext &context)
 {
     std::vector<Notice> notices; // the panel that has the steps says them
-    RegexWatch watch;
+    RegexBudget watch;
     frames = transformed(
         std::move(frames), steps, [&](std::string_view text) { return context.withValues(text); }, context.zone, notices);
     if (watch.hasFailed()) {
         frames.assign(1, Frame());
-        frames.front().meta.notices.push_back({"error", watch.result().error().detail.toStdString()});
+        frames.front().meta.notices.push_back({"error", watch.result().error().detail});
     }
     return frames;
 }
@@ -138,7 +139,8 @@ void cutToBudget(Frames &frames)
     keepFirstPoints(frames, mostPoints);
     if (!frames.empty())
         frames.front().meta.notices.push_back(
-            {"warning", "Only the first 2,000,000 points are shown: choose a shorter time range or fewer series."});
+            {"warning", userText("panels.pointsTruncated",
+                                 u"Only the first 2,000,000 points are shown: choose a shorter time range or fewer series."_s)});
 }
 
 Collected collect(const PanelPlan &plan, QueryResults answers, const ViewContext &context)
@@ -194,7 +196,7 @@ view::PanelError panelError(const Failure &failure)
     const Error &error = failure.error;
     view::PanelError shown;
     shown.messageId = (error.messageId.isEmpty() ? defaultMessageId(error.code) : error.messageId).toStdString();
-    shown.message = error.code == ErrorCode::Internal ? "Internal error" : error.detail.toStdString();
+    shown.message = error.code == ErrorCode::Internal ? userText("common.internalError", u"Internal error"_s) : error.detail;
     shown.refId = failure.refId;
     return shown;
 }
@@ -341,9 +343,9 @@ PanelView viewOf(const PanelRequest &request, const PanelPlan &plan, QueryResult
         view = buildPanelView(panel, std::move(collected.frames), context);
         std::ranges::copy(collected.ofHidden, std::back_inserter(view.notices));
         for (const Failure &failure : collected.failures)
-            view.notices.push_back({"error", failure.refId + ": " + panelError(failure).message});
+            view.notices.push_back({"error", withLabel(failure.refId, panelError(failure).message)});
     }
-    for (const std::string &notice : plan.notices)
+    for (const UserText &notice : plan.notices)
         view.notices.push_back({"warning", notice});
     view.queries = std::move(infos);
     return view;

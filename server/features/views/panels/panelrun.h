@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/panels/answers.h"
-#include "features/panels/queryplanner.h"
+#include "features/views/panels/answers.h"
+#include "features/views/panels/queryplanner.h"
 #include "panels/layout.h"
 #include "panels/panelview.h"
 #include "panels/variables/builtins.h"

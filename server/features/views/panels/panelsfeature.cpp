@@ -1,4 +1,4 @@
-#include "features/panels/panelsfeature.h"
+#include "features/views/panels/panelsfeature.h"
 
 #include "platform/cluster/eventbus.h"
 
@@ -25,12 +25,12 @@ void PanelsNode::follow(EventBus &bus)
     bus.onResync([this] { seenSources.clear(); });
 }
 
-PanelsWorker::PanelsWorker(WorkerBase &worker, Needs needs)
-    : sources(worker.database, needs.get<DashboardsWorker>().service, needs.get<SearchWorker>().service,
-              needs.get<DataSourcesWorker>().service, needs.get<OrganisationsWorker>().service, needs.get<PanelsNode>().seenSources,
-              needs.get<QueriesWorker>().backends, worker.node.subUrl(), needs.get<DashboardsNode>().home,
-              needs.get<AnnotationsWorker>().service, needs.get<LibraryWorker>().service),
-      service(viewParts(worker, needs.get<PanelsNode>(), sources), needs.get<PanelsNode>().models), routes(service)
+PanelsWorker::PanelsWorker(WorkerBase &worker, Dependencies deps)
+    : sources(worker.database, deps.get<DashboardsWorker>().service, deps.get<SearchWorker>().service,
+              deps.get<DataSourcesWorker>().service, deps.get<OrganisationsWorker>().service, deps.get<PanelsNode>().seenSources,
+              deps.get<QueriesWorker>().backends, worker.node.subUrl(), deps.get<DashboardsNode>().home,
+              deps.get<AnnotationsWorker>().service, deps.get<LibraryWorker>().service),
+      service(viewParts(worker, deps.get<PanelsNode>(), sources), deps.get<PanelsNode>().models), routes(service)
 {}
 
 } // namespace mdash

@@ -1,22 +1,22 @@
 #pragma once
 
-#include "features/annotations/annotationsfeature.h"
-#include "features/dashboards/dashboardsfeature.h"
-#include "features/library/libraryfeature.h"
-#include "features/organisations/organisationsfeature.h"
-#include "features/panels/featuresources.h"
-#include "features/panels/panelsroutes.h"
-#include "features/queries/queriesfeature.h"
-#include "features/search/searchfeature.h"
+#include "features/dashboards/annotations/annotationsfeature.h"
+#include "features/dashboards/dashboards/dashboardsfeature.h"
+#include "features/dashboards/library/libraryfeature.h"
+#include "features/dashboards/search/searchfeature.h"
+#include "features/datasources/queries/queriesfeature.h"
+#include "features/identity/organisations/organisationsfeature.h"
+#include "features/views/panels/featuresources.h"
+#include "features/views/panels/panelsroutes.h"
 
 namespace mdash {
 
-struct PanelsNode
+struct PanelsNode final : NodePart
 {
     explicit PanelsNode(NodeBase &node) : queries(node.clock), variables(node.clock) {}
-    void follow(EventBus &bus);
-    void forget() { models.clear(); }
-    void tick()
+    void follow(EventBus &bus) override;
+    void forget() override { models.clear(); }
+    void tick() override
     {
         queries.removeOld();
         variables.removeOld();
@@ -28,12 +28,12 @@ struct PanelsNode
     VariableFlights variables;
 };
 
-struct PanelsWorker
+struct PanelsWorker final : WorkerPart
 {
-    using Needs = Uses<PanelsNode, DashboardsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker, QueriesWorker,
-                       AnnotationsWorker, LibraryWorker>;
-    PanelsWorker(WorkerBase &worker, Needs needs);
-    void declare(Router &router) { routes.declare(router); }
+    using Dependencies = Uses<PanelsNode, DashboardsNode, OrganisationsWorker, DashboardsWorker, SearchWorker, DataSourcesWorker,
+                              QueriesWorker, AnnotationsWorker, LibraryWorker>;
+    PanelsWorker(WorkerBase &worker, Dependencies deps);
+    void declare(Router &router) override { routes.declare(router); }
 
     FeatureSources sources;
     PanelsService service;

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/panels/annotations.h"
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
+#include "features/views/panels/annotations.h"
 #include "model/principal.h"
 #include "panels/queries/missingsources.h"
 #include "panels/upgrade/upgrade.h"

@@ -1,8 +1,8 @@
-#include "features/panels/panelsroutes.h"
+#include "features/views/panels/panelsroutes.h"
 
 #include "api/describedjson.h"
 #include "api/missingsourcetypes.h"
-#include "features/panels/viewanswers.h"
+#include "features/views/panels/viewresponses.h"
 #include "platform/work/continuation.h"
 
 #include <QUrlQuery>
@@ -63,14 +63,14 @@ Result<Response> PanelsRoutes::chooseSources(const Request &request, const Princ
     return request.json()
         .and_then([](const JsonDocument &body) { return readBody<SourceChoiceList>(body.root()); })
         .and_then([&](const SourceChoiceList &list) { return m_panels.chooseSources(caller, request.param("uid"), list.choices); })
-        .map([] { return Response::message("Data sources chosen"); });
+        .map([] { return Response::message("Data source substitutes saved"); });
 }
 
 Result<Response> PanelsRoutes::view(const Request &request, const Principal &caller)
 {
     return viewRequestIn(request)
         .and_then([&](ViewRequest wanted) { return m_panels.view(caller, request.param("uid"), std::move(wanted)); })
-        .map(viewLinesAnswer);
+        .map(viewLinesResponse);
 }
 
 Result<Response> PanelsRoutes::preview(const Request &request, const Principal &caller)
@@ -80,10 +80,11 @@ Result<Response> PanelsRoutes::preview(const Request &request, const Principal &
         return tl::unexpected(body.error());
     const JsonValue dashboard = body->root()["dashboard"];
     if (!dashboard.isObject())
-        return fail(ErrorCode::InvalidInput, u"dashboard is missing: expected the JSON of a dashboard"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("panels.dashboardMissing", u"dashboard is missing: expected the JSON of a dashboard"_s));
     return readViewRequest(body->root())
         .and_then([&](ViewRequest wanted) { return m_panels.preview(caller, dashboard.json(), std::move(wanted)); })
-        .map(viewLinesAnswer);
+        .map(viewLinesResponse);
 }
 
 QFuture<Result<Response>> PanelsRoutes::options(const Request &request, const Principal &caller)

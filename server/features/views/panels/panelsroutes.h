@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/panels/panelsservice.h"
+#include "features/views/panels/panelsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {

@@ -1,8 +1,9 @@
-#include "features/panels/panelsservice.h"
+#include "features/views/panels/panelsservice.h"
 
+#include "base/commontexts.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
-#include "features/panels/viewrun.h"
+#include "features/views/panels/viewrun.h"
 #include "model/accessdenied.h"
 
 #include <QPromise>
@@ -127,7 +128,7 @@ std::vector<MissingSource> PanelsService::addStandInsOf(const Loaded &loaded, Da
     if (std::ranges::all_of(named, [&](const NamedSource &each) { return sources.find(each.ref) != nullptr; }))
         return {};
     const auto choices = loaded.stored.id.isSet() ? m_parts.sources.sourceChoices(loaded.stored.id) : std::vector<SourceChoice>();
-    return addStandIns(sources, named, choices ? std::optional(*choices) : std::nullopt);
+    return addSubstitutes(sources, named, choices ? std::optional(*choices) : std::nullopt);
 }
 
 Result<std::vector<MissingSource>> PanelsService::missingSources(const Principal &caller, std::string_view dashboard)
@@ -149,7 +150,7 @@ Result<void> PanelsService::chooseSources(const Principal &caller, const QString
     auto sources = m_parts.sources.dataSources(caller.orgId);
     if (!sources)
         return tl::unexpected(sources.error());
-    const auto missing = addStandIns(*sources, loaded->dashboard->sources, choices);
+    const auto missing = addSubstitutes(*sources, loaded->dashboard->sources, choices);
     for (const SourceChoice &choice : choices) {
         const auto isTaken = [&](const MissingSource &one) {
             return one.isChosen && one.name == choice.name && one.type == choice.type && one.uid == choice.uid;
@@ -157,8 +158,11 @@ Result<void> PanelsService::chooseSources(const Principal &caller, const QString
         if (std::ranges::none_of(missing, isTaken))
             return fail(
                 ErrorCode::InvalidInput,
-                u"choices: \"%1\" for \"%2\" of type \"%3\": expected a data source of that type for one that the dashboard lacks"_s.arg(
-                    fromUtf8(choice.uid), fromUtf8(choice.name), fromUtf8(choice.type)));
+                withLabel(
+                    u"choices"_s,
+                    userText("panels.invalidSubstitute",
+                             uR"("%1" for "%2" of type "%3": expected a data source of that type as the substitute for a missing one)"_s,
+                             choice.uid, choice.name, choice.type)));
     }
     return m_parts.sources.keepSourceChoices(caller.orgId, loaded->stored.id, choices);
 }
@@ -239,7 +243,7 @@ QFuture<Result<OptionsPage>> PanelsService::options(const Principal &caller, con
     run->showFailureReasons(subject.showsFailureReasons());
     const auto index = run->resolver().indexOf(request.variable);
     if (!index) {
-        finish(fail(ErrorCode::NotFound, u"Variable not found"_s));
+        finish(fail(ErrorCode::NotFound, userText("variables.notFound", u"Variable not found"_s)));
         return future;
     }
     run->begin([run, builtIns, finish, model = loaded->dashboard->model, index = *index, request] {
@@ -250,7 +254,7 @@ QFuture<Result<OptionsPage>> PanelsService::options(const Principal &caller, con
         if (model->variables[index].kind == VariableKind::AdHoc)
             answerFilter(run, index, request, finish);
         else if (variable.state == ResolvedVariable::State::Failed)
-            finish(fail(ErrorCode::BadGateway, QString::fromStdString(variable.error)));
+            finish(fail(ErrorCode::BadGateway, variable.error));
         else
             finish(pageOf(variable.options, request.search, request.page));
     });

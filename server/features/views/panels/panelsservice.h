@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/panels/modelcache.h"
-#include "features/panels/viewoutline.h"
-#include "features/panels/viewparts.h"
-#include "features/panels/viewsubject.h"
+#include "features/views/panels/modelcache.h"
+#include "features/views/panels/viewoutline.h"
+#include "features/views/panels/viewparts.h"
+#include "features/views/panels/viewsubject.h"
 #include "platform/work/bodystream.h"
 
 #include <QFuture>

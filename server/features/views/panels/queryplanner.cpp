@@ -1,11 +1,11 @@
-#include "features/panels/queryplanner.h"
+#include "features/views/panels/queryplanner.h"
 
 #include "api/bodyreader.h"
 #include "base/duration.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
-#include "features/panels/answers.h"
-#include "features/panels/panelfilters.h"
+#include "features/views/panels/answers.h"
+#include "features/views/panels/panelfilters.h"
 #include "panels/queries/graphitetarget.h"
 #include "panels/queries/querytext.h"
 #include "panels/variables/grouping.h"
@@ -96,43 +96,42 @@ Millis leastInterval(const PlanInput &input, const DataSourceEntry *source)
     return Millis(1);
 }
 
-std::string unitWord(char unit)
-{
-    switch (unit) {
-    case 's': return "second";
-    case 'm': return "minute";
-    case 'h': return "hour";
-    case 'd': return "day";
-    case 'w': return "week";
-    case 'M': return "month";
-    case 'y': return "year";
-    default: return {};
-    }
-}
-
 /// "6h" in words: "last 6 hours"; the text itself where it is no plain length.
-std::string lengthInWords(const std::string &text)
+UserText lengthInWords(const std::string &text)
 {
-    const std::string word = text.empty() ? std::string() : unitWord(text.back());
     const std::string count = text.substr(0, text.empty() ? 0 : text.size() - 1);
-    if (word.empty() || count.empty() || count.find_first_not_of("0123456789") != std::string::npos)
-        return "last " + text;
-    return "last " + (count == "1" ? word : count + " " + word + "s");
+    const bool isPlain = !count.empty() && count.find_first_not_of("0123456789") == std::string::npos, isOne = count == "1";
+    switch (isPlain ? text.back() : '\0') {
+    case 's':
+        return isOne ? userText("timeRange.lastSecond", u"last second"_s) : userText("timeRange.lastSeconds", u"last %1 seconds"_s, count);
+    case 'm':
+        return isOne ? userText("timeRange.lastMinute", u"last minute"_s) : userText("timeRange.lastMinutes", u"last %1 minutes"_s, count);
+    case 'h': return isOne ? userText("timeRange.lastHour", u"last hour"_s) : userText("timeRange.lastHours", u"last %1 hours"_s, count);
+    case 'd': return isOne ? userText("timeRange.lastDay", u"last day"_s) : userText("timeRange.lastDays", u"last %1 days"_s, count);
+    case 'w': return isOne ? userText("timeRange.lastWeek", u"last week"_s) : userText("timeRange.lastWeeks", u"last %1 weeks"_s, count);
+    case 'M':
+        return isOne ? userText("timeRange.lastMonth", u"last month"_s) : userText("timeRange.lastMonths", u"last %1 months"_s, count);
+    case 'y': return isOne ? userText("timeRange.lastYear", u"last year"_s) : userText("timeRange.lastYears", u"last %1 years"_s, count);
+    default: return u"last "_s + fromUtf8(text);
+    }
 }
 
 /// `6h` and `now/d` reach up to now, `+6h` from now on.
 void applyRelativeTime(PanelTime &time, const std::string &text, const PlanInput &input)
 {
-    static const std::map<std::string, std::string> named{
-        {"now/d", "today so far"}, {"now/w", "this week so far"}, {"now/M", "this month so far"}, {"now/y", "this year so far"}};
+    static const std::map<std::string, UserText> named{{"now/d", userText("timeRange.todaySoFar", u"today so far"_s)},
+                                                       {"now/w", userText("timeRange.weekSoFar", u"this week so far"_s)},
+                                                       {"now/M", userText("timeRange.monthSoFar", u"this month so far"_s)},
+                                                       {"now/y", userText("timeRange.yearSoFar", u"this year so far"_s)}};
     const bool isAhead = text.starts_with('+') || text.starts_with("now+");
     std::string end = text.starts_with("now") ? text : (isAhead || text.starts_with('-') ? "now" : "now-") + text;
     if (text.find('-') == 4 && !parseTime(end, input.now, input.calendar, RoundTo::Start))
         end = text; // a date
     const auto range = parseTimeRange(isAhead ? "now" : end, isAhead ? end : "now", input.now, input.calendar);
     if (!range)
-        time.problems.push_back("The panel's relative time (timeFrom) \"" + text +
-                                "\" is not applied: expected one like 6h, now/d or now-2y/y.");
+        time.problems.push_back(
+            userText("panels.invalidRelativeTime",
+                     u"The panel's relative time (timeFrom) \"%1\" is ignored: expected a value such as 6h, now/d or now-2y/y."_s, text));
     if (!range || !input.isRelative)
         return;
     time.range = *range;
@@ -140,8 +139,11 @@ void applyRelativeTime(PanelTime &time, const std::string &text, const PlanInput
         time.info = named.at(end);
     else if (end.starts_with("now-") && end.find_first_of("/+-", 4) == std::string::npos)
         time.info = lengthInWords(end.substr(4));
+    else if (end.starts_with("now"))
+        time.info = isAhead ? userText("timeRange.until", u"until now%1"_s, end.substr(3))
+                            : userText("timeRange.since", u"since now%1"_s, end.substr(3));
     else
-        time.info = (isAhead ? "until " : "since ") + end;
+        time.info = u"since "_s + fromUtf8(end);
 }
 
 /// Into the past, with `+` into the future; days and months by the calendar.
@@ -151,11 +153,14 @@ void applyTimeShift(PanelTime &time, const std::string &text, const Calendar &ca
     const auto begin = parseTime(math, time.range.from, calendar, RoundTo::Start);
     const auto end = parseTime(math, time.range.to, calendar, RoundTo::End);
     if (!begin || !end || *begin > *end) {
-        time.problems.push_back("The panel's time shift (timeShift) \"" + text + "\" is not applied: expected one like 1d or 1M/M.");
+        time.problems.push_back(userText("panels.invalidTimeShift",
+                                         u"The panel's time shift (timeShift) \"%1\" is ignored: expected a value such as 1d or 1M/M."_s,
+                                         text));
         return;
     }
     time.range = {*begin, *end};
-    time.info += (time.info.empty() ? "" : ", ") + std::string("shifted by ") + text;
+    time.info = time.info.isEmpty() ? userText("timeRange.shifted", u"shifted by %1"_s, text)
+                                    : userText("timeRange.rangeShifted", u"%1, shifted by %2"_s, time.info, text);
 }
 
 const PanelModel *panelWithId(const DashboardModel &dashboard, qint64 id)
@@ -243,7 +248,11 @@ private:
     {
         const PanelModel *other = panelWithId(m_input.dashboard, target.model["panelId"].integer());
         if (!other || m_depth >= deepestReuse || ++m_borrowings > mostBorrowed) {
-            m_plan.errors.emplace_back(target.refId, Error{ErrorCode::NotFound, u"The panel whose result is shown here is not there"_s, u"panels.sourcePanelNotFound"_s, {}});
+            m_plan.errors.emplace_back(
+                target.refId, Error{ErrorCode::NotFound,
+                                    userText("panels.sourcePanelNotFound", u"The panel whose results this panel uses was not found"_s),
+                                    u"panels.sourcePanelNotFound"_s,
+                                    {}});
             return;
         }
         const bool hasOwnTime = !other->timeFrom.empty() || !other->timeShift.empty();
@@ -273,7 +282,7 @@ private:
         if (hasOwnTime && m_input.panel.datasource.isDashboard())
             m_plan.time = result.plan.time;
         m_plan.interval = result.plan.interval;
-        m_plan.notices.insert(m_plan.notices.end(), result.plan.notices.begin(), result.plan.notices.end());
+        m_plan.notices += result.plan.notices;
         m_plan.borrowed.push_back(std::move(result));
     }
 
@@ -313,8 +322,13 @@ private:
         const QueryLanguage written = queryLanguageOf(target.datasource.type);
         const QueryLanguage spoken = queryLanguageOf(source->type);
         if (written != QueryLanguage::None && written != spoken) {
-            m_plan.errors.emplace_back(target.refId, Error{ErrorCode::NotImplemented, u"The query is for data sources of type %1, but its data source is of type %2."_s.arg(
-                QString::fromStdString(target.datasource.type), QString::fromStdString(source->type)), u"panels.unsupportedSource"_s, {}});
+            m_plan.errors.emplace_back(target.refId,
+                                       Error{ErrorCode::NotImplemented,
+                                             userText("panels.dataSourceTypeMismatch",
+                                                      u"The query is for data sources of type %1, but its data source is of type %2."_s,
+                                                      target.datasource.type, source->type),
+                                             u"panels.unsupportedSource"_s,
+                                             {}});
             return;
         }
         const bool isBlank = target.model[spoken == QueryLanguage::Graphite ? "target" : "expr"].string().find_first_not_of(" \t\r\n") ==
@@ -373,8 +387,9 @@ private:
             return withSearchFilters(model, filters);
         if (filters.empty() || takesFilters(source))
             return filters.empty() ? std::move(model) : withFilters(model, filters, language);
-        std::string notice = "The filters are not applied to data sources of type " + source.type + ".";
-        if (std::find(m_plan.notices.begin(), m_plan.notices.end(), notice) == m_plan.notices.end())
+        UserText notice =
+            userText("panels.filtersUnsupported", u"Ad hoc filters are not applied to data sources of type %1."_s, source.type);
+        if (!m_plan.notices.contains(notice))
             m_plan.notices.push_back(std::move(notice));
         return model;
     }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 #include "panels/dashboardmodel.h"
 #include "panels/queries/datasourcelist.h"
 
@@ -14,8 +14,8 @@ namespace mdash {
 struct PanelTime
 {
     TimeRange range;
-    std::string info; // words about a time of its own, such as "last 6 hours"; or empty
-    std::vector<std::string> problems{}; // sentences about what could not be read
+    UserText info; // words about a time of its own, such as "last 6 hours"; or empty
+    UserTextList problems{}; // sentences about what could not be read
 };
 
 /// What a plan is made for.
@@ -56,7 +56,7 @@ struct PanelPlan
     std::vector<std::string> order;  // refIds as the panel has its queries
     std::vector<std::string> hidden; // refIds that are not shown: only expressions need them
     std::vector<std::pair<std::string, Error>> errors; // refIds that cannot be asked
-    std::vector<std::string> notices; // sentences
+    UserTextList notices; // sentences
     std::vector<BorrowedResult> borrowed;
     bool hasSeveralTables = false;         // queries in table format: their values are told apart by refId
     std::shared_ptr<const PanelModel> shownAs{}; // if set, its options and transformations apply instead of the panel's own

@@ -1,4 +1,4 @@
-#include "features/panels/runsources.h"
+#include "features/views/panels/runsources.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,8 +14,10 @@ Result<AskableSource> RunSources::find(const std::string &uid)
             return tl::unexpected(settings.error());
         DataSourceBackend *backend = m_sources.backend((*settings)->type);
         if (!backend) {
-            return fail(ErrorCode::NotImplemented, u"Data sources of type %1 cannot be asked by this version."_s.arg(QString::fromStdString((*settings)->type)),
-                        u"panels.unsupportedSource"_s);
+            return fail(
+                ErrorCode::NotImplemented,
+                userText("panels.dataSourceUnsupported", u"This version cannot query data sources of type %1."_s, (*settings)->type),
+                u"panels.unsupportedSource"_s);
         }
         return AskableSource{std::move(*settings), backend};
     };

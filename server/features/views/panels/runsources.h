@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/panels/panelsources.h"
+#include "features/views/panels/panelsources.h"
 
 #include <map>
 

@@ -1,4 +1,4 @@
-#include "features/panels/seensources.h"
+#include "features/views/panels/seensources.h"
 
 namespace mdash {
 namespace {

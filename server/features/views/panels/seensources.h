@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/datasources/datasourceregistry.h"
+#include "features/datasources/datasources/datasourceregistry.h"
 #include "panels/queries/datasourcelist.h"
 
 #include <map>

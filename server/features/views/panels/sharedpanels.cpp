@@ -1,6 +1,6 @@
-#include "features/panels/sharedpanels.h"
+#include "features/views/panels/sharedpanels.h"
 
-#include "features/panels/panelrun.h"
+#include "features/views/panels/panelrun.h"
 #include "panels/queries/querytext.h"
 
 #include <set>
@@ -10,8 +10,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// As the panel has them, and as they were sent.
-std::set<std::string, std::less<>> queryTextsOfPanel(const PanelPlan &plan, const QueryResults &answers)
+/// The query texts as stored in the panel and as executed.
+std::set<std::string, std::less<>> queryTextsOfPanel(const PanelPlan &plan, const QueryResults &results)
 {
     std::set<std::string, std::less<>> texts;
     for (const PlannedQuery &planned : plan.queries) {
@@ -21,20 +21,20 @@ std::set<std::string, std::less<>> queryTextsOfPanel(const PanelPlan &plan, cons
         }
     }
     constexpr std::string_view lead = "Expr: ";
-    for (const auto &[refId, answer] : answers) {
-        for (const Frame &frame : answer.frames) {
+    for (const auto &[refId, result] : results) {
+        for (const Frame &frame : result.frames) {
             std::string_view sent = frame.meta.executedQueryString;
             if (sent.starts_with(lead))
                 sent.remove_prefix(lead.size());
             texts.emplace(sent.substr(0, sent.rfind("\nStep: ")));
         }
     }
-    // The bare name of a metric is the name of its data, too.
+    // A bare metric name is not hidden, because it is also the name of the data.
     std::erase_if(texts, [](const std::string &text) { return text.find_first_of("({ /*+") == std::string::npos; });
     return texts;
 }
 
-/// @p isTransformed: the steps of another panel may have moved names into cells and labels.
+/// @p isTransformed means that another panel's transformations may have moved names into cells and labels.
 void hideNamesIn(Frame &frame, const HiddenNames &names, bool isTransformed)
 {
     const auto hide = [&names](std::string &text) { text = withAliases(std::move(text), names); };
@@ -62,19 +62,22 @@ void hideNamesIn(Frame &frame, const HiddenNames &names, bool isTransformed)
 
 Error sharedPanelError()
 {
-    return {ErrorCode::BadGateway, u"The data of this panel could not be read."_s, u"panels.noSharedData"_s, {}};
+    return {ErrorCode::BadGateway,
+            userText("panels.dataUnreadable", u"The data of this panel could not be read."_s),
+            u"panels.noSharedData"_s,
+            {}};
 }
 
-HiddenNames hiddenNamesOf(const PanelPlan &plan, const QueryResults &answers)
+HiddenNames hiddenNamesOf(const PanelPlan &plan, const QueryResults &results)
 {
-    auto texts = queryTextsOfPanel(plan, answers);
+    auto texts = queryTextsOfPanel(plan, results);
     HiddenNames names;
-    for (const auto &answer : answers) {
+    for (const auto &result : results) {
         const auto hide = [&](const std::string &name) {
             if (texts.erase(name) > 0)
-                names.push_back({name, answer.first});
+                names.push_back({name, result.first});
         };
-        for (const Frame &frame : answer.second.frames) {
+        for (const Frame &frame : result.second.frames) {
             hide(frame.name);
             for (const Field &field : frame.fields) {
                 hide(field.name);
@@ -82,19 +85,20 @@ HiddenNames hiddenNamesOf(const PanelPlan &plan, const QueryResults &answers)
             }
         }
     }
-    // One query may contain another.
+    // Longest first, because one query may contain another.
     std::ranges::stable_sort(names, std::greater(), [](const HiddenName &hidden) { return hidden.name.size(); });
     return names;
 }
 
-QueryResult sharedPanelData(const PanelPlan &plan, QueryResults answers, const Scope &scope, const HiddenNames &names)
+QueryResult sharedPanelData(const PanelPlan &plan, QueryResults results, const Scope &scope, const HiddenNames &names)
 {
-    QueryResult data = shownData(plan, std::move(answers), scope, QTimeZone::utc());
+    QueryResult data = shownData(plan, std::move(results), scope, QTimeZone::utc());
     for (Frame &frame : data.frames) {
         frame.meta.executedQueryString.clear();
         frame.meta.customJson.clear();
         const bool isWarnedOf = std::ranges::count(frame.meta.notices, std::string("warning"), &Notice::severity) > 0;
-        frame.meta.notices.assign(isWarnedOf ? 1 : 0, {"warning", "The data of this panel may be incomplete."});
+        frame.meta.notices.assign(isWarnedOf ? 1 : 0,
+                                  {"warning", userText("panels.dataIncomplete", u"The data of this panel may be incomplete."_s)});
         if (!names.empty())
             hideNamesIn(frame, names, !plan.borrowed.empty());
     }
@@ -107,42 +111,42 @@ std::shared_ptr<const PanelModel> panelWithAliases(const PanelModel &panel, cons
 {
     struct Rewritten
     {
-        JsonDocument look;
+        JsonDocument style;
         PanelModel panel;
     };
     if (names.empty())
         return nullptr;
     std::string text;
     JsonWriter json(text);
-    writePanelLook(json.beginObject(), panel, scope);
+    writePanelStyle(json.beginObject(), panel, scope);
     json.endObject();
-    const auto look = JsonDocument::parse(text).and_then(
-        [&names](const JsonDocument &own) { return JsonDocument::parse(lookWithAliases(own.root(), names)); });
-    if (!look)
+    const auto style = JsonDocument::parse(text).and_then(
+        [&names](const JsonDocument &own) { return JsonDocument::parse(styleWithAliases(own.root(), names)); });
+    if (!style)
         return nullptr;
-    const auto rewritten = std::make_shared<Rewritten>(Rewritten{*look, panel});
-    rewritten->panel.options = look->root()["options"];
-    rewritten->panel.fieldConfig = look->root()["fieldConfig"];
-    rewritten->panel.transformations = look->root()["transformations"].elements();
+    const auto rewritten = std::make_shared<Rewritten>(Rewritten{*style, panel});
+    rewritten->panel.options = style->root()["options"];
+    rewritten->panel.fieldConfig = style->root()["fieldConfig"];
+    rewritten->panel.transformations = style->root()["transformations"].elements();
     return {rewritten, &rewritten->panel};
 }
 
-void replacePanelData(PanelPlan &plan, QueryResults &answers, QueryResult data)
+void replacePanelData(PanelPlan &plan, QueryResults &results, QueryResult data)
 {
     plan = {.time = plan.time, .interval = plan.interval};
-    answers.clear();
+    results.clear();
     for (Frame &frame : data.frames) {
-        if (!answers.contains(frame.refId))
+        if (!results.contains(frame.refId))
             plan.order.push_back(frame.refId);
-        answers[frame.refId].frames.push_back(std::move(frame));
+        results[frame.refId].frames.push_back(std::move(frame));
     }
-    if (data.error && answers.empty())
+    if (data.error && results.empty())
         plan.errors.emplace_back(std::string(), *data.error);
     else if (data.error)
-        plan.notices.emplace_back("A part of this panel's data could not be read.");
+        plan.notices.emplace_back(userText("panels.dataPartlyUnreadable", u"Some of this panel's data could not be read."_s));
 }
 
-void writePanelLook(JsonWriter &json, const PanelModel &panel, const Scope &scope)
+void writePanelStyle(JsonWriter &json, const PanelModel &panel, const Scope &scope)
 {
     const auto filled = [&](const JsonValue &value) {
         return value.isObject() ? interpolateJson(value, scope, QueryLanguage::None).value_or("{}") : std::string("{}");
@@ -158,7 +162,7 @@ void writePanelLook(JsonWriter &json, const PanelModel &panel, const Scope &scop
     json.endArray();
 }
 
-void writePanelPlace(JsonWriter &json, qint64 id, const GridPos &grid)
+void writePanelPosition(JsonWriter &json, qint64 id, const GridPos &grid)
 {
     json.member("id", id)
         .key("gridPos")

@@ -1,25 +1,25 @@
 #pragma once
 
-#include "features/panels/hiddennames.h"
-#include "features/panels/queryplanner.h"
+#include "features/views/panels/hiddennames.h"
+#include "features/views/panels/queryplanner.h"
 
 namespace mdash {
 
-// What people without an account get of a panel: its look and its data, nothing of its queries.
+// Prepares a panel for anonymous visitors: its display options and data, but nothing of its queries.
 
-/// What stands for every error, since those of data sources quote queries and addresses.
+/// Replaces every error, because data source errors quote queries and URLs.
 [[nodiscard]] Error sharedPanelError();
-/// The series that are named by their query. Visitors see the refId instead.
-[[nodiscard]] HiddenNames hiddenNamesOf(const PanelPlan &plan, const QueryResults &answers);
+/// The series whose name is their query text. Visitors see the refId instead.
+[[nodiscard]] HiddenNames hiddenNamesOf(const PanelPlan &plan, const QueryResults &results);
 /// The frames before the panel's transformations, with the aliases of @p names.
-[[nodiscard]] QueryResult sharedPanelData(const PanelPlan &plan, QueryResults answers, const Scope &scope, const HiddenNames &names);
-/// @p panel with options, overrides and transformations that refer to the aliases of @p names; null if there are none.
+[[nodiscard]] QueryResult sharedPanelData(const PanelPlan &plan, QueryResults results, const Scope &scope, const HiddenNames &names);
+/// Returns @p panel with options, overrides and transformations that refer to the aliases of @p names. Null if there are none.
 [[nodiscard]] std::shared_ptr<const PanelModel> panelWithAliases(const PanelModel &panel, const Scope &scope, const HiddenNames &names);
-/// Has the panel drawn from @p data and nothing else.
-void replacePanelData(PanelPlan &plan, QueryResults &answers, QueryResult data);
-/// The members of classic panel JSON but for id, place and queries, with the variables of @p scope replaced.
-void writePanelLook(JsonWriter &json, const PanelModel &panel, const Scope &scope);
-void writePanelPlace(JsonWriter &json, qint64 id, const GridPos &grid);
+/// Makes the panel render from @p data only.
+void replacePanelData(PanelPlan &plan, QueryResults &results, QueryResult data);
+/// Writes the classic panel JSON fields except id, position and queries, with the variables of @p scope interpolated.
+void writePanelStyle(JsonWriter &json, const PanelModel &panel, const Scope &scope);
+void writePanelPosition(JsonWriter &json, qint64 id, const GridPos &grid);
 /// For ViewRequest::openRows.
 [[nodiscard]] std::map<qint64, bool> allRowsOpen(const DashboardModel &dashboard);
 

@@ -1,5 +1,6 @@
-#include "features/panels/sourcechoicesstore.h"
+#include "features/views/panels/sourcechoicesstore.h"
 
+#include "base/try.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -15,7 +16,8 @@ Result<std::optional<QString>> SourceChoicesStore::find(DashboardId id)
 Result<void> SourceChoicesStore::put(OrgId orgId, DashboardId id, const QString &json)
 {
     const QString sql = m_database.dialect().upsert(u"source_choice"_s, {u"dashboard_id"_s}, {u"org_id"_s, u"choices"_s});
-    return m_database.execute(sql, {id, orgId, json}).map([](qint64) {});
+    TRY(m_database.execute(sql, {id, orgId, json}));
+    return {};
 }
 
 } // namespace mdash

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Table source_choice.
+/// Accesses the table source_choice.
 class SourceChoicesStore
 {
 public:

@@ -1,4 +1,4 @@
-#include "features/panels/storedannotations.h"
+#include "features/views/panels/storedannotations.h"
 
 #include "base/utf8.h"
 #include "panels/fields/viewcolours.h"
@@ -8,10 +8,10 @@ namespace {
 
 std::vector<AnnotationModel> storedAnnotationQueries(const DashboardModel &dashboard)
 {
-    constexpr std::size_t most = 50; // each is a statement
+    constexpr std::size_t limit = 50; // each runs a statement
     std::vector<AnnotationModel> queries;
     for (const AnnotationModel &each : dashboard.annotations) {
-        if (each.enabled && (each.builtIn || each.datasource.isBuiltIn() || each.datasource.type == "grafana") && queries.size() < most)
+        if (each.enabled && (each.builtIn || each.datasource.isBuiltIn() || each.datasource.type == "grafana") && queries.size() < limit)
             queries.push_back(each);
     }
     if (std::ranges::none_of(dashboard.annotations, &AnnotationModel::builtIn))
@@ -19,7 +19,7 @@ std::vector<AnnotationModel> storedAnnotationQueries(const DashboardModel &dashb
     return queries;
 }
 
-/// None if it asks for nothing.
+/// Empty if the query selects nothing.
 std::optional<AnnotationFilter> storedAnnotationFilter(const ViewSubject &view, const AnnotationModel &query, const Scope &scope)
 {
     const JsonValue target = query.model["target"]["type"].exists() ? query.model["target"] : query.model;
@@ -39,15 +39,15 @@ std::optional<AnnotationFilter> storedAnnotationFilter(const ViewSubject &view, 
     return filter.tags.isEmpty() ? std::nullopt : std::optional(filter);
 }
 
-AnnotationItem itemOfNote(const StoredAnnotation &note, const AnnotationModel &query)
+AnnotationItem itemOfAnnotation(const StoredAnnotation &annotation, const AnnotationModel &query)
 {
-    AnnotationItem item{.time = note.time,
-                        .title = note.text.section(u'\n', 0, 0).toStdString(),
-                        .text = note.text.section(u'\n', 1).toStdString(),
+    AnnotationItem item{.time = annotation.time,
+                        .title = annotation.text.section(u'\n', 0, 0).toStdString(),
+                        .text = annotation.text.section(u'\n', 1).toStdString(),
                         .colour = colourNamed(query.colour)};
-    if (note.timeEnd > note.time)
-        item.timeEnd = note.timeEnd;
-    for (const QString &tag : note.tags)
+    if (annotation.timeEnd > annotation.time)
+        item.timeEnd = annotation.timeEnd;
+    for (const QString &tag : annotation.tags)
         item.tags.push_back(tag.toStdString());
     return item;
 }
@@ -58,20 +58,20 @@ std::vector<AnnotationItem> storedAnnotationsOf(AnnotationsService &annotations,
 {
     const DashboardModelPtr &dashboard = view.dashboard->model;
     std::vector<AnnotationItem> items;
-    std::set<std::pair<qint64, std::vector<qint64>>> shown; // several queries may find one note
+    std::set<std::pair<qint64, std::vector<qint64>>> shown; // several queries may find the same annotation
     for (const AnnotationModel &query : storedAnnotationQueries(*dashboard)) {
         const auto filter = storedAnnotationFilter(view, query, scope);
         if (!filter)
             continue;
         const std::vector<qint64> panels = panelsOf(query, *dashboard);
-        for (const StoredAnnotation &note :
+        for (const StoredAnnotation &annotation :
              annotations.shownOn(view.caller, view.stored.id, *filter).value_or(std::vector<StoredAnnotation>())) {
-            const bool isOfPanel = filter->dashboardId != 0 && note.panelId != 0;
-            if (isOfPanel && !panels.empty() && std::ranges::count(panels, note.panelId) == 0)
+            const bool isOfPanel = filter->dashboardId != 0 && annotation.panelId != 0;
+            if (isOfPanel && !panels.empty() && std::ranges::count(panels, annotation.panelId) == 0)
                 continue;
-            AnnotationItem item = itemOfNote(note, query);
-            item.panels = isOfPanel ? std::vector{note.panelId} : panels;
-            if (shown.emplace(note.id, item.panels).second)
+            AnnotationItem item = itemOfAnnotation(annotation, query);
+            item.panels = isOfPanel ? std::vector{annotation.panelId} : panels;
+            if (shown.emplace(annotation.id, item.panels).second)
                 items.push_back(std::move(item));
         }
     }

@@ -1,11 +1,12 @@
 #pragma once
 
-#include "features/annotations/annotationsservice.h"
-#include "features/panels/viewsubject.h"
+#include "features/dashboards/annotations/annotationsservice.h"
+#include "features/views/panels/viewsubject.h"
 
 namespace mdash {
 
-/// Answers a dashboard's annotation queries of the built-in source. One that has no query for its own annotations shows them all the same.
+/// Runs a dashboard's annotation queries against the built-in data source. A dashboard without a query for its own annotations still shows
+/// them.
 [[nodiscard]] std::vector<AnnotationItem> storedAnnotationsOf(AnnotationsService &annotations, const ViewSubject &view, const Scope &scope);
 
 } // namespace mdash

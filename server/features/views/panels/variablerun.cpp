@@ -1,4 +1,4 @@
-#include "features/panels/variablerun.h"
+#include "features/views/panels/variablerun.h"
 
 #include "model/failurereason.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/panels/answers.h"
-#include "features/panels/runsources.h"
-#include "features/panels/viewparts.h"
+#include "features/views/panels/answers.h"
+#include "features/views/panels/runsources.h"
+#include "features/views/panels/viewparts.h"
 #include "panels/variables/variableresolver.h"
 
 #include <functional>

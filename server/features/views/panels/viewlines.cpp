@@ -1,8 +1,10 @@
-#include "features/panels/viewlines.h"
+#include "features/views/panels/viewlines.h"
 
 #include "api/describedjson.h"
 #include "api/panelviewjson.h"
 #include "api/viewstream.h"
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -99,7 +101,7 @@ std::string dashboardLine(const DashboardModel &model, const DashboardHead &head
     for (std::size_t i = 0; i < layout.instances.size(); ++i)
         line.layout.push_back(placed(layout.instances[i], titles[i]));
     for (const auto *notices : {&model.notices, &layout.notices}) {
-        for (const std::string &text : *notices)
+        for (const UserText &text : *notices)
             line.notices.push_back({"warning", text});
     }
     if (!head.folderUid.empty())
@@ -172,8 +174,8 @@ std::string movedLine()
 std::string errorLine(const Error &error)
 {
     const QString id = error.messageId.isEmpty() ? defaultMessageId(error.code) : error.messageId;
-    const QString message = error.code == ErrorCode::Internal ? QStringLiteral("Internal error") : error.detail;
-    return lineOf(view::ErrorLine{"error", id.toStdString(), message.toStdString()});
+    const UserText message = error.code == ErrorCode::Internal ? userText("common.internalError", u"Internal error"_s) : error.detail;
+    return lineOf(view::ErrorLine{"error", id.toStdString(), message});
 }
 
 std::string endLine(Millis took)

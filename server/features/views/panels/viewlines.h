@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/panels/annotations.h"
+#include "features/views/panels/annotations.h"
 #include "panels/dashboardmodel.h"
 #include "panels/layout.h"
 #include "panels/panelview.h"

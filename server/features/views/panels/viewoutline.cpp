@@ -1,4 +1,4 @@
-#include "features/panels/viewoutline.h"
+#include "features/views/panels/viewoutline.h"
 
 #include "base/json.h"
 
@@ -11,9 +11,9 @@ struct ViewOutlineReader
 {
     OnViewOutline done;
     ViewOutline outline;
-    bool isWhole = false;
+    bool isComplete = false;
 
-    void note(std::string_view lines)
+    void record(std::string_view lines)
     {
         while (!lines.empty()) {
             const std::string_view line = lines.substr(0, lines.find('\n')), kind = rawMember(line, "kind");
@@ -23,7 +23,7 @@ struct ViewOutlineReader
                 outline.annotations = line;
             else if (kind == R"("variable")")
                 outline.variables.emplace_back(line);
-            isWhole = kind == R"("end")";
+            isComplete = kind == R"("end")";
             lines.remove_prefix(std::min(line.size() + 1, lines.size()));
         }
     }
@@ -32,13 +32,14 @@ struct ViewOutlineReader
     {
         auto state = BodyStream::State::Open;
         for (std::string lines = view.take(state); !lines.empty(); lines = view.take(state))
-            note(lines);
+            record(lines);
         if (state == BodyStream::State::Open)
             view.drained();
-        else if (isWhole)
+        else if (isComplete)
             done(outline);
         else
-            done(fail(ErrorCode::Unavailable, u"This node is shutting down: send the request again."_s));
+            done(fail(ErrorCode::Unavailable,
+                      userText("panels.nodeShuttingDown", u"This node is shutting down: send the request again."_s)));
     }
 };
 
@@ -49,7 +50,7 @@ void readViewOutline(const std::shared_ptr<BodyStream> &view, std::function<void
     const auto reader = std::make_shared<ViewOutlineReader>();
     reader->done = std::move(done);
     view->attach([reader, weak = std::weak_ptr(view), post = std::move(post)] {
-        post([reader, stream = weak.lock()] { reader->readOn(*stream); }); // whoever wakes the reader holds the stream
+        post([reader, stream = weak.lock()] { reader->readOn(*stream); }); // the code that wakes the reader keeps the stream alive
     });
     reader->readOn(*view);
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/panels/answers.h"
-#include "features/panels/panelsources.h"
+#include "features/views/panels/answers.h"
+#include "features/views/panels/panelsources.h"
 
 #include <functional>
 

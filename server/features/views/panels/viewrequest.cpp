@@ -1,4 +1,4 @@
-#include "features/panels/viewrequest.h"
+#include "features/views/panels/viewrequest.h"
 
 #include "base/timezone.h"
 #include "panels/sectionlayout.h"
@@ -14,9 +14,10 @@ namespace {
 
 constexpr qint64 year2200 = 7'258'118'400'000;
 
-tl::unexpected<Error> wrong(const QString &member, const JsonValue &value, const QString &expected)
+tl::unexpected<Error> wrong(const QString &member, const JsonValue &value, const UserText &expected)
 {
-    return fail(ErrorCode::InvalidInput, u"%1 is %2: expected %3"_s.arg(member, QString::fromStdString(value.json()).left(100), expected));
+    return fail(ErrorCode::InvalidInput, userText("validation.fieldExpected", u"%1 is %2: expected %3"_s, member,
+                                                  QString::fromStdString(value.json()).left(100), expected));
 }
 
 /// A text, or a number as scripts send times.
@@ -30,15 +31,15 @@ Result<WantedPanel> readPanel(const JsonValue &json)
     WantedPanel panel;
     panel.id = json["id"].integer();
     if (panel.id <= 0)
-        return wrong(u"panels[].id"_s, json["id"], u"the id of a panel"_s);
+        return wrong(u"panels[].id"_s, json["id"], userText("expected.panelId", u"a panel id"_s));
     if (json["repeatIndex"].isNumber())
-        panel.repeatIndex = static_cast<int>(std::clamp<qint64>(json["repeatIndex"].integer(), 0, largestRepeatIndex));
+        panel.repeatIndex = static_cast<int>(std::clamp<qint64>(json["repeatIndex"].integer(), 0, maxRepeatIndex));
     panel.width = static_cast<int>(std::clamp(json["width"].number(panel.width), 20.0, 8'000.0));
     panel.height = static_cast<int>(std::clamp(json["height"].number(panel.height), 20.0, 8'000.0));
     panel.etag = json["etag"].string();
     if (const JsonValue frame = json["frame"]; !frame.isNull()) {
         if (frame.integer(-1) < 0 || frame.integer() > std::numeric_limits<int>::max())
-            return wrong(u"panels[].frame"_s, frame, u"the index of a frame, starting at 0"_s);
+            return wrong(u"panels[].frame"_s, frame, userText("expected.frameIndex", u"the index of a frame, starting at 0"_s));
         panel.frame = static_cast<int>(frame.integer());
     }
     return panel;
@@ -49,10 +50,11 @@ Result<void> readPanels(const JsonValue &json, ViewRequest &request)
     if (json.isNull())
         return {};
     if (!json.isArray())
-        return wrong(u"panels"_s, json, u"a list"_s);
+        return wrong(u"panels"_s, json, userText("expected.list", u"a list"_s));
     const auto elements = json.elements();
     if (elements.size() > mostPanels)
-        return fail(ErrorCode::InvalidInput, u"panels has %1 entries: at most %2 are accepted"_s.arg(elements.size()).arg(mostPanels));
+        return fail(ErrorCode::InvalidInput,
+                    userText("panels.tooManyRequested", u"panels has %1 entries: at most %2 are accepted"_s, elements.size(), mostPanels));
     request.panels.emplace();
     for (const JsonValue &element : elements) {
         auto panel = readPanel(element);
@@ -91,9 +93,11 @@ Result<void> readLoadedRange(const JsonValue &json, ViewRequest &request)
     const qint64 from = json["loadedFrom"].integer(-1);
     const qint64 to = json["loadedTo"].integer(-1);
     if (from < 0 || from >= year2200)
-        return wrong(u"loadedFrom"_s, json["loadedFrom"], u"milliseconds since 1970, before the year 2200"_s);
+        return wrong(u"loadedFrom"_s, json["loadedFrom"],
+                     userText("expected.unixMillis", u"Unix time in milliseconds, before the year 2200"_s));
     if (to < from || to >= year2200)
-        return wrong(u"loadedTo"_s, json["loadedTo"], u"milliseconds since 1970, not before loadedFrom"_s);
+        return wrong(u"loadedTo"_s, json["loadedTo"],
+                     userText("expected.unixMillisAfterLoadedFrom", u"Unix time in milliseconds, not before loadedFrom"_s));
     request.loadedRange = TimeRange{TimePoint(Millis(from)), TimePoint(Millis(to))};
     return {};
 }
@@ -103,7 +107,7 @@ Result<void> readLoadedRange(const JsonValue &json, ViewRequest &request)
 Result<ViewRequest> readViewRequest(const JsonValue &json)
 {
     if (!json.isObject())
-        return wrong(u"The body"_s, json, u"an object"_s);
+        return wrong(u"The request body"_s, json, userText("expected.object", u"an object"_s));
     ViewRequest request;
     request.from = textOf(json["from"]);
     request.to = textOf(json["to"]);
@@ -128,7 +132,7 @@ Result<ViewRequest> readViewRequest(const JsonValue &json)
     request.reuse = json["reuse"].boolean();
     if (const JsonValue now = json["now"]; request.reuse && now.exists()) {
         if (now.integer(-1) < 0 || now.integer() >= year2200)
-            return wrong(u"now"_s, now, u"milliseconds since 1970, before the year 2200"_s);
+            return wrong(u"now"_s, now, userText("expected.unixMillis", u"Unix time in milliseconds, before the year 2200"_s));
         request.now = TimePoint(Millis(now.integer()));
     }
     request.stages = json["stages"].boolean();
@@ -139,7 +143,9 @@ Result<QTimeZone> zoneNamed(std::string_view name)
 {
     const auto zone = parseDashboardZone(name);
     if (!zone)
-        return fail(ErrorCode::InvalidInput, u"timezone is %1: expected a name like Europe/Berlin"_s.arg(QString::fromUtf8(name.data(), static_cast<qsizetype>(std::min<std::size_t>(name.size(), 100)))));
+        return fail(ErrorCode::InvalidInput,
+                    userText("panels.invalidTimeZone", u"timezone is %1: expected a name such as Europe/Berlin"_s,
+                             QString::fromUtf8(name.data(), static_cast<qsizetype>(std::min<std::size_t>(name.size(), 100)))));
     return zone;
 }
 

@@ -1,4 +1,4 @@
-#include "features/panels/viewanswers.h"
+#include "features/views/panels/viewresponses.h"
 
 #include <QPromise>
 
@@ -19,21 +19,21 @@ Result<ViewRequest> visitorsViewRequestIn(const Request &request)
     });
 }
 
-Response viewLinesAnswer(std::shared_ptr<BodyStream> stream)
+Response viewLinesResponse(std::shared_ptr<BodyStream> stream)
 {
-    // No cache keeps the answer to a POST. With no-store, Chromium reports some streams that were read to their end as aborted.
+    // Responses to POST are never cached. With no-store, Chromium reports some fully read streams as aborted.
     return Response::stream(std::move(stream), "application/x-ndjson").header("Cache-Control", "private, no-cache");
 }
 
-Reply answerAfterView(PanelsService &panels, const Result<std::shared_ptr<BodyStream>> &view,
-                      const std::function<Result<Response>(const ViewOutline &)> &answer)
+Reply responseAfterView(PanelsService &panels, const Result<std::shared_ptr<BodyStream>> &view,
+                        const std::function<Result<Response>(const ViewOutline &)> &response)
 {
     if (!view)
         return tl::unexpected(view.error());
     const auto promise = std::make_shared<QPromise<Result<Response>>>();
     promise->start();
-    panels.await(*view, [promise, answer](const Result<ViewOutline> &outline) {
-        promise->addResult(outline.and_then(answer));
+    panels.await(*view, [promise, response](const Result<ViewOutline> &outline) {
+        promise->addResult(outline.and_then(response));
         promise->finish();
     });
     return promise->future();

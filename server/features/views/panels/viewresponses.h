@@ -1,18 +1,18 @@
 #pragma once
 
-#include "features/panels/panelsservice.h"
+#include "features/views/panels/panelsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-// What all routes do that show a dashboard.
+// Helpers shared by all routes that show a dashboard.
 
 [[nodiscard]] Result<ViewRequest> viewRequestIn(const Request &request);
-/// Without what only members may ask for.
+/// Omits the options that only members may request.
 [[nodiscard]] Result<ViewRequest> visitorsViewRequestIn(const Request &request);
-[[nodiscard]] Response viewLinesAnswer(std::shared_ptr<BodyStream> stream);
-/// What @p answer makes, on this thread, when @p view is over.
-[[nodiscard]] Reply answerAfterView(PanelsService &panels, const Result<std::shared_ptr<BodyStream>> &view,
-                                    const std::function<Result<Response>(const ViewOutline &)> &answer);
+[[nodiscard]] Response viewLinesResponse(std::shared_ptr<BodyStream> stream);
+/// Replies with the result of @p response, which is called on this thread when @p view has finished.
+[[nodiscard]] Reply responseAfterView(PanelsService &panels, const Result<std::shared_ptr<BodyStream>> &view,
+                                      const std::function<Result<Response>(const ViewOutline &)> &response);
 
 } // namespace mdash

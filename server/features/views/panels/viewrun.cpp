@@ -1,4 +1,4 @@
-#include "features/panels/viewrun.h"
+#include "features/views/panels/viewrun.h"
 
 #include "base/utf8.h"
 #include "model/failurereason.h"
@@ -291,12 +291,17 @@ void ViewRun::start(std::size_t index)
     job.scope = std::make_unique<Scope>(scopeOfInstance(*instance, variables()));
     job.plan.time.range = m_subject.range;
     if (index >= mostPanels) {
-        job.plan.errors.emplace_back(std::string(), Error{ErrorCode::TooLarge, u"Only %1 panels are drawn at once: open fewer rows or choose fewer values."_s.arg(mostPanels),
-                                                          u"panels.tooManyPanels"_s, {}});
+        job.plan.errors.emplace_back(
+            std::string(),
+            Error{ErrorCode::TooLarge,
+                  userText("panels.tooManyVisible",
+                           u"Only %1 panels can be shown at once: collapse some rows or select fewer variable values."_s, mostPanels),
+                  u"panels.tooManyPanels"_s,
+                  {}});
     } else if (m_subject.terms.asksSources && !showsNoData(instance->panel->type) && !instance->panel->isRow()) {
         plan(job);
     }
-    if (!instance->notice.empty())
+    if (!instance->notice.isEmpty())
         job.plan.notices.push_back(instance->notice);
     findSources(job);
     job.missing = job.questions.size();
@@ -403,10 +408,11 @@ void ViewRun::askForAnnotations()
 void ViewRun::noteFailure(const AnnotationModel &annotation, const Error &error)
 {
     const bool hidesDetail = m_subject.terms.isForVisitor || error.code == ErrorCode::Internal;
-    const QString detail = withFailureReason(error, m_subject.showsFailureReasons()).detail;
-    const QString text = hidesDetail ? u"Some annotations could not be loaded."_s
-                                     : u"The annotations \"%1\" could not be loaded: %2"_s.arg(fromUtf8(annotation.name), detail);
-    m_annotationNotices.push_back({"warning", text.toStdString()});
+    const UserText detail = withFailureReason(error, m_subject.showsFailureReasons()).detail;
+    const UserText text = hidesDetail ? userText("panels.annotationsFailed", u"Some annotations could not be loaded."_s)
+                                      : userText("panels.annotationQueryFailed", u"The annotations \"%1\" could not be loaded: %2"_s,
+                                                 annotation.name, detail);
+    m_annotationNotices.push_back({"warning", text});
 }
 
 void ViewRun::onAnnotation(const AnnotationModel &annotation, const QueryResult &answer)
@@ -425,7 +431,12 @@ void ViewRun::onAnswer(std::size_t index, const std::string &refId, const QueryR
     Job &job = m_jobs[index];
     --m_asking;
     if (m_bytes + sizeOf(answer) > mostBytes) {
-        job.answers[refId].error = Error{ErrorCode::TooLarge, u"The answers for this dashboard are larger than 256 MiB: choose a shorter time range."_s, u"panels.tooLarge"_s, {}};
+        job.answers[refId].error =
+            Error{ErrorCode::TooLarge,
+                  userText("panels.responsesTooLarge",
+                           u"The query results for this dashboard are larger than 256 MiB: choose a shorter time range."_s),
+                  u"panels.tooLarge"_s,
+                  {}};
     } else {
         job.answers[refId] = answer;
         job.bytes += sizeOf(answer);

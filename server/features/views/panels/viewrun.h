@@ -1,11 +1,11 @@
 #pragma once
 
-#include "features/panels/modelcache.h"
-#include "features/panels/panelrun.h"
-#include "features/panels/variablerun.h"
-#include "features/panels/viewlines.h"
-#include "features/panels/viewparts.h"
-#include "features/panels/viewsubject.h"
+#include "features/views/panels/modelcache.h"
+#include "features/views/panels/panelrun.h"
+#include "features/views/panels/variablerun.h"
+#include "features/views/panels/viewlines.h"
+#include "features/views/panels/viewparts.h"
+#include "features/views/panels/viewsubject.h"
 #include "platform/work/bodystream.h"
 
 #include <memory>

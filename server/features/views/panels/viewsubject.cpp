@@ -1,4 +1,4 @@
-#include "features/panels/viewsubject.h"
+#include "features/views/panels/viewsubject.h"
 
 namespace mdash {
 

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "features/panels/annotations.h"
-#include "features/panels/modelcache.h"
-#include "features/panels/panelsources.h"
-#include "features/panels/viewrequest.h"
+#include "features/views/panels/annotations.h"
+#include "features/views/panels/modelcache.h"
+#include "features/views/panels/panelsources.h"
+#include "features/views/panels/viewrequest.h"
 #include "panels/layout.h"
 #include "panels/variables/builtins.h"
 

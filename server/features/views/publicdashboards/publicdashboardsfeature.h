@@ -1,21 +1,21 @@
 #pragma once
 
-#include "features/panels/panelsfeature.h"
-#include "features/publicdashboards/publicdashboardsroutes.h"
-#include "features/publicdashboards/visitorsroutes.h"
-#include "features/secrets/secretsfeature.h"
+#include "features/views/panels/panelsfeature.h"
+#include "features/views/publicdashboards/publicdashboardsroutes.h"
+#include "features/views/publicdashboards/visitorsroutes.h"
+#include "platform/secrets/secretsfeature.h"
 
 namespace mdash {
 
-struct PublicDashboardsWorker
+struct PublicDashboardsWorker final : WorkerPart
 {
-    using Needs = Uses<SecretsWorker, ContentRightsWorker, PanelsWorker>;
-    PublicDashboardsWorker(WorkerBase &worker, Needs needs)
-        : service(worker.database, needs.get<ContentRightsWorker>().service, needs.get<SecretsWorker>().box,
+    using Dependencies = Uses<SecretsWorker, ContentRightsWorker, PanelsWorker>;
+    PublicDashboardsWorker(WorkerBase &worker, Dependencies deps)
+        : service(worker.database, deps.get<ContentRightsWorker>().service, deps.get<SecretsWorker>().box,
                   worker.node.settings->boolean(QStringLiteral("public_dashboards"), QStringLiteral("enabled"))),
-          routes(service), visitors(service, needs.get<PanelsWorker>().service)
+          routes(service), visitors(service, deps.get<PanelsWorker>().service)
     {}
-    void declare(Router &router)
+    void declare(Router &router) override
     {
         routes.declare(router);
         visitors.declare(router);

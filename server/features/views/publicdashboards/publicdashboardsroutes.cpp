@@ -1,8 +1,9 @@
-#include "features/publicdashboards/publicdashboardsroutes.h"
+#include "features/views/publicdashboards/publicdashboardsroutes.h"
 
 #include "api/bodyreader.h"
 #include "base/timestamp.h"
-#include "features/content/slug.h"
+#include "base/try.h"
+#include "features/dashboards/content/slug.h"
 #include "platform/http/paging.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -16,7 +17,7 @@ JsonWriter &beginPublicDashboard(JsonWriter &json, const PublicDashboard &shared
     return json.member("isEnabled", shared.isEnabled);
 }
 
-Response publicDashboardAnswer(const PublicDashboard &shared)
+Response publicDashboardResponse(const PublicDashboard &shared)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
         beginPublicDashboard(json, shared).member("annotationsEnabled", shared.showsAnnotations);
@@ -35,7 +36,7 @@ Result<PublicDraft> readPublicDraft(const JsonDocument &document)
         {body.optionalBoolean("isEnabled"), body.optionalBoolean("annotationsEnabled"), body.optionalBoolean("timeSelectionEnabled")}};
     if (const QString share = body.text("share"); !share.isEmpty() && share != "public"_L1)
         return publicDashboardError(ErrorCode::InvalidInput, u"invalidShareType"_s,
-                                    u"share is \"%1\": expected public"_s.arg(share.left(40)));
+                                    userText("publicDashboards.invalidShare", u"share is \"%1\": expected public"_s, share.left(40)));
     return body.done().map([&] { return draft; });
 }
 
@@ -69,33 +70,28 @@ Result<Response> PublicDashboardsRoutes::list(const Request &request, const Prin
 
 Result<Response> PublicDashboardsRoutes::read(const Request &request, const Principal &caller)
 {
-    return m_shared.get(caller, request.param("uid")).map(publicDashboardAnswer);
+    return m_shared.get(caller, request.param("uid")).map(publicDashboardResponse);
 }
 
 Result<Response> PublicDashboardsRoutes::create(const Request &request, const Principal &caller)
 {
-    return request.json()
-        .and_then(readPublicDraft)
-        .and_then([&](const PublicDraft &draft) { return m_shared.create(caller, request.param("uid"), draft); })
-        .map(publicDashboardAnswer);
+    const PublicDraft draft = TRY(request.json().and_then(readPublicDraft));
+    return m_shared.create(caller, request.param("uid"), draft).map(publicDashboardResponse);
 }
 
 Result<Response> PublicDashboardsRoutes::change(const Request &request, const Principal &caller)
 {
-    auto draft = request.json().and_then(readPublicDraft);
-    if (!draft)
-        return tl::unexpected(draft.error());
-    PublicSwitches &wanted = draft->switches;
+    auto draft = TRY(request.json().and_then(readPublicDraft));
+    PublicSwitches &wanted = draft.switches;
     if (request.method == Method::Put)
         wanted = {wanted.isEnabled.value_or(false), wanted.showsAnnotations.value_or(false), wanted.selectsTime.value_or(false)};
-    return m_shared.change(caller, request.param("uid"), request.param("publicUid"), wanted).map(publicDashboardAnswer);
+    return m_shared.change(caller, request.param("uid"), request.param("publicUid"), wanted).map(publicDashboardResponse);
 }
 
 Result<Response> PublicDashboardsRoutes::remove(const Request &request, const Principal &caller)
 {
-    return m_shared.remove(caller, request.param("uid"), request.param("publicUid")).map([] {
-        return Response::message("Public dashboard deleted");
-    });
+    TRY(m_shared.remove(caller, request.param("uid"), request.param("publicUid")));
+    return Response::message("Public dashboard deleted");
 }
 
 } // namespace mdash

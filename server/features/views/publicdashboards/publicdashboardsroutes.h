@@ -1,11 +1,11 @@
 #pragma once
 
-#include "features/publicdashboards/publicdashboardsservice.h"
+#include "features/views/publicdashboards/publicdashboardsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// /api/dashboards/…/public-dashboards: what members do.
+/// /api/dashboards/…/public-dashboards: the management routes for members.
 class PublicDashboardsRoutes
 {
 public:

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "features/contentrights/contentrightsservice.h"
-#include "features/publicdashboards/publicdashboardsstore.h"
+#include "features/dashboards/contentrights/contentpermissionsservice.h"
+#include "features/views/publicdashboards/publicdashboardsstore.h"
 #include "platform/crypto/secretbox.h"
 
 namespace mdash {
 
 struct PublicDraft
 {
-    QString uid, token; // of a new one; empty: made
+    QString uid, token; // for creation; generated if empty
     PublicSwitches switches;
 };
 
@@ -18,21 +18,23 @@ struct PublicDashboardPage
     qint64 total = 0;
 };
 
-/// InvalidInput, Forbidden or NotFound as clients know them: with the messageId `publicdashboards.<kind>` and `statusCode`.
-[[nodiscard]] tl::unexpected<Error> publicDashboardError(ErrorCode code, const QString &kind, const QString &sentence);
+/// An InvalidInput, Forbidden or NotFound error in the form that clients expect, with the messageId `publicdashboards.<kind>` and
+/// `statusCode`.
+[[nodiscard]] tl::unexpected<Error> publicDashboardError(ErrorCode code, const QString &kind, const UserText &message);
 
-/// Rules of public dashboards. Who sees a dashboard sees its token; who may change it is the route's to say. One per worker.
+/// Business logic for public dashboards. Anyone who can view a dashboard sees its token. The routes check write permissions. One per
+/// worker.
 class PublicDashboardsService
 {
 public:
-    PublicDashboardsService(Database &database, ContentRightsService &rights, SecretBox &secrets, bool isEnabled)
-        : m_store(database), m_rights(rights), m_secrets(secrets), m_isEnabled(isEnabled)
+    PublicDashboardsService(Database &database, ContentPermissionsService &permissions, SecretBox &secrets, bool isEnabled)
+        : m_store(database), m_permissions(permissions), m_secrets(secrets), m_isEnabled(isEnabled)
     {}
 
     [[nodiscard]] Result<PublicDashboardPage> list(const Principal &caller, const QString &text, qint64 limit, qint64 offset);
-    /// With @p uid, it must have that.
+    /// If @p uid is given, the public dashboard must have that uid.
     [[nodiscard]] Result<PublicDashboard> get(const Principal &caller, const QString &dashboardUid, const QString &uid = {});
-    /// For a visitor; fails with Forbidden while it is paused.
+    /// For visitors. Fails with Forbidden while sharing is paused.
     [[nodiscard]] Result<PublicDashboard> open(const QString &token);
     Result<PublicDashboard> create(const Principal &caller, const QString &dashboardUid, const PublicDraft &draft);
     Result<PublicDashboard> change(const Principal &caller, const QString &dashboardUid, const QString &uid,
@@ -44,7 +46,7 @@ private:
     Result<PublicDashboard> withToken(PublicDashboard shared);
 
     PublicDashboardsStore m_store;
-    ContentRightsService &m_rights;
+    ContentPermissionsService &m_permissions;
     SecretBox &m_secrets;
     bool m_isEnabled;
 };

@@ -1,5 +1,6 @@
-#include "features/publicdashboards/publicdashboardsstore.h"
+#include "features/views/publicdashboards/publicdashboardsstore.h"
 
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -7,15 +8,37 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString selectPublic =
-    u"SELECT d.id, d.org_id, p.uid, d.uid, d.title, p.sealed_token, p.is_enabled, p.shows_annotations, p.selects_time,"
-    " p.created_at, p.updated_at, p.created_by, p.updated_by FROM public_dashboard p"
-    " JOIN dashboard d ON d.id = p.dashboard_id AND d.org_id = p.org_id WHERE "_s;
+constexpr Columns publicDashboardColumns({{"dashboard_id", "d.id"},
+                                          "d.org_id",
+                                          "p.uid",
+                                          {"dashboard_uid", "d.uid"},
+                                          "d.title",
+                                          "p.sealed_token",
+                                          "p.is_enabled",
+                                          "p.shows_annotations",
+                                          "p.selects_time",
+                                          "p.created_at",
+                                          "p.updated_at",
+                                          "p.created_by",
+                                          "p.updated_by"});
+const QString selectPublic = publicDashboardColumns.select(u"FROM public_dashboard p"
+                                                           " JOIN dashboard d ON d.id = p.dashboard_id AND d.org_id = p.org_id WHERE "_s);
 
 PublicDashboard readPublicRow(const Row &row)
 {
-    return {row.integer(0), row.id<OrgId>(1), row.text(2),    row.text(3),     row.text(4),        row.bytes(5),      row.truth(6),
-            row.truth(7),   row.truth(8),     row.integer(9), row.integer(10), row.id<UserId>(11), row.id<UserId>(12)};
+    return {.dashboardId = row.integer(publicDashboardColumns["dashboard_id"]),
+            .orgId = row.id<OrgId>(publicDashboardColumns["org_id"]),
+            .uid = row.text(publicDashboardColumns["uid"]),
+            .dashboardUid = row.text(publicDashboardColumns["dashboard_uid"]),
+            .title = row.text(publicDashboardColumns["title"]),
+            .encryptedToken = row.bytes(publicDashboardColumns["sealed_token"]),
+            .isEnabled = row.truth(publicDashboardColumns["is_enabled"]),
+            .showsAnnotations = row.truth(publicDashboardColumns["shows_annotations"]),
+            .selectsTime = row.truth(publicDashboardColumns["selects_time"]),
+            .createdAt = row.integer(publicDashboardColumns["created_at"]),
+            .updatedAt = row.integer(publicDashboardColumns["updated_at"]),
+            .createdBy = row.id<UserId>(publicDashboardColumns["created_by"]),
+            .updatedBy = row.id<UserId>(publicDashboardColumns["updated_by"])};
 }
 
 ClusterEvent publicLinkEvent(qint64 dashboardId)
@@ -44,12 +67,21 @@ Result<std::optional<PublicDashboard>> PublicDashboardsStore::findByToken(const 
 
 Result<void> PublicDashboardsStore::insert(const PublicDashboard &shared, const QString &tokenHash, const PublicSwitches &switches)
 {
-    return m_database.executePublishing(
-        publicLinkEvent(shared.dashboardId),
-        u"INSERT INTO public_dashboard (dashboard_id, org_id, uid, token_hash, sealed_token, is_enabled, shows_annotations,"
-        " selects_time, created_by, updated_by, created_at, updated_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, SCANNOW, SCANNOW)"_s,
-        {shared.dashboardId, shared.orgId, shared.uid, tokenHash, shared.sealedToken, switches.isEnabled.value_or(false),
-         switches.showsAnnotations.value_or(false), switches.selectsTime.value_or(false), shared.createdBy, shared.createdBy});
+    const ColumnValues row{
+        {"dashboard_id", shared.dashboardId},
+        {"org_id", shared.orgId},
+        {"uid", shared.uid},
+        {"token_hash", tokenHash},
+        {"sealed_token", shared.encryptedToken},
+        {"is_enabled", switches.isEnabled.value_or(false)},
+        {"shows_annotations", switches.showsAnnotations.value_or(false)},
+        {"selects_time", switches.selectsTime.value_or(false)},
+        {"created_by", shared.createdBy},
+        {"updated_by", shared.createdBy},
+        {"created_at", SqlExpression("SCANNOW")},
+        {"updated_at", SqlExpression("SCANNOW")},
+    };
+    return m_database.executePublishing(publicLinkEvent(shared.dashboardId), row.insertInto(u"public_dashboard"_s), row.values());
 }
 
 Result<void> PublicDashboardsStore::update(qint64 dashboardId, const PublicSwitches &switches, UserId by)

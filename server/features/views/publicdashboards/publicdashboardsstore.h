@@ -4,36 +4,36 @@
 
 namespace mdash {
 
-/// That a dashboard is shown to whoever has a token.
+/// Shares a dashboard with anyone who has the token.
 struct PublicDashboard
 {
     qint64 dashboardId = 0;
     OrgId orgId;
     QString uid, dashboardUid, title;
-    QByteArray sealedToken;
+    QByteArray encryptedToken;
     bool isEnabled = false, showsAnnotations = false, selectsTime = false;
     qint64 createdAt = 0, updatedAt = 0; // database ms
     UserId createdBy, updatedBy;
     QString token{}; // not stored
 };
 
-/// What is absent stays, or is off at first.
+/// Absent values are left unchanged, and default to off on creation.
 struct PublicSwitches
 {
     std::optional<bool> isEnabled, showsAnnotations, selectsTime;
 };
 
-/// Rows of public_dashboard.
+/// Accesses the table public_dashboard.
 class PublicDashboardsStore
 {
 public:
     explicit PublicDashboardsStore(Database &database) : m_database(database) {}
 
-    /// With @p text in their title, by title.
+    /// The public dashboards whose title contains @p text, sorted by title.
     [[nodiscard]] Result<std::vector<PublicDashboard>> list(OrgId orgId, const QString &text);
     [[nodiscard]] Result<std::optional<PublicDashboard>> find(qint64 dashboardId);
     [[nodiscard]] Result<std::optional<PublicDashboard>> findByToken(const QString &hash);
-    /// Fails with Conflict if dashboard, uid or token have a row.
+    /// Fails with Conflict if the dashboard, uid or token already has a row.
     Result<void> insert(const PublicDashboard &shared, const QString &tokenHash, const PublicSwitches &switches);
     Result<void> update(qint64 dashboardId, const PublicSwitches &switches, UserId by);
     Result<void> remove(qint64 dashboardId);

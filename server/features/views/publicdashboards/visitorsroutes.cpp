@@ -1,15 +1,16 @@
-#include "features/publicdashboards/visitorsroutes.h"
+#include "features/views/publicdashboards/visitorsroutes.h"
 
 #include "api/bodyreader.h"
 #include "api/content.h"
 #include "api/describedjson.h"
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/content/slug.h"
-#include "features/panels/sharedpanels.h"
-#include "features/panels/viewanswers.h"
-#include "features/panels/viewsubject.h"
-#include "features/queries/queryjson.h"
+#include "features/dashboards/content/slug.h"
+#include "features/datasources/queries/queryjson.h"
+#include "features/views/panels/sharedpanels.h"
+#include "features/views/panels/viewresponses.h"
+#include "features/views/panels/viewsubject.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -20,8 +21,8 @@ void writePublicPanels(JsonWriter &json, const std::vector<PanelModel> &panels)
 {
     json.key("panels").beginArray();
     for (const PanelModel &panel : panels) {
-        writePanelPlace(json.beginObject(), panel.id, panel.grid);
-        writePanelLook(json, panel, Scope());
+        writePanelPosition(json.beginObject(), panel.id, panel.grid);
+        writePanelStyle(json, panel, Scope());
         json.key("targets").beginArray();
         for (const Target &target : panel.targets)
             json.beginObject().member("refId", target.refId).endObject();
@@ -33,7 +34,7 @@ void writePublicPanels(JsonWriter &json, const std::vector<PanelModel> &panels)
     json.endArray();
 }
 
-/// Written anew from what is known to be harmless: stored JSON may have query text under any name.
+/// Writes only fields that are known to be safe, because stored JSON may contain query text under any name.
 void writePublicModel(JsonWriter &json, const PublicDashboard &shared, const DashboardModel &model)
 {
     json.beginObject().member("id", shared.dashboardId).member("uid", shared.dashboardUid).member("title", model.title);
@@ -48,27 +49,27 @@ Result<ViewRequest> readPublicQuery(const Request &request)
 {
     const auto id = request.idParam("panelId");
     if (!id)
-        return publicDashboardError(ErrorCode::InvalidInput, u"invalidPanelId"_s, u"Invalid panel id"_s);
-    return request.json().and_then([&](const JsonDocument &document) {
-        BodyReader body(document.root());
-        BodyReader range(body.object("timeRange"), u"timeRange"_s);
-        for (const char *name : {"intervalMs", "maxDataPoints"}) {
-            if (body.integer(name) < 0)
-                body.refuse(name, u"a number from 0"_s);
-        }
-        const qint64 points = body.integer("maxDataPoints");
-        const int width = points > 0 ? static_cast<int>(std::min<qint64>(points, 8'000)) : WantedPanel().width;
-        ViewRequest wanted{.from = range.text("from").toStdString(),
-                           .to = range.text("to").toStdString(),
-                           .browserZone = range.text("timezone").toStdString()};
-        wanted.panels = {{.id = *id, .width = width}, {.id = *id, .repeatIndex = 0, .width = width}}; // one of them is there
-        return body.done().and_then([&] { return body.value("timeRange").isNull() ? Result<void>() : range.done(); }).map([&] {
-            return wanted;
-        });
-    });
+        return publicDashboardError(ErrorCode::InvalidInput, u"invalidPanelId"_s,
+                                    userText("publicDashboards.invalidPanelId", u"Invalid panel id"_s));
+    const JsonDocument document = TRY(request.json());
+    BodyReader body(document.root());
+    BodyReader range(body.object("timeRange"), u"timeRange"_s);
+    for (const char *name : {"intervalMs", "maxDataPoints"}) {
+        if (body.integer(name) < 0)
+            body.refuse(name, userText("expected.nonNegativeNumber", u"a number of 0 or more"_s));
+    }
+    const qint64 points = body.integer("maxDataPoints");
+    const int width = points > 0 ? static_cast<int>(std::min<qint64>(points, 8'000)) : WantedPanel().width;
+    ViewRequest wanted{.from = range.text("from").toStdString(),
+                       .to = range.text("to").toStdString(),
+                       .browserZone = range.text("timezone").toStdString()};
+    wanted.panels = {{.id = *id, .width = width}, {.id = *id, .repeatIndex = 0, .width = width}}; // one of the two exists
+    TRY(body.done());
+    TRY(body.value("timeRange").isNull() ? Result<void>() : range.done());
+    return wanted;
 }
 
-Response publicEventsAnswer(const JsonDocument &line)
+Response publicEventsResponse(const JsonDocument &line)
 {
     return Response::json(jsonBody([&](JsonWriter &json) {
         json.beginArray();
@@ -105,15 +106,14 @@ void VisitorsRoutes::declare(Router &router)
     router.add({Method::Get, one + "/annotations", Access::everyone(), 0, handler(this, &VisitorsRoutes::annotations)});
 }
 
-/// The dashboard is read with the rights of the administrator who published it; all else happens without any.
+/// The dashboard is read with the permissions of the administrator who published it. Everything else runs without permissions.
 Result<VisitorsRoutes::Visit> VisitorsRoutes::open(const Request &request)
 {
-    return m_shared.open(request.param("code")).and_then([&](const PublicDashboard &shared) {
-        // An id that no caller has: what is read is remembered by it for when the database is away.
-        const Principal publisher{.kind = Principal::Kind::ApiKey, .userId = {-1}, .orgId = shared.orgId, .role = OrgRole::Admin};
-        return m_panels.load(publisher, shared.dashboardUid).map([&](const PanelsService::Loaded &loaded) {
-            return Visit{shared, {{loaded.stored.id, loaded.stored.uid, loaded.stored.version}, loaded.dashboard}};
-        });
+    const PublicDashboard shared = TRY(m_shared.open(request.param("code")));
+    // Uses an id that no real caller has, because reads are cached by id for use during a database outage.
+    const Principal publisher{.kind = Principal::Kind::ApiKey, .userId = {-1}, .orgId = shared.orgId, .role = OrgRole::Admin};
+    return m_panels.load(publisher, shared.dashboardUid).map([&](const PanelsService::Loaded &loaded) {
+        return Visit{shared, {{loaded.stored.id, loaded.stored.uid, loaded.stored.version}, loaded.dashboard}};
     });
 }
 
@@ -123,14 +123,14 @@ Result<std::shared_ptr<BodyStream>> VisitorsRoutes::show(const Visit &visit, Vie
         wanted.from = wanted.to = wanted.timezone = wanted.weekStart = std::string();
         wanted.loadedRange.reset();
     }
-    const auto withoutQueries = [seen](const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &answers) {
-        const HiddenNames names = hiddenNamesOf(plan, answers);
-        const QueryResult data = sharedPanelData(plan, std::exchange(answers, {}), scope, names);
+    const auto withoutQueries = [seen](const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &results) {
+        const HiddenNames names = hiddenNamesOf(plan, results);
+        const QueryResult data = sharedPanelData(plan, std::exchange(results, {}), scope, names);
         const std::string first = plan.order.empty() ? "A" : plan.order.front();
-        replacePanelData(plan, answers, data);
+        replacePanelData(plan, results, data);
         plan.shownAs = panelWithAliases(*instance.panel, scope, names);
         if (seen) {
-            *seen = std::exchange(answers, {});
+            *seen = std::exchange(results, {});
             if (seen->empty() || data.error)
                 (*seen)[first].error = data.error;
         }
@@ -160,24 +160,22 @@ Result<Response> VisitorsRoutes::read(const Request &request, const Principal &)
 
 Result<Response> VisitorsRoutes::view(const Request &request, const Principal &)
 {
-    return open(request).and_then([&](const Visit &visit) {
-        return visitorsViewRequestIn(request).and_then([&](const ViewRequest &wanted) { return show(visit, wanted); }).map(viewLinesAnswer);
-    });
+    const Visit visit = TRY(open(request));
+    return visitorsViewRequestIn(request).and_then([&](const ViewRequest &wanted) { return show(visit, wanted); }).map(viewLinesResponse);
 }
 
 Reply VisitorsRoutes::query(const Request &request, const Principal &)
 {
     const auto visit = open(request);
-    auto wanted = visit.and_then([&](const Visit &) { return readPublicQuery(request); });
-    if (!wanted)
-        return tl::unexpected(wanted.error());
+    auto wanted = TRY(visit.and_then([&](const Visit &) { return readPublicQuery(request); }));
     const DashboardModel &model = *visit->loaded.dashboard->model;
-    if (!hasPublicPanel(model.panels, wanted->panels->front().id))
-        return publicDashboardError(ErrorCode::NotFound, u"panelNotFound"_s, u"Public dashboard panel not found"_s);
-    wanted->openRows = allRowsOpen(model);
+    if (!hasPublicPanel(model.panels, wanted.panels->front().id))
+        return publicDashboardError(ErrorCode::NotFound, u"panelNotFound"_s,
+                                    userText("publicDashboards.panelNotFound", u"Public dashboard panel not found"_s));
+    wanted.openRows = allRowsOpen(model);
     const auto seen = std::make_shared<QueryResults>();
-    return answerAfterView(m_panels, show(*visit, *wanted, seen),
-                           [seen](const ViewOutline &) { return Response::json(writeQueryResults(*seen), hasError(*seen) ? 400 : 200); });
+    return responseAfterView(m_panels, show(*visit, wanted, seen),
+                             [seen](const ViewOutline &) { return Response::json(writeQueryResults(*seen), hasError(*seen) ? 400 : 200); });
 }
 
 Reply VisitorsRoutes::annotations(const Request &request, const Principal &)
@@ -186,8 +184,8 @@ Reply VisitorsRoutes::annotations(const Request &request, const Principal &)
                        .to = request.query("to").value_or(QString()).toStdString()};
     wanted.panels.emplace();
     const auto lines = open(request).and_then([&](const Visit &visit) { return show(visit, wanted); });
-    return answerAfterView(m_panels, lines,
-                           [](const ViewOutline &outline) { return JsonDocument::parse(outline.annotations).map(publicEventsAnswer); });
+    return responseAfterView(m_panels, lines,
+                             [](const ViewOutline &outline) { return JsonDocument::parse(outline.annotations).map(publicEventsResponse); });
 }
 
 } // namespace mdash

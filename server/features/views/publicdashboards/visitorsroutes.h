@@ -1,12 +1,12 @@
 #pragma once
 
-#include "features/panels/panelsservice.h"
-#include "features/publicdashboards/publicdashboardsservice.h"
+#include "features/views/panels/panelsservice.h"
+#include "features/views/publicdashboards/publicdashboardsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// /api/public/dashboards: what visitors get. The token alone counts, whoever sends it.
+/// /api/public/dashboards: the routes for visitors. Only the token is checked, regardless of who sends it.
 class VisitorsRoutes
 {
 public:
@@ -20,7 +20,7 @@ private:
         PanelsService::Loaded loaded;
     };
     Result<Visit> open(const Request &request);
-    /// @p seen, if there is one, gets the data of the panels.
+    /// If given, @p seen receives the panels' data.
     Result<std::shared_ptr<BodyStream>> show(const Visit &visit, ViewRequest wanted, const std::shared_ptr<QueryResults> &seen = {});
 
     Result<Response> read(const Request &request, const Principal &);

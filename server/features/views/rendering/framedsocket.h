@@ -6,16 +6,16 @@
 
 namespace mdash {
 
-/// Messages with their length in front, between two processes of one machine. Calls block, and fail once the other end is gone.
+/// Length-prefixed messages between two local processes. Calls block, and fail once the peer has closed the socket.
 struct FramedSocket
 {
-    static constexpr std::size_t longestFrame = 128u << 20;
+    static constexpr std::size_t maxFrameLength = 128u << 20;
 
     [[nodiscard]] bool send(std::string_view frame) const;
     [[nodiscard]] std::optional<std::string> receive() const;
 
     int descriptor; // not owned
-    std::function<bool()> mayGoOn{}; // asked at least ten times a second; none: waits for ever
+    std::function<bool()> shouldContinue{}; // polled at least ten times a second; unset: wait forever
 };
 
 } // namespace mdash

@@ -1,9 +1,9 @@
-#include "features/rendering/rendererprocess.h"
+#include "features/views/rendering/rendererprocess.h"
 
 #include "api/describedjson.h"
 #include "base/utf8.h"
-#include "features/rendering/framedsocket.h"
-#include "features/rendering/rendererprogram.h"
+#include "features/views/rendering/framedsocket.h"
+#include "features/views/rendering/rendererprogram.h"
 
 #include <QFile>
 
@@ -17,7 +17,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-/// It inherits neither connections nor the environment, which may hold secrets.
+/// The process inherits neither connections nor the environment, which may contain secrets.
 int RendererProcess::start()
 {
     int ends[2];
@@ -48,22 +48,27 @@ void RendererProcess::end()
     }
 }
 
-Result<std::string> RendererProcess::draw(const RenderOrder &order, std::string_view lines, const std::function<bool()> &mayGoOn)
+Result<std::string> RendererProcess::draw(const RenderRequest &renderRequest, std::string_view lines,
+                                          const std::function<bool()> &shouldContinue)
 {
     const bool wasRunning = m_pid > 0;
     if (const int error = wasRunning ? 0 : start())
-        return fail(ErrorCode::BadGateway, u"the renderer could not be started: %1"_s.arg(qt_error_string(error)));
-    const FramedSocket socket{m_socket, mayGoOn};
-    const auto verdict = socket.send(jsonOf(order)) && socket.send(lines) ? socket.receive() : std::nullopt;
-    if (auto answer = verdict ? socket.receive() : std::nullopt) {
-        if (!verdict->empty())
-            return fail(static_cast<ErrorCode>(fromUtf8(*verdict).toInt()), fromUtf8(*answer));
-        return *std::move(answer);
+        return fail(ErrorCode::BadGateway,
+                    userText("rendering.startFailed", u"the renderer could not be started: %1"_s, qt_error_string(error)));
+    const FramedSocket socket{m_socket, shouldContinue};
+    const auto result = socket.send(jsonOf(renderRequest)) && socket.send(lines) ? socket.receive() : std::nullopt;
+    if (auto response = result ? socket.receive() : std::nullopt) {
+        if (!result->empty())
+            return fail(static_cast<ErrorCode>(fromUtf8(*result).toInt()), fromUtf8(*response));
+        return *std::move(response);
     }
     end();
-    if (wasRunning && mayGoOn()) // it may have died of something else
-        return draw(order, lines, mayGoOn);
-    return fail(ErrorCode::BadGateway, u"the renderer ended without a picture: see the node's standard error"_s, u"render.crashed"_s);
+    if (wasRunning && shouldContinue()) // it may have died for an unrelated reason
+        return draw(renderRequest, lines, shouldContinue);
+    return fail(
+        ErrorCode::BadGateway,
+        userText("rendering.rendererExited", u"the renderer exited without producing an image: see the node's standard error output"_s),
+        u"render.crashed"_s);
 }
 
 } // namespace mdash

@@ -1,14 +1,14 @@
 #pragma once
 
 #include "base/error.h"
-#include "features/rendering/renderorder.h"
+#include "features/views/rendering/renderrequest.h"
 
 #include <functional>
 #include <sys/types.h>
 
 namespace mdash {
 
-/// One renderer, started when it is needed. Any thread may use it, one at a time, which a QProcess would not allow.
+/// A renderer process, started on demand. Any thread may use it, one at a time, which QProcess does not allow.
 class RendererProcess
 {
 public:
@@ -16,11 +16,12 @@ public:
     ~RendererProcess() { end(); }
     Q_DISABLE_COPY_MOVE(RendererProcess)
 
-    /// Blocks. Fails with BadGateway if the process dies, or is ended since @p mayGoOn says no.
-    [[nodiscard]] Result<std::string> draw(const RenderOrder &order, std::string_view lines, const std::function<bool()> &mayGoOn);
+    /// Blocks. Fails with BadGateway if the process dies, or is killed because @p shouldContinue returns false.
+    [[nodiscard]] Result<std::string> draw(const RenderRequest &renderRequest, std::string_view lines,
+                                           const std::function<bool()> &shouldContinue);
 
 private:
-    [[nodiscard]] int start(); // gives errno, or 0
+    [[nodiscard]] int start(); // returns errno, or 0
     void end();
 
     pid_t m_pid = 0;

@@ -5,7 +5,7 @@
 
 namespace mdash {
 
-/// Path of the renderer, which stands beside the node's program; empty if it is not there.
+/// The path of the renderer, which is installed next to the server executable. Empty if it is missing.
 [[nodiscard]] inline QString rendererProgram()
 {
     return QStandardPaths::findExecutable(QStringLiteral("metrics-dashboard-renderer"), {QCoreApplication::applicationDirPath()});

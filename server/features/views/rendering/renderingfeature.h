@@ -1,29 +1,29 @@
 #pragma once
 
-#include "features/panels/panelsfeature.h"
-#include "features/rendering/renderroutes.h"
+#include "features/views/panels/panelsfeature.h"
+#include "features/views/rendering/renderroutes.h"
 
 namespace mdash {
 
-struct RenderingNode
+struct RenderingNode final : NodePart
 {
     explicit RenderingNode(NodeBase &node)
         : queue(node.boot, node.settings->integer(QStringLiteral("rendering"), QStringLiteral("concurrent_render_request_limit")))
     {}
-    void tick() { queue.endIdleRenderers(); }
-    void stop() { queue.stop(); }
+    void tick() override { queue.endIdleRenderers(); }
+    void stop() override { queue.stop(); }
 
     RenderQueue queue;
 };
 
-struct RenderingWorker
+struct RenderingWorker final : WorkerPart
 {
-    using Needs = Uses<RenderingNode, PanelsWorker>;
-    RenderingWorker(WorkerBase &worker, Needs needs)
+    using Dependencies = Uses<RenderingNode, PanelsWorker>;
+    RenderingWorker(WorkerBase &worker, Dependencies deps)
         : languages(worker.database, *worker.node.settings),
-          routes(needs.get<RenderingNode>().queue, needs.get<PanelsWorker>().service, languages)
+          routes(deps.get<RenderingNode>().queue, deps.get<PanelsWorker>().service, languages)
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
 
     PreferredLanguages languages;
     RenderRoutes routes;

@@ -1,6 +1,6 @@
-#include "features/rendering/renderqueue.h"
+#include "features/views/rendering/renderqueue.h"
 
-#include "features/rendering/rendererprogram.h"
+#include "features/views/rendering/rendererprogram.h"
 
 #include <QPromise>
 
@@ -9,33 +9,34 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr int renderLookMs = 100;
+constexpr int renderPollMs = 100;
 
-tl::unexpected<Error> renderBrokenOff()
+tl::unexpected<Error> renderCancelled()
 {
-    return fail(ErrorCode::Unavailable, u"the picture was broken off"_s);
+    return fail(ErrorCode::Unavailable, userText("rendering.cancelled", u"rendering was cancelled"_s));
 }
 
-Result<std::string> wholeView(BodyStream &view, const std::function<bool()> &mayGoOn)
+Result<std::string> wholeView(BodyStream &view, const std::function<bool()> &shouldContinue)
 {
-    constexpr std::size_t mostMiB = 64;
-    const auto news = std::make_shared<QSemaphore>();
-    view.attach([news] { news->release(); });
-    for (std::string lines; mayGoOn();) {
+    constexpr std::size_t maxMiB = 64;
+    const auto event = std::make_shared<QSemaphore>();
+    view.attach([event] { event->release(); });
+    for (std::string lines; shouldContinue();) {
         BodyStream::State state{};
         const std::string part = view.take(state);
         lines += part;
-        if (lines.size() > mostMiB << 20)
-            return fail(ErrorCode::TooLarge, u"the panels hold more than %1 MiB: draw fewer of them"_s.arg(mostMiB));
+        if (lines.size() > maxMiB << 20)
+            return fail(ErrorCode::TooLarge,
+                        userText("rendering.dataTooLarge", u"the panels contain more than %1 MiB of data: render fewer panels"_s, maxMiB));
         if (state == BodyStream::State::Finished)
             return lines;
         if (state == BodyStream::State::Broken)
             break;
         view.drained();
         if (part.empty())
-            news->tryAcquire(1, renderLookMs);
+            event->tryAcquire(1, renderPollMs);
     }
-    return renderBrokenOff();
+    return renderCancelled();
 }
 
 } // namespace
@@ -50,17 +51,20 @@ QFuture<Result<std::string>> RenderQueue::render(RenderJob job, const BeginView 
         promise->finish();
     };
     Result<std::shared_ptr<BodyStream>> view;
-    if (++m_jobCount > m_mostJobs)
-        view = fail(ErrorCode::TooManyRequests, u"this node draws %1 pictures already: try again in a moment"_s.arg(m_mostJobs));
+    if (++m_jobCount > m_maxJobs)
+        view = fail(ErrorCode::TooManyRequests,
+                    userText("rendering.busy", u"this node is already rendering %1 images: try again in a moment"_s, m_maxJobs));
     else if (rendererProgram().isEmpty())
-        view = fail(ErrorCode::NotImplemented, u"this node draws no pictures: expected metrics-dashboard-renderer beside its program"_s);
+        view = fail(ErrorCode::NotImplemented,
+                    userText("rendering.rendererMissing",
+                             u"this node cannot render images: install metrics-dashboard-renderer in the same directory as the server"_s));
     else
         view = beginView();
 
     const std::lock_guard lock(m_mutex);
     m_threads.remove_if([](const std::future<void> &each) { return each.wait_for(Millis(0)) == std::future_status::ready; });
     if (!view || m_isStopping)
-        finish(view ? renderBrokenOff() : tl::unexpected(view.error()));
+        finish(view ? renderCancelled() : tl::unexpected(view.error()));
     else
         m_threads.push_back(
             std::async(std::launch::async, [this, finish, wanted = std::move(job), stream = *view] { finish(run(wanted, *stream)); }));
@@ -70,22 +74,26 @@ QFuture<Result<std::string>> RenderQueue::render(RenderJob job, const BeginView 
 Result<std::string> RenderQueue::run(const RenderJob &job, BodyStream &view)
 {
     const Millis deadline = m_clock.now() + job.timeout;
-    const auto mayGoOn = [&] { return !m_isStopping && !(job.isUnwanted && *job.isUnwanted) && m_clock.now() < deadline; };
-    const auto lines = wholeView(view, mayGoOn);
+    const auto shouldContinue = [&] { return !m_isStopping && !(job.isUnwanted && *job.isUnwanted) && m_clock.now() < deadline; };
+    const auto lines = wholeView(view, shouldContinue);
     view.cancel();
-    auto file = lines.and_then([&](const std::string &text) { return draw(job.order, text, mayGoOn); });
+    auto file = lines.and_then([&](const std::string &text) { return draw(job.renderRequest, text, shouldContinue); });
     if (!file && m_clock.now() >= deadline) {
-        const QString what = lines ? u"the picture was not drawn"_s : u"the data sources have not answered"_s;
-        return fail(ErrorCode::Timeout, u"%1 within the timeout of %2 s"_s.arg(what).arg(job.timeout.count() / 1'000), u"render.timeout"_s);
+        const UserText what = lines ? userText("rendering.notFinished", u"rendering did not finish"_s)
+                                    : userText("rendering.dataSourcesPending", u"the data sources did not respond"_s);
+        return fail(ErrorCode::Timeout,
+                    userText("rendering.timeout", u"%1 within the timeout of %2 s"_s, what, job.timeout.count() / 1'000),
+                    u"render.timeout"_s);
     }
     return file;
 }
 
-Result<std::string> RenderQueue::draw(const RenderOrder &order, std::string_view lines, const std::function<bool()> &mayGoOn)
+Result<std::string> RenderQueue::draw(const RenderRequest &renderRequest, std::string_view lines,
+                                      const std::function<bool()> &shouldContinue)
 {
-    while (!m_turns.tryAcquire(1, renderLookMs)) {
-        if (!mayGoOn())
-            return renderBrokenOff();
+    while (!m_turns.tryAcquire(1, renderPollMs)) {
+        if (!shouldContinue())
+            return renderCancelled();
     }
     const QSemaphoreReleaser turn(m_turns);
     auto renderer = std::make_unique<RendererProcess>();
@@ -93,7 +101,7 @@ Result<std::string> RenderQueue::draw(const RenderOrder &order, std::string_view
         renderer = std::move(m_idle.back());
         m_idle.pop_back();
     }
-    auto file = renderer->draw(order, lines, mayGoOn);
+    auto file = renderer->draw(renderRequest, lines, shouldContinue);
     const std::lock_guard lock(m_mutex);
     m_idle.push_back(std::move(renderer));
     m_lastUse = m_clock.now();
@@ -109,7 +117,7 @@ void RenderQueue::endIdleRenderers()
 
 void RenderQueue::stop()
 {
-    std::list<std::future<void>> ending; // waited for once the lock is free
+    std::list<std::future<void>> ending; // waited for after the lock is released
     const std::lock_guard lock(m_mutex);
     m_isStopping = true;
     ending.swap(m_threads);

@@ -4,28 +4,29 @@
 
 namespace mdash {
 
-/// What the node asks of the renderer: a frame with this, then one with the lines of the view. The renderer answers with a frame that
-/// has an ErrorCode's number, or nothing if all went well, then one with the sentence or the file.
-struct RenderOrder
+/// A request to the renderer. The node sends one frame with this struct and one with the lines of the view. The renderer responds with a
+/// frame that holds an ErrorCode number, or is empty on success, and then a frame with the error message or the file.
+struct RenderRequest
 {
-    static constexpr int longestSide = 16'000, dashboardWidth = 1'400, wholeHeight = -1;
-    static constexpr double mostPixels = 64e6;
+    static constexpr int maxSideLength = 16'000, dashboardWidth = 1'400, fullHeight = -1;
+    static constexpr double maxPixels = 64e6;
 
     bool isPdf = false, isPortrait = false;
-    bool hasHead = true;
-    std::optional<std::int64_t> panelId; // none: the dashboard
+    bool hasHeader = true;
+    std::optional<std::int64_t> panelId; // unset: the whole dashboard
     int width = 800, height = 400; // before scaling
     double scale = 1;
     std::string theme = "dark";
-    std::string zone; // where the dashboard names none
+    std::string zone; // used if the dashboard has no time zone
     std::string language = "en";
 };
 
 template<>
-inline constexpr auto members<RenderOrder> = std::tuple{member("pdf", &RenderOrder::isPdf),    member("portrait", &RenderOrder::isPortrait),
-                                                        member("head", &RenderOrder::hasHead), member("panelId", &RenderOrder::panelId),
-                                                        member("width", &RenderOrder::width),  member("height", &RenderOrder::height),
-                                                        member("scale", &RenderOrder::scale),  member("theme", &RenderOrder::theme),
-                                                        member("zone", &RenderOrder::zone),    member("language", &RenderOrder::language)};
+inline constexpr auto members<RenderRequest> =
+    std::tuple{member("pdf", &RenderRequest::isPdf),      member("portrait", &RenderRequest::isPortrait),
+               member("head", &RenderRequest::hasHeader), member("panelId", &RenderRequest::panelId),
+               member("width", &RenderRequest::width),    member("height", &RenderRequest::height),
+               member("scale", &RenderRequest::scale),    member("theme", &RenderRequest::theme),
+               member("zone", &RenderRequest::zone),      member("language", &RenderRequest::language)};
 
 } // namespace mdash

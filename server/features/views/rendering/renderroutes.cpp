@@ -1,7 +1,8 @@
-#include "features/rendering/renderroutes.h"
+#include "features/views/rendering/renderroutes.h"
 
+#include "base/commontexts.h"
 #include "base/utf8.h"
-#include "features/panels/panelsroutes.h"
+#include "features/views/panels/panelsroutes.h"
 #include "platform/work/continuation.h"
 
 #include <QRegularExpression>
@@ -11,25 +12,26 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// Reads a query string and keeps the first thing that is wrong with it.
+/// Reads a query string and keeps the first error.
 struct RenderParameters
 {
     [[nodiscard]] QString text(std::string_view name) const { return request.query(name).value_or(QString()); }
 
-    void refuse(std::string_view name, const QString &expected)
+    void reject(std::string_view name, const UserText &expected)
     {
-        if (verdict)
-            verdict = fail(ErrorCode::InvalidInput, u"%1 is \"%2\": expected %3"_s.arg(fromUtf8(name), text(name).left(100), expected));
+        if (result)
+            result = fail(ErrorCode::InvalidInput,
+                          userText("validation.parameterExpected", u"%1 is \"%2\": expected %3"_s, name, text(name).left(100), expected));
     }
 
     template<class Number>
-    Number number(std::string_view name, Number usual, Number least, Number most)
+    Number number(std::string_view name, Number defaultValue, Number minimum, Number limit)
     {
-        if (const double value = text(name).toDouble(); value >= least && value <= most)
+        if (const double value = text(name).toDouble(); value >= minimum && value <= limit)
             return static_cast<Number>(value);
         if (!text(name).isEmpty())
-            refuse(name, u"a number from %1 to %2"_s.arg(least).arg(most));
-        return usual;
+            reject(name, userText("expected.numberInRange", u"a number from %1 to %2"_s, minimum, limit));
+        return defaultValue;
     }
 
     /// The first of @p choices is the default.
@@ -37,40 +39,41 @@ struct RenderParameters
     {
         const QString value = text(name).isEmpty() ? choices.first() : text(name).toLower();
         if (!choices.contains(value))
-            refuse(name, choices.join(u" or "));
+            reject(name, joinWithOr(choices));
         return value;
     }
 
     const Request &request;
-    Result<void> verdict{};
+    Result<void> result{};
 };
 
-RenderOrder readRenderOrder(RenderParameters &given)
+RenderRequest readRenderRequest(RenderParameters &given)
 {
     static const QRegularExpression panelKey(uR"(^(?:panel-)?(\d{1,15})$)"_s);
-    constexpr int shortestSide = 16;
-    RenderOrder order;
+    constexpr int minSide = 16;
+    RenderRequest renderRequest;
     const std::string_view panel = given.text("viewPanel").isEmpty() ? "panelId" : "viewPanel";
     if (const auto id = panelKey.match(given.text(panel)); id.hasMatch())
-        order.panelId = id.captured(1).toLongLong();
+        renderRequest.panelId = id.captured(1).toLongLong();
     else if (!given.text(panel).isEmpty() || given.request.path.starts_with("/render/d-solo/"))
-        given.refuse(panel, u"the id of a panel, such as 2 or panel-2"_s);
-    order.isPdf = given.choice("encoding", {u"png"_s, u"pdf"_s}) == "pdf"_L1;
-    order.isPortrait = given.choice("orientation", {u"landscape"_s, u"portrait"_s}) == "portrait"_L1;
-    order.theme = order.isPdf && given.text("theme").isEmpty()
-                      ? "light"
-                      : given.choice("theme", {u"dark"_s, u"light"_s, u"contrast"_s}).toStdString();
-    order.hasHead = !given.request.query("kiosk");
-    order.width = given.number("width", order.panelId ? order.width : RenderOrder::dashboardWidth, shortestSide, RenderOrder::longestSide);
-    if (!order.panelId)
-        order.height = RenderOrder::wholeHeight;
-    if (given.text("height") != "-1"_L1 && (order.panelId || !order.isPdf))
-        order.height = given.number("height", order.height, shortestSide, RenderOrder::longestSide);
-    order.scale = given.number("scale", 1.0, 0.25, 4.0);
-    order.zone = given.text("tz").toStdString();
-    if (!zoneNamed(order.zone))
-        given.refuse("tz", u"a time zone such as Europe/Berlin"_s);
-    return order;
+        given.reject(panel, userText("expected.panelIdOrKey", u"a panel id such as 2 or panel-2"_s));
+    renderRequest.isPdf = given.choice("encoding", {u"png"_s, u"pdf"_s}) == "pdf"_L1;
+    renderRequest.isPortrait = given.choice("orientation", {u"landscape"_s, u"portrait"_s}) == "portrait"_L1;
+    renderRequest.theme = renderRequest.isPdf && given.text("theme").isEmpty()
+                              ? "light"
+                              : given.choice("theme", {u"dark"_s, u"light"_s, u"contrast"_s}).toStdString();
+    renderRequest.hasHeader = !given.request.query("kiosk");
+    renderRequest.width = given.number("width", renderRequest.panelId ? renderRequest.width : RenderRequest::dashboardWidth, minSide,
+                                       RenderRequest::maxSideLength);
+    if (!renderRequest.panelId)
+        renderRequest.height = RenderRequest::fullHeight;
+    if (given.text("height") != "-1"_L1 && (renderRequest.panelId || !renderRequest.isPdf))
+        renderRequest.height = given.number("height", renderRequest.height, minSide, RenderRequest::maxSideLength);
+    renderRequest.scale = given.number("scale", 1.0, 0.25, 4.0);
+    renderRequest.zone = given.text("tz").toStdString();
+    if (!zoneNamed(renderRequest.zone))
+        given.reject("tz", userText("expected.timeZone", u"a time zone such as Europe/Berlin"_s));
+    return renderRequest;
 }
 
 } // namespace
@@ -83,34 +86,35 @@ void RenderRoutes::declare(Router &router)
 
 QFuture<Result<std::string>> RenderRoutes::draw(const Principal &caller, const QString &uid, const RenderJob &job, ViewRequest view)
 {
-    const RenderOrder &order = job.order;
-    view.browserZone = order.zone;
-    view.reveal = order.panelId.value_or(0);
-    view.everyTab = order.isPdf;
-    view.everyRow = order.isPdf;
-    if (order.panelId) // of a repeated one the first
-        view.panels = std::vector<WantedPanel>{{*order.panelId, std::nullopt, order.width, order.height},
-                                               {*order.panelId, 0, order.width, order.height}};
+    const RenderRequest &renderRequest = job.renderRequest;
+    view.browserZone = renderRequest.zone;
+    view.reveal = renderRequest.panelId.value_or(0);
+    view.everyTab = renderRequest.isPdf;
+    view.everyRow = renderRequest.isPdf;
+    if (renderRequest.panelId) // for a repeated panel, the first copy
+        view.panels = std::vector<WantedPanel>{{*renderRequest.panelId, std::nullopt, renderRequest.width, renderRequest.height},
+                                               {*renderRequest.panelId, 0, renderRequest.width, renderRequest.height}};
     else
-        view.window.emplace(order.width, order.height == RenderOrder::wholeHeight ? 1e7 : order.height);
+        view.window.emplace(renderRequest.width, renderRequest.height == RenderRequest::fullHeight ? 1e7 : renderRequest.height);
     return m_queue.render(job, [&] { return m_panels.view(caller, uid, std::move(view)); });
 }
 
 Reply RenderRoutes::render(const Request &request, const Principal &caller)
 {
     RenderParameters given{request};
-    RenderJob job{readRenderOrder(given), std::chrono::seconds(given.number("timeout", 60, 1, 300)), request.isUnwanted};
-    if (!given.verdict)
-        return Result<Response>(tl::unexpected(given.verdict.error()));
-    const QString asked = given.text("lang").left(40);
-    job.order.language = (asked.isEmpty() ? m_languages.of(caller.orgId, caller.userId).tag() : asked).toStdString();
-    return fileReply(draw(caller, request.param("uid"), job, viewInAddress(request)), job.order.isPdf ? "application/pdf" : "image/png");
+    RenderJob job{readRenderRequest(given), std::chrono::seconds(given.number("timeout", 60, 1, 300)), request.isUnwanted};
+    if (!given.result)
+        return Result<Response>(tl::unexpected(given.result.error()));
+    const QString requested = given.text("lang").left(40);
+    job.renderRequest.language = (requested.isEmpty() ? m_languages.of(caller.orgId, caller.userId).tag() : requested).toStdString();
+    return fileReply(draw(caller, request.param("uid"), job, viewInAddress(request)),
+                     job.renderRequest.isPdf ? "application/pdf" : "image/png");
 }
 
 Reply fileReply(QFuture<Result<std::string>> file, std::string contentType)
 {
-    return whenFinished(file, [type = std::move(contentType)](const Result<std::string> &made) {
-        return made.map([&](const std::string &bytes) { return Response{.contentType = type, .body = bytes}; });
+    return whenFinished(file, [type = std::move(contentType)](const Result<std::string> &created) {
+        return created.map([&](const std::string &bytes) { return Response{.contentType = type, .body = bytes}; });
     });
 }
 

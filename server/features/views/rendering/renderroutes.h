@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/panels/panelsservice.h"
-#include "features/preferences/preferredlanguages.h"
-#include "features/rendering/renderqueue.h"
+#include "features/identity/preferences/preferredlanguages.h"
+#include "features/views/panels/panelsservice.h"
+#include "features/views/rendering/renderqueue.h"
 #include "platform/http/router.h"
 
 namespace mdash {
@@ -15,7 +15,7 @@ public:
     {}
     void declare(Router &router);
 
-    /// The dashboard as @p caller sees it. @p view has time and variables; its panels follow from the order.
+    /// Renders the dashboard as @p caller sees it. @p view provides the time range and variables. The render request determines the panels.
     [[nodiscard]] QFuture<Result<std::string>> draw(const Principal &caller, const QString &uid, const RenderJob &job, ViewRequest view);
 
 private:

@@ -1,7 +1,7 @@
-#include "features/snapshots/snapshotdata.h"
+#include "features/views/snapshots/snapshotdata.h"
 
 #include "api/framejson.h"
-#include "features/panels/sharedpanels.h"
+#include "features/views/panels/sharedpanels.h"
 #include "panels/fields/viewcolours.h"
 #include "panels/upgrade/jsontree.h"
 
@@ -30,7 +30,7 @@ void freezeSnapshotPanel(JsonTree &panel)
     }
 }
 
-/// Each of the first @p count cells of all rows as a list. A short row leaves some shorter, which readFrame() refuses.
+/// Transposes the first @p count cells of each row into columns. A short row leaves some columns shorter, which readFrame() rejects.
 JsonTree snapshotColumns(const JsonValue &rows, std::size_t count)
 {
     JsonTree::Array columns(count, JsonTree::array());
@@ -68,7 +68,7 @@ std::string asWireFrame(const JsonValue &json)
     return R"({"schema":)" + schema.json() + R"(,"data":{"values":)" + values.json() + "}}";
 }
 
-void drawFromSnapshot(const PanelInstance &instance, const Scope &, PanelPlan &plan, QueryResults &answers)
+void drawFromSnapshot(const PanelInstance &instance, const Scope &, PanelPlan &plan, QueryResults &results)
 {
     QueryResult data;
     for (const Target &target : instance.panel->targets) {
@@ -82,9 +82,9 @@ void drawFromSnapshot(const PanelInstance &instance, const Scope &, PanelPlan &p
             data.error = sharedPanelError();
         const JsonValue time = target.model["time"];
         if (const auto range = parseTimeRange(time["from"].json(), time["to"].json(), {}, QTimeZone::utc()))
-            plan.time = {*range, std::string(time["info"].string())};
+            plan.time = {*range, time["info"].text()};
     }
-    replacePanelData(plan, answers, std::move(data));
+    replacePanelData(plan, results, std::move(data));
 }
 
 AnnotationItem snapshotAnnotation(const JsonValue &event, const AnnotationModel &query)

@@ -1,14 +1,16 @@
 #pragma once
 
-#include "features/panels/viewsubject.h"
+#include "features/views/panels/viewsubject.h"
 
 namespace mdash {
 
-/// A snapshot's JSON as the engine takes it: `snapshotData` of panels becomes a query of type `snapshot`, and what a repeat made stays.
+/// Converts a snapshot's JSON for the panel engine. A panel's `snapshotData` becomes a query of type `snapshot`, and the copies of repeated
+/// panels are kept.
 [[nodiscard]] Result<std::string> drawableSnapshot(std::string_view json);
-/// A frame as /api/ds/query has it, one with `values` in its fields, a series with `datapoints`, or a table of `columns` and `rows`.
+/// Reads a frame in the format of /api/ds/query, a frame with `values` in its fields, a series with `datapoints`, or a table with `columns`
+/// and `rows`.
 [[nodiscard]] Result<Frame> readSnapshotFrame(const JsonValue &json);
-/// On which @p snapshot is drawn from the data in it; no query of it reaches a data source.
+/// The terms for rendering @p snapshot from its embedded data. None of its queries reaches a data source.
 [[nodiscard]] ViewTerms snapshotTerms(const DashboardModelPtr &snapshot, TimePoint takenAt);
 
 } // namespace mdash

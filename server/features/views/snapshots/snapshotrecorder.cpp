@@ -1,8 +1,8 @@
-#include "features/snapshots/snapshotrecorder.h"
+#include "features/views/snapshots/snapshotrecorder.h"
 
 #include "api/framejson.h"
-#include "features/panels/sharedpanels.h"
-#include "features/snapshots/snapshotsservice.h"
+#include "features/views/panels/sharedpanels.h"
+#include "features/views/snapshots/snapshotsservice.h"
 
 #include <QDateTime>
 
@@ -16,7 +16,7 @@ QString snapshotTimeText(const JsonValue &millis)
     return QDateTime::fromMSecsSinceEpoch(millis.integer(), QTimeZone::utc()).toString(Qt::ISODateWithMs);
 }
 
-/// The chosen texts of the variables that viewers see, without queries or other options. Names of data sources are not published.
+/// Writes the selected texts of visible variables, without queries or other options. Data source names are not published.
 void writeSnapshotVariables(JsonWriter &json, const std::vector<std::string> &lines)
 {
     constexpr int hidden = 2;
@@ -35,17 +35,17 @@ void writeSnapshotVariables(JsonWriter &json, const std::vector<std::string> &li
 
 } // namespace
 
-void SnapshotRecorder::record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &answers)
+void SnapshotRecorder::record(const PanelInstance &instance, const Scope &scope, PanelPlan &plan, QueryResults &results)
 {
-    const HiddenNames names = hiddenNamesOf(plan, answers);
-    const QueryResult data = sharedPanelData(plan, std::exchange(answers, {}), scope, names);
-    replacePanelData(plan, answers, {});
-    if (m_bytes > SnapshotsService::mostBytes)
+    const HiddenNames names = hiddenNamesOf(plan, results);
+    const QueryResult data = sharedPanelData(plan, std::exchange(results, {}), scope, names);
+    replacePanelData(plan, results, {});
+    if (m_bytes > SnapshotsService::maxBytes)
         return;
     std::string text;
     JsonWriter json(text);
     const auto withoutNames = panelWithAliases(*instance.panel, scope, names);
-    writePanelLook(json, withoutNames ? *withoutNames : *instance.panel, scope);
+    writePanelStyle(json, withoutNames ? *withoutNames : *instance.panel, scope);
     json.rawMember("datasource", R"({"type":"datasource","uid":"grafana"})").key("targets").beginArray().beginObject();
     json.member("refId", "A").member("queryType", "snapshot").member("failed", data.error.has_value()).key("time").beginObject();
     json.member<qint64>("from", plan.time.range.from.time_since_epoch().count());
@@ -90,7 +90,7 @@ void SnapshotRecorder::writePanels(JsonWriter &json, const std::vector<JsonValue
         const GridPos grid = m_isOfPanels ? GridPos{0, at("y"), gridColumns, heightAlone} : GridPos{at("x"), at("y"), at("w"), at("h")};
         const qint64 newId = written.insert(id).second ? id : spare++;
         newIds[{id, place["repeatIndex"].integer()}] = newId;
-        writePanelPlace(json.beginObject(), newId, grid);
+        writePanelPosition(json.beginObject(), newId, grid);
         writePlacement(json, place, newIds[{place["row"]["id"].integer(), place["row"]["repeatIndex"].integer()}]);
         if (isRow)
             json.member("type", "row").member("title", place["title"].string());
@@ -102,9 +102,11 @@ void SnapshotRecorder::writePanels(JsonWriter &json, const std::vector<JsonValue
 
 Result<std::string> SnapshotRecorder::dashboard(const ViewOutline &outline) const
 {
-    if (m_bytes + outline.dashboard.size() + outline.annotations.size() > SnapshotsService::mostBytes)
-        return fail(ErrorCode::TooLarge, u"The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series."_s.arg(
-                                             SnapshotsService::mostBytes >> 20));
+    if (m_bytes + outline.dashboard.size() + outline.annotations.size() > SnapshotsService::maxBytes)
+        return fail(ErrorCode::TooLarge,
+                    userText("snapshots.tooLarge",
+                             u"The snapshot would be larger than %1 MiB: take a snapshot of one panel, or choose fewer series."_s,
+                             SnapshotsService::maxBytes >> 20));
     return JsonDocument::parse(outline.dashboard).map([&](const JsonDocument &line) {
         const JsonValue head = line.root();
         const std::string_view events = rawMember(outline.annotations, "items");

@@ -1,20 +1,20 @@
 #pragma once
 
-#include "features/panels/panelsfeature.h"
-#include "features/secrets/secretsfeature.h"
-#include "features/snapshots/snapshotsroutes.h"
+#include "features/views/panels/panelsfeature.h"
+#include "features/views/snapshots/snapshotsroutes.h"
+#include "platform/secrets/secretsfeature.h"
 
 namespace mdash {
 
-struct SnapshotsWorker
+struct SnapshotsWorker final : WorkerPart, HasJobs
 {
-    using Needs = Uses<PanelsNode, SecretsWorker, ContentRightsWorker, PanelsWorker>;
-    SnapshotsWorker(WorkerBase &worker, Needs needs)
-        : service(worker.database, needs.get<ContentRightsWorker>().service, needs.get<SecretsWorker>().box,
+    using Dependencies = Uses<PanelsNode, SecretsWorker, ContentRightsWorker, PanelsWorker>;
+    SnapshotsWorker(WorkerBase &worker, Dependencies deps)
+        : service(worker.database, deps.get<ContentRightsWorker>().service, deps.get<SecretsWorker>().box,
                   worker.node.settings->boolean(QStringLiteral("snapshots"), QStringLiteral("enabled"))),
-          routes(service, needs.get<PanelsWorker>().service, needs.get<PanelsNode>().models, worker.node.rootUrl.toString())
+          routes(service, deps.get<PanelsWorker>().service, deps.get<PanelsNode>().models, worker.node.rootUrl.toString())
     {}
-    void declare(Router &router) { routes.declare(router); }
+    void declare(Router &router) override { routes.declare(router); }
     [[nodiscard]] static std::vector<PeriodicJob> jobs(NodeBase &)
     {
         return {guardedJob(QStringLiteral("snapshots"), std::chrono::hours(1),

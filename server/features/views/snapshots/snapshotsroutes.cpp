@@ -1,14 +1,15 @@
-#include "features/snapshots/snapshotsroutes.h"
+#include "features/views/snapshots/snapshotsroutes.h"
 
 #include "api/bodyreader.h"
 #include "api/content.h"
 #include "api/describedjson.h"
 #include "base/timestamp.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/panels/sharedpanels.h"
-#include "features/panels/viewanswers.h"
-#include "features/snapshots/snapshotdata.h"
-#include "features/snapshots/snapshotrecorder.h"
+#include "features/views/panels/sharedpanels.h"
+#include "features/views/panels/viewresponses.h"
+#include "features/views/snapshots/snapshotdata.h"
+#include "features/views/snapshots/snapshotrecorder.h"
 #include "platform/http/paging.h"
 
 #include <QUrl>
@@ -20,28 +21,29 @@ namespace {
 
 Result<NewSnapshot> readNewSnapshot(BodyReader &body)
 {
-    constexpr qsizetype longestName = 255, longestKey = 190;
+    constexpr qsizetype maxNameLength = 255, maxKeyLength = 190;
     const NewSnapshot wanted{body.text("name"), body.integer("expires"), body.text("key"), body.text("deleteKey")};
     if (body.boolean("external"))
-        return fail(ErrorCode::Forbidden, u"External dashboard creation is disabled"_s);
-    if (wanted.name.size() > longestName)
-        body.refuse("name", u"at most %1 characters"_s.arg(longestName));
+        return fail(ErrorCode::Forbidden, userText("snapshots.externalDisabled", u"External dashboard creation is disabled"_s));
+    if (wanted.name.size() > maxNameLength)
+        body.refuse("name", userText("expected.maxCharacters", u"at most %1 characters"_s, maxNameLength));
     if (wanted.expires < 0)
-        body.refuse("expires", u"seconds, or 0 for never"_s);
+        body.refuse("expires", userText("expected.expirySeconds", u"seconds, or 0 for never"_s));
     for (const char *name : {"key", "deleteKey"}) {
         const QString key = body.text(name);
-        if (key.size() > longestKey || key.startsWith(u'.') || QUrl::toPercentEncoding(key).size() != key.size())
-            body.note(name, u"expected at most %1 letters, digits, hyphens or underscores"_s.arg(longestKey));
+        if (key.size() > maxKeyLength || key.startsWith(u'.') || QUrl::toPercentEncoding(key).size() != key.size())
+            body.note(name,
+                      userText("snapshots.invalidKey", u"expected at most %1 letters, digits, hyphens or underscores"_s, maxKeyLength));
     }
     return body.done().map([&] { return wanted; });
 }
 
-/// `now` in a snapshot is when it was made.
-void fixSnapshotRange(ViewRequest &request, const TimeSettings &time, qint64 madeAt)
+/// In a snapshot, `now` is the time of its creation.
+void fixSnapshotRange(ViewRequest &request, const TimeSettings &time, qint64 createdAt)
 {
-    const TimePoint made{Millis(madeAt)};
-    const TimeRange range = parseTimeRange(time.from, time.to, made, zoneNamed(time.timezone).value_or(QTimeZone::utc()))
-                                .value_or(TimeRange{made - std::chrono::hours(6), made});
+    const TimePoint created{Millis(createdAt)};
+    const TimeRange range = parseTimeRange(time.from, time.to, created, zoneNamed(time.timezone).value_or(QTimeZone::utc()))
+                                .value_or(TimeRange{created - std::chrono::hours(6), created});
     request.from = std::to_string(range.from.time_since_epoch().count());
     request.to = std::to_string(range.to.time_since_epoch().count());
 }
@@ -53,9 +55,9 @@ void SnapshotsRoutes::declare(Router &router)
     const Access members = Access::to("snapshots:read");
     router.add({Method::Get, "/api/snapshot/shared-options", Access::signedIn(), 0, handler(this, &SnapshotsRoutes::options)});
     router.add({Method::Get, "/api/dashboard/snapshots", members, 0, handler(this, &SnapshotsRoutes::list)});
-    router.add({Method::Post, "/api/snapshots", members, SnapshotsService::mostBytes, handler(this, &SnapshotsRoutes::post)});
+    router.add({Method::Post, "/api/snapshots", members, SnapshotsService::maxBytes, handler(this, &SnapshotsRoutes::post)});
     router.add({Method::Post, "/api/dashboards/uid/:uid/snapshots", Access::to("snapshots:create"), 256_KiB,
-                handler(this, &SnapshotsRoutes::take)});
+                handler(this, &SnapshotsRoutes::takeSnapshot)});
     router.add({Method::Get, "/api/snapshots/:code", Access::everyone(), 0, handler(this, &SnapshotsRoutes::read)});
     router.add({Method::Post, "/api/snapshots/:code/view", Access::everyone(), 256_KiB, handler(this, &SnapshotsRoutes::view)});
     router.add({Method::Delete, "/api/snapshots/:code", Access::signedIn(), 1_KiB, handler(this, &SnapshotsRoutes::remove)});
@@ -75,7 +77,7 @@ Result<Response> SnapshotsRoutes::list(const Request &request, const Principal &
     const Paging paging = Paging::of(request, request.queryInteger("limit", 0), Paging::most);
     const std::string pattern = request.query("query").value_or(QString()).toStdString(); // clients send %text%
     return m_snapshots.list(caller, fromUtf8(trimmed(pattern, "%")), paging.perPage, paging.offset()).map([](const SnapshotPage &page) {
-        Response answer = Response::json(jsonBody([&](JsonWriter &json) {
+        Response response = Response::json(jsonBody([&](JsonWriter &json) {
             json.beginArray();
             for (const DashboardSnapshot &each : page.snapshots) {
                 json.beginObject()
@@ -89,86 +91,77 @@ Result<Response> SnapshotsRoutes::list(const Request &request, const Principal &
             }
             json.endArray();
         }));
-        return answer.header("X-Total-Count", std::to_string(page.total));
+        return response.header("X-Total-Count", std::to_string(page.total));
     });
 }
 
 Result<Response> SnapshotsRoutes::read(const Request &request, const Principal &)
 {
-    return m_snapshots.open(request.param("code")).and_then([&](const DashboardSnapshot &snapshot) {
-        DashboardMeta meta;
-        meta.type = u"snapshot"_s;
-        meta.expires = fromUtf8(formatTimestamp(snapshot.expiresAt));
-        meta.created = meta.updated = fromUtf8(formatTimestamp(snapshot.createdAt));
-        return m_snapshots.dashboardOf(snapshot).map([&](const std::string &dashboard) {
-            return Response::json(R"({"meta":)" + withMembersOfObject(jsonOf(meta), {{"isSnapshot", "true"}}) + R"(,"dashboard":)" +
-                                  dashboard + '}');
-        });
+    const DashboardSnapshot snapshot = TRY(m_snapshots.open(request.param("code")));
+    DashboardMeta meta;
+    meta.type = u"snapshot"_s;
+    meta.expires = fromUtf8(formatTimestamp(snapshot.expiresAt));
+    meta.created = meta.updated = fromUtf8(formatTimestamp(snapshot.createdAt));
+    return m_snapshots.dashboardOf(snapshot).map([&](const std::string &dashboard) {
+        return Response::json(R"({"meta":)" + withMembersOfObject(jsonOf(meta), {{"isSnapshot", "true"}}) + R"(,"dashboard":)" + dashboard +
+                              '}');
     });
 }
 
 Result<Response> SnapshotsRoutes::view(const Request &request, const Principal &)
 {
-    const auto snapshot = m_snapshots.open(request.param("code"));
-    auto wanted = snapshot.and_then([&](const DashboardSnapshot &) { return visitorsViewRequestIn(request); });
-    if (!wanted)
-        return tl::unexpected(wanted.error());
+    const auto snapshot = TRY(m_snapshots.open(request.param("code")));
+    auto wanted = TRY(visitorsViewRequestIn(request));
     const auto source = [&] {
-        return m_snapshots.dashboardOf(*snapshot).and_then(drawableSnapshot).map([](std::string json) {
+        return m_snapshots.dashboardOf(snapshot).and_then(drawableSnapshot).map([](std::string json) {
             return ModelCache::Source{std::move(json)};
         });
     };
-    return m_models.load({{}, 1, u"snapshot %1 %2"_s.arg(snapshot->id).arg(snapshot->keyHash).toStdString()}, source)
-        .and_then([&](const LoadedDashboardPtr &loaded) {
-            fixSnapshotRange(*wanted, loaded->model->time, snapshot->createdAt);
-            return m_panels.view(Principal(), {{}, loaded}, std::move(*wanted),
-                                 snapshotTerms(loaded->model, TimePoint(Millis(snapshot->createdAt))));
-        })
-        .map(viewLinesAnswer);
+    const LoadedDashboardPtr loaded =
+        TRY(m_models.load({{}, 1, u"snapshot %1 %2"_s.arg(snapshot.id).arg(snapshot.keyHash).toStdString()}, source));
+    fixSnapshotRange(wanted, loaded->model->time, snapshot.createdAt);
+    return m_panels.view(Principal(), {{}, loaded}, std::move(wanted), snapshotTerms(loaded->model, TimePoint(Millis(snapshot.createdAt))))
+        .map(viewLinesResponse);
 }
 
 Result<Response> SnapshotsRoutes::create(const Principal &caller, const NewSnapshot &wanted, std::string_view dashboard)
 {
-    return m_snapshots.create(caller, wanted, dashboard).map([&](const DashboardSnapshot &made) {
+    return m_snapshots.create(caller, wanted, dashboard).map([&](const DashboardSnapshot &created) {
         return Response::json(jsonBody([&](JsonWriter &json) {
-            json.beginObject().member("id", made.id).member("key", made.key).member("deleteKey", made.deleteKey);
-            json.member("url", u"%1dashboard/snapshot/%2"_s.arg(m_rootUrl, made.key));
-            json.member("deleteUrl", u"%1api/snapshots-delete/%2"_s.arg(m_rootUrl, made.deleteKey)).endObject();
+            json.beginObject().member("id", created.id).member("key", created.key).member("deleteKey", created.deleteKey);
+            json.member("url", u"%1dashboard/snapshot/%2"_s.arg(m_rootUrl, created.key));
+            json.member("deleteUrl", u"%1api/snapshots-delete/%2"_s.arg(m_rootUrl, created.deleteKey)).endObject();
         }));
     });
 }
 
 Result<Response> SnapshotsRoutes::post(const Request &request, const Principal &caller)
 {
-    return request.json().and_then([&](const JsonDocument &document) {
-        BodyReader body(document.root());
-        const JsonValue dashboard = body.requiredObject("dashboard");
-        return readNewSnapshot(body).and_then([&](NewSnapshot wanted) {
-            wanted.dashboardUid = dashboard["uid"].text();
-            wanted.dashboardId = dashboard["id"].integer();
-            return create(caller, wanted, dashboard.json());
-        });
-    });
+    const JsonDocument document = TRY(request.json());
+    BodyReader body(document.root());
+    const JsonValue dashboard = body.requiredObject("dashboard");
+    NewSnapshot wanted = TRY(readNewSnapshot(body));
+    wanted.dashboardUid = dashboard["uid"].text();
+    wanted.dashboardId = dashboard["id"].integer();
+    return create(caller, wanted, dashboard.json());
 }
 
-Reply SnapshotsRoutes::take(const Request &request, const Principal &caller)
+Reply SnapshotsRoutes::takeSnapshot(const Request &request, const Principal &caller)
 {
     auto wanted = request.json().and_then([](const JsonDocument &document) {
         BodyReader body(document.root());
         return readNewSnapshot(body);
     });
     auto shown = wanted.and_then([&](const NewSnapshot &) { return viewRequestIn(request); });
-    const auto loaded = shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid")); });
-    if (!loaded)
-        return tl::unexpected(loaded.error());
-    wanted->dashboardId = loaded->stored.id.value;
-    shown->openRows = allRowsOpen(*loaded->dashboard->model);
+    const auto loaded = TRY(shown.and_then([&](const ViewRequest &) { return m_panels.load(caller, request.param("uid")); }));
+    wanted->dashboardId = loaded.stored.id.value;
+    shown->openRows = allRowsOpen(*loaded.dashboard->model);
     shown->everyTab = true;
     shown->window.reset();
     shown->panelsOnly = false;
-    const auto recorder = std::make_shared<SnapshotRecorder>(loaded->dashboard->model, shown->panels.has_value());
-    const auto lines = m_panels.view(caller, *loaded, *shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder)});
-    return answerAfterView(m_panels, lines, [this, caller, recorder, named = *wanted](const ViewOutline &outline) {
+    const auto recorder = std::make_shared<SnapshotRecorder>(loaded.dashboard->model, shown->panels.has_value());
+    const auto lines = m_panels.view(caller, loaded, *shown, {.onAnswers = std::bind_front(&SnapshotRecorder::record, recorder)});
+    return responseAfterView(m_panels, lines, [this, caller, recorder, named = *wanted](const ViewOutline &outline) {
         return recorder->dashboard(outline).and_then([&](const std::string &dashboard) { return create(caller, named, dashboard); });
     });
 }

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "features/panels/panelsservice.h"
-#include "features/snapshots/snapshotsservice.h"
+#include "features/views/panels/panelsservice.h"
+#include "features/views/snapshots/snapshotsservice.h"
 #include "platform/http/router.h"
 
 namespace mdash {
 
-/// /api/snapshots and the routes around it.
+/// /api/snapshots and related routes.
 class SnapshotsRoutes
 {
 public:
@@ -22,7 +22,7 @@ private:
     Result<Response> read(const Request &request, const Principal &caller);
     Result<Response> view(const Request &request, const Principal &caller);
     Result<Response> post(const Request &request, const Principal &caller);
-    Reply take(const Request &request, const Principal &caller);
+    Reply takeSnapshot(const Request &request, const Principal &caller);
     Result<Response> remove(const Request &request, const Principal &caller);
     Result<Response> create(const Principal &caller, const NewSnapshot &wanted, std::string_view dashboard);
 

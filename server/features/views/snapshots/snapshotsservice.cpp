@@ -1,5 +1,6 @@
-#include "features/snapshots/snapshotsservice.h"
+#include "features/views/snapshots/snapshotsservice.h"
 
+#include "base/try.h"
 #include "platform/crypto/digest.h"
 #include "platform/crypto/random.h"
 
@@ -8,14 +9,16 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-tl::unexpected<Error> noSuchSnapshot()
+tl::unexpected<Error> snapshotNotFound()
 {
-    return fail(ErrorCode::NotFound, u"Snapshot not found"_s, u"dashboardsnapshots.not-found"_s, R"("statusCode":404)");
+    return fail(ErrorCode::NotFound, userText("snapshots.notFound", u"Snapshot not found"_s), u"dashboardsnapshots.not-found"_s,
+                R"("statusCode":404)");
 }
 
 tl::unexpected<Error> snapshotsDisabled()
 {
-    return fail(ErrorCode::Forbidden, u"Dashboard Snapshots are disabled"_s, u"dashboardsnapshots.disabled"_s, R"("statusCode":403)");
+    return fail(ErrorCode::Forbidden, userText("snapshots.disabled", u"Dashboard Snapshots are disabled"_s),
+                u"dashboardsnapshots.disabled"_s, R"("statusCode":403)");
 }
 
 QString snapshotKeyHash(const QString &key)
@@ -23,7 +26,7 @@ QString snapshotKeyHash(const QString &key)
     return QString::fromLatin1(sha256Hex(key.toUtf8()));
 }
 
-SecretPlace snapshotKeyPlace(const DashboardSnapshot &snapshot)
+SecretPlace snapshotKeyContext(const DashboardSnapshot &snapshot)
 {
     return {snapshot.orgId, u"dashboard_snapshot"_s, snapshot.keyHash, u"key"_s};
 }
@@ -35,23 +38,18 @@ Result<SnapshotPage> SnapshotsService::list(const Principal &caller, const QStri
     if (caller.kind == Principal::Kind::Anonymous)
         return SnapshotPage();
     auto page =
-        m_store.list(caller.orgId, caller.role == OrgRole::Admin ? std::nullopt : std::optional(caller.userId), text, limit, offset);
-    if (!page)
-        return page;
-    for (DashboardSnapshot &snapshot : page->snapshots) {
-        const auto key = m_secrets.open(snapshotKeyPlace(snapshot), snapshot.sealedKey);
-        if (!key)
-            return tl::unexpected(key.error());
-        snapshot.key = QString::fromUtf8(key->reveal());
+        TRY(m_store.list(caller.orgId, caller.role == OrgRole::Admin ? std::nullopt : std::optional(caller.userId), text, limit, offset));
+    for (DashboardSnapshot &snapshot : page.snapshots) {
+        const auto key = TRY(m_secrets.open(snapshotKeyContext(snapshot), snapshot.encryptedKey));
+        snapshot.key = QString::fromUtf8(key.reveal());
     }
     return page;
 }
 
 Result<DashboardSnapshot> SnapshotsService::find(SnapshotsStore::By which, const QString &key)
 {
-    return m_store.find(which, snapshotKeyHash(key)).and_then([](const std::optional<DashboardSnapshot> &found) {
-        return found ? Result<DashboardSnapshot>(*found) : noSuchSnapshot();
-    });
+    const auto found = TRY(m_store.find(which, snapshotKeyHash(key)));
+    return found ? Result<DashboardSnapshot>(*found) : snapshotNotFound();
 }
 
 Result<DashboardSnapshot> SnapshotsService::open(const QString &key)
@@ -61,60 +59,54 @@ Result<DashboardSnapshot> SnapshotsService::open(const QString &key)
 
 Result<std::string> SnapshotsService::dashboardOf(const DashboardSnapshot &snapshot)
 {
-    return m_store.data(snapshot.id).and_then([](std::optional<std::string> json) {
-        return json ? Result<std::string>(std::move(*json)) : noSuchSnapshot();
-    });
+    auto json = TRY(m_store.data(snapshot.id));
+    return json ? Result<std::string>(std::move(*json)) : snapshotNotFound();
 }
 
 Result<DashboardSnapshot> SnapshotsService::create(const Principal &caller, const NewSnapshot &wanted, std::string_view dashboard)
 {
-    constexpr qint64 fiftyYears = 50LL * 365 * 86'400; // "never", as clients know it
+    constexpr qint64 fiftyYears = 50LL * 365 * 86'400; // the value that clients treat as "never"
     if (!m_isEnabled)
         return snapshotsDisabled();
     if (caller.kind == Principal::Kind::Anonymous)
         return fail(ErrorCode::Unauthenticated, u"Unauthorized"_s);
-    const auto original = m_rights.dashboard(caller, wanted.dashboardUid, wanted.dashboardId);
-    if (!original)
-        return tl::unexpected(original.error());
+    const auto original = TRY(m_permissions.dashboard(caller, wanted.dashboardUid, wanted.dashboardId));
     const auto keyOr = [](const QString &given) { return given.isEmpty() ? QString::fromStdString(randomAlphanumeric(32)) : given; };
-    DashboardSnapshot made{.orgId = caller.orgId,
-                           .userId = caller.userId,
-                           .dashboardId = original->id,
-                           .name = wanted.name.isEmpty() ? u"Unnamed snapshot"_s : wanted.name,
-                           .key = keyOr(wanted.key),
-                           .deleteKey = keyOr(wanted.deleteKey)};
-    made.keyHash = snapshotKeyHash(made.key);
-    const qint64 life = wanted.expires > 0 ? std::min(wanted.expires, fiftyYears) : fiftyYears;
-    const auto id = m_secrets.seal(snapshotKeyPlace(made), Secret(made.key.toUtf8())).and_then([&](const QByteArray &sealed) {
-        made.sealedKey = sealed;
-        return m_store.insert(made, snapshotKeyHash(made.deleteKey), life * 1'000, dashboard);
+    DashboardSnapshot created{.orgId = caller.orgId,
+                              .userId = caller.userId,
+                              .dashboardId = original.id,
+                              .name = wanted.name.isEmpty() ? u"Unnamed snapshot"_s : wanted.name,
+                              .key = keyOr(wanted.key),
+                              .deleteKey = keyOr(wanted.deleteKey)};
+    created.keyHash = snapshotKeyHash(created.key);
+    const qint64 lifetime = wanted.expires > 0 ? std::min(wanted.expires, fiftyYears) : fiftyYears;
+    const auto id = m_secrets.seal(snapshotKeyContext(created), Secret(created.key.toUtf8())).and_then([&](const QByteArray &encrypted) {
+        created.encryptedKey = encrypted;
+        return m_store.insert(created, snapshotKeyHash(created.deleteKey), lifetime * 1'000, dashboard);
     });
     if (!id && id.error().code == ErrorCode::Conflict)
-        return fail(ErrorCode::Conflict, u"A snapshot with this key or deleteKey already exists"_s);
-    made.id = id.value_or(0);
-    return id.map([&](qint64) { return made; });
+        return fail(ErrorCode::Conflict, userText("snapshots.keyExists", u"A snapshot with this key or deleteKey already exists"_s));
+    created.id = id.value_or(0);
+    return id.map([&](qint64) { return created; });
 }
 
 Result<void> SnapshotsService::requireDeletion(const Principal &caller, const DashboardSnapshot &snapshot)
 {
     if (snapshot.orgId != caller.orgId)
-        return noSuchSnapshot();
+        return snapshotNotFound();
     if (caller.userId.isSet() && snapshot.userId == caller.userId)
         return {};
-    return m_rights.dashboard(caller, {}, snapshot.dashboardId).and_then([&](const ContentRight &original) -> Result<void> {
-        if (original.id != 0 ? original.right < Right::Edit : caller.role < OrgRole::Editor)
-            return fail(ErrorCode::Forbidden, u"Access denied to this snapshot"_s);
-        return {};
-    });
+    const ContentPermission original = TRY(m_permissions.dashboard(caller, {}, snapshot.dashboardId));
+    if (original.id != 0 ? original.permission < Right::Edit : caller.role < OrgRole::Editor)
+        return fail(ErrorCode::Forbidden, userText("snapshots.accessDenied", u"Access denied to this snapshot"_s));
+    return {};
 }
 
 Result<qint64> SnapshotsService::remove(const Principal &caller, SnapshotsStore::By which, const QString &key)
 {
-    return find(which, key).and_then([&](const DashboardSnapshot &snapshot) {
-        return (which == SnapshotsStore::By::Key ? requireDeletion(caller, snapshot) : Result<void>())
-            .and_then([&] { return m_store.remove(snapshot.id); })
-            .map([&] { return snapshot.id; });
-    });
+    const DashboardSnapshot snapshot = TRY(find(which, key));
+    TRY((which == SnapshotsStore::By::Key ? requireDeletion(caller, snapshot) : Result<void>()));
+    return m_store.remove(snapshot.id).map([&] { return snapshot.id; });
 }
 
 } // namespace mdash

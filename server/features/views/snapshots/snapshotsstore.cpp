@@ -1,5 +1,7 @@
-#include "features/snapshots/snapshotsstore.h"
+#include "features/views/snapshots/snapshotsstore.h"
 
+#include "base/try.h"
+#include "platform/storage/columns.h"
 #include "platform/storage/dialect.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -7,13 +9,21 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-const QString selectSnapshot =
-    u"SELECT id, org_id, user_id, dashboard_id, name, key_hash, sealed_key, created_at, expires_at FROM dashboard_snapshot"_s;
+constexpr Columns snapshotColumns({"id", "org_id", "user_id", "dashboard_id", "name", "key_hash", "sealed_key", "created_at",
+                                   "expires_at"});
+const QString selectSnapshot = snapshotColumns.select(u"FROM dashboard_snapshot"_s);
 
 DashboardSnapshot readSnapshotRow(const Row &row)
 {
-    return {row.integer(0), row.id<OrgId>(1), row.id<UserId>(2), row.integer(3), row.text(4),
-            row.text(5),    row.bytes(6),     row.integer(7),    row.integer(8)};
+    return {.id = row.integer(snapshotColumns["id"]),
+            .orgId = row.id<OrgId>(snapshotColumns["org_id"]),
+            .userId = row.id<UserId>(snapshotColumns["user_id"]),
+            .dashboardId = row.integer(snapshotColumns["dashboard_id"]),
+            .name = row.text(snapshotColumns["name"]),
+            .keyHash = row.text(snapshotColumns["key_hash"]),
+            .encryptedKey = row.bytes(snapshotColumns["sealed_key"]),
+            .createdAt = row.integer(snapshotColumns["created_at"]),
+            .expiresAt = row.integer(snapshotColumns["expires_at"])};
 }
 
 } // namespace
@@ -25,13 +35,12 @@ Result<SnapshotPage> SnapshotsStore::list(OrgId orgId, std::optional<UserId> aut
         where.add(u"user_id = ?"_s, {*author});
     if (!text.isEmpty())
         where.add(m_database.dialect().containsIgnoringCase(u"name"_s), {Dialect::likePattern(text)});
-    return where.count(m_database, u"dashboard_snapshot"_s).and_then([&](qint64 total) {
-        return m_database
-            .select(selectSnapshot + where.sql + u" ORDER BY id DESC LIMIT ? OFFSET ?"_s, where.paged(limit, offset), readSnapshotRow)
-            .map([&](std::vector<DashboardSnapshot> found) {
-                return SnapshotPage{std::move(found), total};
-            });
-    });
+    const qint64 total = TRY(where.count(m_database, u"dashboard_snapshot"_s));
+    return m_database
+        .select(selectSnapshot + where.sql + u" ORDER BY id DESC LIMIT ? OFFSET ?"_s, where.paged(limit, offset), readSnapshotRow)
+        .map([&](std::vector<DashboardSnapshot> found) {
+            return SnapshotPage{std::move(found), total};
+        });
 }
 
 Result<std::optional<DashboardSnapshot>> SnapshotsStore::find(By which, const QString &hash)
@@ -45,24 +54,35 @@ Result<std::optional<std::string>> SnapshotsStore::data(qint64 id)
     return m_database.selectOne(u"SELECT data FROM dashboard_snapshot WHERE id = ?"_s, {id}, [](const Row &row) { return row.utf8(0); });
 }
 
-Result<qint64> SnapshotsStore::insert(const DashboardSnapshot &snapshot, const QString &deleteKeyHash, qint64 lifeMs, std::string_view json)
+Result<qint64> SnapshotsStore::insert(const DashboardSnapshot &snapshot, const QString &deleteKeyHash, qint64 lifetimeMs,
+                                      std::string_view json)
 {
-    return m_database.insert(u"INSERT INTO dashboard_snapshot (org_id, user_id, dashboard_id, name, key_hash, delete_key_hash, sealed_key,"
-                             " created_at, expires_at, data) VALUES (?, ?, ?, ?, ?, ?, ?, SCANNOW, SCANNOW + ?, ?)"_s,
-                             {snapshot.orgId, snapshot.userId, snapshot.dashboardId, snapshot.name, snapshot.keyHash, deleteKeyHash,
-                              snapshot.sealedKey, lifeMs, SqlValue::text(json)});
+    const ColumnValues row{
+        {"org_id", snapshot.orgId},
+        {"user_id", snapshot.userId},
+        {"dashboard_id", snapshot.dashboardId},
+        {"name", snapshot.name},
+        {"key_hash", snapshot.keyHash},
+        {"delete_key_hash", deleteKeyHash},
+        {"sealed_key", snapshot.encryptedKey},
+        {"created_at", SqlExpression("SCANNOW")},
+        {"expires_at", SqlExpression("SCANNOW + ?"), lifetimeMs},
+        {"data", SqlValue::text(json)},
+    };
+    return m_database.insert(row.insertInto(u"dashboard_snapshot"_s), row.values());
 }
 
 Result<void> SnapshotsStore::remove(qint64 id)
 {
-    return m_database.execute(u"DELETE FROM dashboard_snapshot WHERE id = ?"_s, {id}).map([](qint64) {});
+    TRY(m_database.execute(u"DELETE FROM dashboard_snapshot WHERE id = ?"_s, {id}));
+    return {};
 }
 
-Result<qint64> SnapshotsStore::removeExpired(qint64 most)
+Result<qint64> SnapshotsStore::removeExpired(qint64 limit)
 {
     return m_database.execute(u"DELETE FROM dashboard_snapshot WHERE id IN"
                               " (SELECT id FROM (SELECT id FROM dashboard_snapshot WHERE expires_at <= SCANNOW LIMIT ?) AS expired)"_s,
-                              {most});
+                              {limit});
 }
 
 } // namespace mdash

@@ -4,7 +4,7 @@
 
 namespace mdash {
 
-/// A dashboard with its data, for whoever has the key.
+/// A dashboard with its data, visible to anyone who has the key.
 struct DashboardSnapshot
 {
     qint64 id = 0;
@@ -12,7 +12,7 @@ struct DashboardSnapshot
     UserId userId;
     qint64 dashboardId = 0;
     QString name, keyHash;
-    QByteArray sealedKey;
+    QByteArray encryptedKey;
     qint64 createdAt = 0, expiresAt = 0; // database ms
     QString key{}, deleteKey{}; // not stored
 };
@@ -23,7 +23,7 @@ struct SnapshotPage
     qint64 total = 0;
 };
 
-/// Rows of dashboard_snapshot. What has expired is not found.
+/// Accesses the table dashboard_snapshot. Expired snapshots are not returned.
 class SnapshotsStore
 {
 public:
@@ -31,14 +31,14 @@ public:
 
     explicit SnapshotsStore(Database &database) : m_database(database) {}
 
-    /// With @p text in their name, newest first.
+    /// The snapshots whose name contains @p text, newest first.
     [[nodiscard]] Result<SnapshotPage> list(OrgId orgId, std::optional<UserId> author, const QString &text, qint64 limit, qint64 offset);
     [[nodiscard]] Result<std::optional<DashboardSnapshot>> find(By which, const QString &hash);
     [[nodiscard]] Result<std::optional<std::string>> data(qint64 id);
-    /// Fails with Conflict if a key is taken.
-    Result<qint64> insert(const DashboardSnapshot &snapshot, const QString &deleteKeyHash, qint64 lifeMs, std::string_view json);
+    /// Fails with Conflict if a key is in use.
+    Result<qint64> insert(const DashboardSnapshot &snapshot, const QString &deleteKeyHash, qint64 lifetimeMs, std::string_view json);
     Result<void> remove(qint64 id);
-    Result<qint64> removeExpired(qint64 most);
+    Result<qint64> removeExpired(qint64 limit);
 
 private:
     Database &m_database;

@@ -30,7 +30,7 @@ tl::expected<std::vector<QStringList>, ConnectFailure> ask(QSqlDatabase &connect
     return rows;
 }
 
-tl::unexpected<ConnectFailure> refused(QString sentence)
+tl::unexpected<ConnectFailure> refused(UserText sentence)
 {
     return tl::unexpected(ConnectFailure{SqlFailure::Refused, std::move(sentence)});
 }

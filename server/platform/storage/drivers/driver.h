@@ -38,7 +38,7 @@ struct Driver
                                                                          const QString &sql);
 
 /// A problem that another attempt does not cure.
-[[nodiscard]] tl::unexpected<ConnectFailure> refused(QString sentence);
+[[nodiscard]] tl::unexpected<ConnectFailure> refused(UserText sentence);
 
 /// Rounded up.
 [[nodiscard]] int wholeSeconds(std::chrono::milliseconds duration);

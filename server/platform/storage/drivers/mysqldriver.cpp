@@ -19,8 +19,9 @@ SetUpResult describeTls(const DatabaseOptions &options, QStringList &settings)
             settings += key + value;
     };
     if (options.tlsMode == "verify-full"_L1)
-        return refused(u"ssl_mode verify-full is not possible with MySQL, whose Qt driver cannot check the server's name; use"
-                       " verify-ca with the certificate of an authority of your own"_s);
+        return refused(userText(
+            "database.verifyFullUnsupported",
+            u"ssl_mode verify-full is not supported with MySQL, because its Qt driver cannot verify the server name; use verify-ca with the certificate of your own CA"_s));
     if (options.tlsMode == "require"_L1 || options.tlsMode == "prefer"_L1)
         add("SSL_CIPHER="_L1, u"DEFAULT"_s);
     else if (options.tlsMode == "verify-ca"_L1 && options.caCertPath.isEmpty())
@@ -63,17 +64,20 @@ SetUpResult checkMysql(const std::map<QString, QString> &variables)
         return found != variables.end() && found->second == value;
     };
     if (is(u"wsrep_on"_s, "ON"_L1))
-        return refused(u"it is a Galera cluster (wsrep_on), whose nodes do not share locks; use one primary"_s);
+        return refused(userText("database.galeraUnsupported",
+                                u"it is a Galera cluster (wsrep_on), whose nodes do not share locks; use a single primary"_s));
     if (is(u"group_replication_single_primary_mode"_s, "OFF"_L1))
-        return refused(u"it is a multi-primary group (group_replication_single_primary_mode=OFF); use one primary"_s);
+        return refused(userText("database.multiPrimaryUnsupported",
+                                u"it is a multi-primary group (group_replication_single_primary_mode=OFF); use a single primary"_s));
     if (is(u"log_bin"_s, "ON"_L1) && is(u"binlog_format"_s, "STATEMENT"_L1))
-        return refused(u"its binlog_format is STATEMENT, which cannot log what nodes write; set binlog_format=ROW"_s);
+        return refused(userText("database.statementBinlog",
+                                u"its binlog_format is STATEMENT, which cannot replicate the nodes' writes; set binlog_format=ROW"_s));
     const auto isSet = [&](const QString &name) { // MariaDB has more ways of being read-only than ON
         const auto found = variables.find(name);
         return found != variables.end() && found->second != "OFF"_L1;
     };
     if (isSet(u"read_only"_s) || isSet(u"super_read_only"_s) || isSet(u"innodb_read_only"_s))
-        return tl::unexpected(ConnectFailure{SqlFailure::ReadOnly, u"it is a replica or read-only"_s});
+        return tl::unexpected(ConnectFailure{SqlFailure::ReadOnly, userText("database.replica", u"it is a replica or read-only"_s)});
     return {};
 }
 
@@ -84,7 +88,8 @@ SetUpResult checkClock(QSqlDatabase &connection)
     if (!rows)
         return tl::unexpected(rows.error());
     if (!rows->empty() && rows->front().value(0) == "1"_L1)
-        return refused(u"it runs with --sysdate-is-now, which makes SYSDATE() stand still; remove that option"_s);
+        return refused(userText("database.sysdateIsNow",
+                                u"it runs with --sysdate-is-now, which freezes SYSDATE() during a statement; remove that option"_s));
     return {};
 }
 
@@ -129,7 +134,7 @@ SetUpResult checkMysqlTls(QSqlDatabase &connection, const DatabaseOptions &optio
     if (!rows)
         return tl::unexpected(rows.error());
     if (rows->empty() || rows->front().value(1).isEmpty())
-        return refused(u"it offers no TLS, which ssl_mode %1 demands"_s.arg(options.tlsMode));
+        return refused(userText("database.tlsUnsupported", u"it does not support TLS, which ssl_mode %1 requires"_s, options.tlsMode));
     return {};
 }
 

@@ -1,5 +1,7 @@
 #include "platform/storage/drivers/mysqlstatement.h"
 
+#include "base/usertext.h"
+
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 
@@ -28,12 +30,12 @@ struct ToMysqlParameter
     std::vector<SqlValue::Utf8> held;
 };
 
-/// While it is on, the library waits for no answer, and the system gathers what is sent into few packets.
+/// While enabled, the library does not wait for responses, and the kernel coalesces the output into few packets.
 void setMysqlPipeline(MYSQL *connection, bool isOn)
 {
-    const my_bool skipsAnswers = isOn;
+    const my_bool skipsResponses = isOn;
     const int isCorked = isOn;
-    mysql_optionsv(connection, MARIADB_OPT_SKIP_READ_RESPONSE, &skipsAnswers);
+    mysql_optionsv(connection, MARIADB_OPT_SKIP_READ_RESPONSE, &skipsResponses);
     setsockopt(mysql_get_socket(connection), IPPROTO_TCP, TCP_CORK, &isCorked, sizeof isCorked);
 }
 
@@ -43,7 +45,8 @@ bool MysqlStatement::failed()
 {
     m_error = m_statement ? QSqlError(u"MySQL"_s, QString::fromUtf8(mysql_stmt_error(m_statement)), QSqlError::StatementError,
                                       QString::number(mysql_stmt_errno(m_statement)))
-                          : QSqlError({}, u"the connection is closed"_s, QSqlError::ConnectionError, u"2006"_s);
+                          : QSqlError({}, userText("database.connectionClosed", u"the connection is closed"_s), QSqlError::ConnectionError,
+                                      u"2006"_s);
     return false;
 }
 
@@ -53,18 +56,19 @@ bool MysqlStatement::prepare(const QString &sql)
     return (m_statement && mysql_stmt_prepare(m_statement, text.data(), text.size()) == 0) || failed();
 }
 
-bool MysqlStatement::ask(const SqlValues &values)
+bool MysqlStatement::query(const SqlValues &values)
 {
     ToMysqlParameter toParameter;
     std::vector<MYSQL_BIND> parameters;
-    qint64 size = 16 << 10; // what the protocol adds, generously
+    qint64 size = 16 << 10; // generous allowance for protocol overhead
     for (const SqlValue &value : values)
         size += static_cast<qint64>(parameters.emplace_back(std::visit(toParameter, value.content())).buffer_length);
     m_error = {};
-    if (size > m_largestPacket)
-        m_error = QSqlError({}, u"larger than max_allowed_packet"_s, QSqlError::StatementError, u"1153"_s);
+    if (size > m_maxPacketSize)
+        m_error =
+            QSqlError({}, userText("database.exceedsMaxPacket", u"larger than max_allowed_packet"_s), QSqlError::StatementError, u"1153"_s);
     else if (parameters.size() != mysql_stmt_param_count(m_statement))
-        m_error = QSqlError({}, u"the statement has not %1 parameters"_s.arg(parameters.size()), QSqlError::StatementError);
+        m_error = QSqlError({}, u"the statement does not have %1 parameters"_s.arg(parameters.size()), QSqlError::StatementError);
     else if (mysql_stmt_bind_param(m_statement, parameters.data()) != 0 || mysql_stmt_execute(m_statement) != 0)
         return failed();
     return !m_error.isValid();
@@ -96,7 +100,7 @@ bool MysqlStatement::send(const SqlValues &values, Place place)
 {
     if (place.isFirst)
         setMysqlPipeline(m_connection, true);
-    const bool isSent = ask(values);
+    const bool isSent = query(values);
     if (place.isLast || !isSent)
         setMysqlPipeline(m_connection, false);
     return isSent;

@@ -6,18 +6,18 @@
 
 namespace mdash {
 
-/// A statement of the client library's own interface: Qt's driver asks the server to reset it before each run, which doubles the
-/// exchanges. The whole result is held until finish().
+/// A statement that uses the client library directly. Qt's driver resets a statement on the server before each run, which doubles the round
+/// trips. The whole result is buffered until finish().
 class MysqlStatement final : public Statement
 {
 public:
-    /// @p largestPacket: bytes that the server takes at once.
-    MysqlStatement(MYSQL *connection, qint64 largestPacket)
-        : m_connection(connection), m_statement(mysql_stmt_init(connection)), m_largestPacket(largestPacket)
+    /// @p maxPacketSize is the server's maximum packet size in bytes.
+    MysqlStatement(MYSQL *connection, qint64 maxPacketSize)
+        : m_connection(connection), m_statement(mysql_stmt_init(connection)), m_maxPacketSize(maxPacketSize)
     {}
     ~MysqlStatement() override { close(); }
     bool prepare(const QString &sql) override;
-    bool execute(const SqlValues &values) override { return ask(values) && storeRows(); }
+    bool execute(const SqlValues &values) override { return query(values) && storeRows(); }
     bool send(const SqlValues &values, Place place) override;
     bool receive(Place place) override;
     bool next() override;
@@ -33,7 +33,7 @@ public:
     [[nodiscard]] bool isNull(int column) const override { return m_columns.at(static_cast<std::size_t>(column)).isNull != 0; }
 
 private:
-    /// Of the present row. Texts stay with the library until they are asked for.
+    /// A column of the current row. Strings stay in the library's buffer until they are read.
     struct Column
     {
         enum_field_types type = MYSQL_TYPE_STRING;
@@ -42,13 +42,13 @@ private:
         unsigned long length = 0;
         my_bool isNull = 0;
     };
-    bool ask(const SqlValues &values);
+    bool query(const SqlValues &values);
     bool storeRows();
     bool failed();
 
     MYSQL *const m_connection;
     MYSQL_STMT *m_statement; // null once closed
-    const qint64 m_largestPacket;
+    const qint64 m_maxPacketSize;
     std::vector<Column> m_columns;
 };
 

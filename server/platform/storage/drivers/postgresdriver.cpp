@@ -57,10 +57,12 @@ SetUpResult setUpPostgres(QSqlDatabase &connection, const DatabaseOptions &optio
     if (!rows)
         return tl::unexpected(rows.error());
     if (rows->front().front() == "on"_L1)
-        return tl::unexpected(ConnectFailure{SqlFailure::ReadOnly, u"it is a replica or read-only"_s});
+        return tl::unexpected(ConnectFailure{SqlFailure::ReadOnly, userText("database.replica", u"it is a replica or read-only"_s)});
     const QString encoding = rows->front()[1];
     if (encoding != "UTF8"_L1 && encoding != "SQL_ASCII"_L1) // which keeps what it is given
-        return refused(u"the encoding of the database %1 is %2, which cannot hold every character; expected one made with ENCODING 'UTF8'"_s.arg(
+        return refused(userText(
+            "database.wrongEncoding",
+            u"the encoding of the database %1 is %2, which cannot store all characters; create the database with ENCODING 'UTF8'"_s,
             options.name, encoding));
     return {};
 }

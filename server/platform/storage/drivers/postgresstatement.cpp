@@ -1,5 +1,7 @@
 #include "platform/storage/drivers/postgresstatement.h"
 
+#include "base/usertext.h"
+
 #include <QRandomGenerator>
 #include <libpq-fe.h>
 
@@ -155,7 +157,8 @@ bool PostgresStatement::receive(Place place)
     PGresult *result = PQgetResult(m_connection);
     const bool isSkipped = PQresultStatus(result) == PGRES_PIPELINE_ABORTED, isDone = take(result);
     if (isSkipped)
-        m_error = QSqlError({}, u"an earlier statement failed"_s, QSqlError::StatementError, u"25P02"_s);
+        m_error = QSqlError({}, userText("database.earlierStatementFailed", u"an earlier statement failed"_s), QSqlError::StatementError,
+                            u"25P02"_s);
     PQclear(PQgetResult(m_connection)); // the end of this statement's results
     if (!place.isLast)
         return isDone;

@@ -19,7 +19,8 @@ SetUpResult checkAccess(const QString &path)
     for (const auto &suffix : {""_L1, "-wal"_L1, "-shm"_L1}) {
         const QFileInfo file(path + suffix);
         if (file.exists() && !(file.isReadable() && file.isWritable()))
-            return refused(u"the user that runs this may not read and write %1; make it that user's file"_s.arg(file.filePath()));
+            return refused(userText("database.filePermissions",
+                                    u"the current user cannot read and write %1; make that user the owner of the file"_s, file.filePath()));
     }
     return {};
 }
@@ -39,9 +40,10 @@ SetUpResult describeSqlite(QSqlDatabase &connection, const DatabaseOptions &opti
 ConnectFailure advised(ConnectFailure problem)
 {
     if (problem.failure == SqlFailure::Damaged)
-        problem.sentence += "; put a backup in its place, or move it away to begin with an empty database"_L1;
+        problem.sentence = userText("database.restoreAdvice",
+                                    u"%1; replace it with a backup, or move it away to start with an empty database"_s, problem.sentence);
     else if (problem.failure == SqlFailure::Full)
-        problem.sentence += "; free some space on its disk"_L1;
+        problem.sentence = userText("database.freeSpaceAdvice", u"%1; free some space on its disk"_s, problem.sentence);
     return problem;
 }
 

@@ -1,15 +1,16 @@
-#include "features/queries/elastic/elasticbackend.h"
+#include "features/datasources/queries/elastic/elasticbackend.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/queries/answeredqueries.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/datasourcehttp.h"
-#include "features/queries/elastic/elasticbuckets.h"
-#include "features/queries/elastic/elasticdocuments.h"
-#include "features/queries/elastic/elasticsearchbody.h"
-#include "features/queries/framevalues.h"
-#include "features/queries/prometheus/promvariable.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/elastic/elasticbuckets.h"
+#include "features/datasources/queries/elastic/elasticdocuments.h"
+#include "features/datasources/queries/elastic/elasticsearchbody.h"
+#include "features/datasources/queries/framevalues.h"
+#include "features/datasources/queries/prometheus/promvariable.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
 
 using namespace Qt::StringLiterals;
 
@@ -38,37 +39,38 @@ std::string_view elasticReason(const JsonValue &error)
     return causes.empty() ? outer : causes.front()["reason"].string(outer);
 }
 
-/// What @p read makes of the answer to one search, or to `_field_caps`.
+/// Applies @p read to the response to a single search or to `_field_caps`.
 template<class Out, class Read>
 Result<Out> readElastic(const EgressResponse &response, const QString &product, Read read)
 {
     const auto document = JsonDocument::parse(response.body, {.bytes = 65u << 20});
     const JsonValue root = document ? document->root() : JsonValue();
     const std::vector<JsonValue> all = root["responses"].elements();
-    const JsonValue answer = all.empty() ? root : all.front();
-    if (answer["error"]["type"].string() == "too_many_buckets_exception" || answer["error"]["caused_by"]["max_buckets"].exists())
+    const JsonValue result = all.empty() ? root : all.front();
+    if (result["error"]["type"].string() == "too_many_buckets_exception" || result["error"]["caused_by"]["max_buckets"].exists())
         return fail(ErrorCode::TooLarge,
-                    u"%1 would make more buckets than its search.max_buckets: choose a longer interval or fewer terms"_s.arg(product));
-    if (response.status >= 300 || !answer["error"].isNull() || (all.empty() && !root["fields"].isObject()))
-        return upstreamFailure(product, static_cast<int>(answer["status"].integer(response.status)), elasticReason(answer["error"]));
-    return read(answer);
+                    userText("elasticsearch.tooManyBuckets",
+                             u"%1 would exceed its search.max_buckets limit: choose a longer interval or fewer terms"_s, product));
+    if (response.status >= 300 || !result["error"].isNull() || (all.empty() && !root["fields"].isObject()))
+        return upstreamFailure(product, static_cast<int>(result["status"].integer(response.status)), elasticReason(result["error"]));
+    return read(result);
 }
 
-Result<Frames> elasticFrames(const JsonValue &answer, const ElasticTarget &target, const std::string &search)
+Result<Frames> elasticFrames(const JsonValue &result, const ElasticTarget &target, const std::string &search)
 {
-    auto frames = target.wantsDocuments() ? Frames{elasticDocumentFrame(answer["hits"]["hits"], target)}
-                                          : elasticBucketFrames(answer["aggregations"], target);
-    if (!frames)
-        return frames;
-    if (answer["_shards"]["failed"].integer() > 0 || answer["timed_out"].boolean()) {
-        const std::vector<JsonValue> failures = answer["_shards"]["failures"].elements();
-        const std::string words = "The answer is partial: " +
-                                  std::string(failures.empty() ? "some shards did not answer." : elasticReason(failures.front()["reason"]));
-        if (needsWholeAnswer(target.query))
-            return upstreamFailure(target.options.product, 502, words);
-        addWarning(*frames, words);
+    auto frames = TRY(target.wantsDocuments() ? Frames{elasticDocumentFrame(result["hits"]["hits"], target)}
+                                              : elasticBucketFrames(result["aggregations"], target));
+    if (result["_shards"]["failed"].integer() > 0 || result["timed_out"].boolean()) {
+        const std::vector<JsonValue> failures = result["_shards"]["failures"].elements();
+        const UserText words =
+            failures.empty()
+                ? userText("elasticsearch.shardsFailed", u"Partial response: some shards did not respond."_s)
+                : userText("elasticsearch.partialResponse", u"Partial response: %1"_s, elasticReason(failures.front()["reason"]));
+        if (needsCompleteResponse(target.query))
+            return upstreamFailure(target.options.product, 502, words.toStdString());
+        addWarning(frames, words);
     }
-    signFrames(*frames, target.query.refId, search);
+    signFrames(frames, target.query.refId, search);
     return frames;
 }
 
@@ -77,37 +79,41 @@ Result<SentQuery> elasticQuery(const DataSourceSettings &source, const ElasticTa
     const std::string search = elasticSearchBody(target);
     const auto read = [target, search](const EgressResponse &response) {
         return readElastic<Frames>(response, target.options.product,
-                                   [&](const JsonValue &answer) { return elasticFrames(answer, target, search); });
+                                   [&](const JsonValue &result) { return elasticFrames(result, target, search); });
     };
     return elasticRequest(source, target.options.indicesIn(target.query.range), search).map([&](EgressRequest request) {
         return SentQuery{target.query.refId, std::move(request), read};
     });
 }
 
-/// `{"find": …}`, also for what ad-hoc filters ask.
-JsonDocument elasticQuestion(std::string_view query)
+/// Returns the query in the form `{"find": …}`. Also converts the queries of ad-hoc filters.
+JsonDocument elasticLookup(std::string_view query)
 {
     if (JsonDocument direct = jsonOrEmpty(query); direct.root()["find"].exists())
         return direct;
     std::string text = variableQueryText(query);
-    if (const auto asked = parsePromVariable(text); asked && text.starts_with("label_")) {
+    if (const auto requested = parsePromVariable(text); requested && text.starts_with("label_")) {
         text.clear();
-        JsonWriter(text).beginObject().member("find", asked->label.empty() ? "fields" : "terms").member("field", asked->label).endObject();
+        JsonWriter(text)
+            .beginObject()
+            .member("find", requested->label.empty() ? "fields" : "terms")
+            .member("field", requested->label)
+            .endObject();
     }
     return jsonOrEmpty(text);
 }
 
-DataQuery elasticTermsQuery(const JsonValue &question, const TimeRange &range)
+DataQuery elasticTermsQuery(const JsonValue &lookup, const TimeRange &range)
 {
-    const bool isByCount = question["orderBy"].string() == "doc_count";
+    const bool isByCount = lookup["orderBy"].string() == "doc_count";
     DataQuery query;
     query.range = range;
     JsonWriter json(query.model);
-    json.beginObject().member("query", question["query"].string()).key("bucketAggs").beginArray().beginObject();
-    json.member("id", "1").member("type", "terms").member("field", question["field"].string()).key("settings").beginObject();
-    json.member("size", wholeSetting(question["size"])).member("orderBy", isByCount ? "_count" : "_key");
-    json.rawMember("script", question["script"].json()).rawMember("missing", question["missing"].json());
-    json.member("order", question["order"].string(isByCount ? "desc" : "asc")).endObject().endObject().endArray().endObject();
+    json.beginObject().member("query", lookup["query"].string()).key("bucketAggs").beginArray().beginObject();
+    json.member("id", "1").member("type", "terms").member("field", lookup["field"].string()).key("settings").beginObject();
+    json.member("size", integerSetting(lookup["size"])).member("orderBy", isByCount ? "_count" : "_key");
+    json.rawMember("script", lookup["script"].json()).rawMember("missing", lookup["missing"].json());
+    json.member("order", lookup["order"].string(isByCount ? "desc" : "asc")).endObject().endObject().endArray().endObject();
     return query;
 }
 
@@ -115,10 +121,8 @@ Result<ElasticValues> elasticOptionsIn(const Frames &frames, const JsonValue &me
 {
     ElasticValues all;
     for (const Frame &frame : frames) {
-        auto options = optionsInTable(frame, meta);
-        if (!options)
-            return options;
-        all.insert(all.end(), options->begin(), options->end());
+        auto options = TRY(optionsInTable(frame, meta));
+        all.insert(all.end(), options.begin(), options.end());
     }
     return all;
 }
@@ -150,8 +154,8 @@ QFuture<QueryResults> ElasticBackend::query(const DataSourceSettings &source, st
     });
 }
 
-/// By a search, which needs no more rights than panels do, and fails if the field that it sorts by is not there.
-QFuture<Result<std::string>> ElasticBackend::checkHealth(const DataSourceSettings &source)
+/// Runs a search, which needs the same permissions as a panel and fails if its sort field does not exist.
+QFuture<Result<UserText>> ElasticBackend::checkHealth(const DataSourceSettings &source)
 {
     const ElasticOptions options(source);
     std::string search;
@@ -165,17 +169,17 @@ QFuture<Result<std::string>> ElasticBackend::checkHealth(const DataSourceSetting
         .value(options.timeField)
         .endArray()
         .endObject();
-    return ask<std::string>(hurried(elasticRequest(source, options.allIndices(), search)), [options](const EgressResponse &response) {
-        return readElastic<std::string>(response, options.product, [&](const JsonValue &answer) -> Result<std::string> {
-            if (answer["_shards"]["total"].integer(1) == 0)
-                return fail(ErrorCode::InvalidInput,
-                            u"%1 answers, but has no index %2"_s.arg(options.product, fromUtf8(options.allIndices())));
-            return options.product.toStdString() + " data source is healthy.";
+    return ask<UserText>(hurried(elasticRequest(source, options.allIndices(), search)), [options](const EgressResponse &response) {
+        return readElastic<UserText>(response, options.product, [&](const JsonValue &result) -> Result<UserText> {
+            if (result["_shards"]["total"].integer(1) == 0)
+                return fail(ErrorCode::InvalidInput, userText("elasticsearch.indexNotFound", u"%1 is reachable, but has no index %2"_s,
+                                                              options.product, options.allIndices()));
+            return userText("elasticsearch.healthy", u"%1 data source is healthy."_s, options.product);
         });
     });
 }
 
-/// The newer form of a variable: a query as panels have it, whose `meta` names the columns.
+/// Handles the newer variable format: a panel query whose `meta` names the columns.
 QFuture<Result<ElasticValues>> ElasticBackend::optionsOfQuery(const DataSourceSettings &source, const JsonDocument &model, TimeRange range)
 {
     DataQuery query;
@@ -196,22 +200,23 @@ QFuture<Result<ElasticValues>> ElasticBackend::optionsOfQuery(const DataSourceSe
 QFuture<Result<ElasticValues>> ElasticBackend::variableValues(const DataSourceSettings &source, std::string query, TimeRange range)
 {
     const ElasticOptions options(source);
-    const JsonDocument question = elasticQuestion(query), whole = jsonOrEmpty(query);
-    if (!question.root()["find"].exists() && whole.root()["metrics"].isArray())
+    const JsonDocument lookup = elasticLookup(query), whole = jsonOrEmpty(query);
+    if (!lookup.root()["find"].exists() && whole.root()["metrics"].isArray())
         return optionsOfQuery(source, whole, range);
     Result<EgressRequest> request =
-        fail(ErrorCode::InvalidInput, uR"(The variable's query: expected {"find": "terms", "field": "…"} or {"find": "fields"})"_s);
-    if (question.root()["find"].string() == "fields") {
+        fail(ErrorCode::InvalidInput, userText("elasticsearch.invalidVariableQuery",
+                                               uR"(Variable query: expected {"find": "terms", "field": "…"} or {"find": "fields"})"_s));
+    if (lookup.root()["find"].string() == "fields") {
         request = requestTo(source, options.pathOf("_field_caps"), "fields=*&ignore_unavailable=true");
-    } else if (question.root()["find"].string() == "terms") {
-        request = readElasticTarget(elasticTermsQuery(question.root(), range), options).and_then([&](const ElasticTarget &target) {
+    } else if (lookup.root()["find"].string() == "terms") {
+        request = readElasticTarget(elasticTermsQuery(lookup.root(), range), options).and_then([&](const ElasticTarget &target) {
             return elasticRequest(source, options.indicesIn(range), elasticSearchBody(target));
         });
     }
-    return ask<ElasticValues>(std::move(request), [question, product = options.product](const EgressResponse &response) {
-        return readElastic<ElasticValues>(response, product, [&](const JsonValue &answer) {
-            ElasticValues values = elasticFieldNames(answer["fields"], question.root()["type"].string());
-            std::ranges::transform(answer["aggregations"]["1"]["buckets"].elements(), std::back_inserter(values), elasticKeyText);
+    return ask<ElasticValues>(std::move(request), [lookup, product = options.product](const EgressResponse &response) {
+        return readElastic<ElasticValues>(response, product, [&](const JsonValue &result) {
+            ElasticValues values = elasticFieldNames(result["fields"], lookup.root()["type"].string());
+            std::ranges::transform(result["aggregations"]["1"]["buckets"].elements(), std::back_inserter(values), elasticKeyText);
             return values;
         });
     });

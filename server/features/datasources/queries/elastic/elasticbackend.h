@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/queries/httpbackend.h"
+#include "features/datasources/queries/httpbackend.h"
 
 namespace mdash {
 
-/// Elasticsearch from 7.10 and OpenSearch, by `_msearch`.
+/// Queries Elasticsearch 7.10 or later and OpenSearch through `_msearch`.
 class ElasticBackend final : public HttpBackend
 {
 public:
     using HttpBackend::HttpBackend;
 
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override;
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query, TimeRange range) override;
 
 private:

@@ -1,9 +1,9 @@
-#include "features/queries/elastic/elasticbuckets.h"
+#include "features/datasources/queries/elastic/elasticbuckets.h"
 
 #include "base/utf8.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/querymodel.h"
-#include "features/queries/sparsetable.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/sparsetable.h"
 #include "frames/numbertext.h"
 
 using namespace Qt::StringLiterals;
@@ -12,7 +12,7 @@ namespace mdash {
 
 namespace {
 
-/// The names that overrides of the field's dashboards look for.
+/// Grafana's series names, which dashboard overrides match on.
 std::string elasticTitle(std::string_view type)
 {
     static const std::map<std::string_view, std::string_view> titles{{"count", "Count"},
@@ -36,7 +36,7 @@ std::string elasticTitle(std::string_view type)
     return std::string(found == titles.end() ? type : found->second);
 }
 
-/// One of the values that a metric has in a bucket.
+/// One of a metric's values in a bucket.
 struct ElasticReading
 {
     std::string title, field;
@@ -90,7 +90,8 @@ public:
         if (m_table.rows() > 0)
             m_frames.push_back(m_table.take());
         if (m_isCut)
-            addWarning(m_frames, "Only the first 2,000,000 points or 100,000 series are shown.");
+            addWarning(m_frames,
+                       userText("elasticsearch.resultTruncated", u"Only the first 2,000,000 points or 100,000 series are shown."_s));
         return std::move(m_frames);
     }
 
@@ -98,7 +99,7 @@ private:
     struct Key
     {
         std::string field, text;
-        JsonValue number{}; // if it is one
+        JsonValue number{}; // set if the key is numeric
         bool isTime = false;
     };
 
@@ -113,7 +114,7 @@ private:
             return descend(own, depth + 1);
         if (isTime && isLast)
             return addSeries(own["buckets"].elements(),
-                             static_cast<std::size_t>(std::max<qint64>(0, wholeSetting(group["settings"]["trimEdges"]))));
+                             static_cast<std::size_t>(std::max<qint64>(0, integerSetting(group["settings"]["trimEdges"]))));
         const auto enter = [&](Key key, const JsonValue &bucket) {
             m_keys.push_back(std::move(key));
             descend(bucket, depth + 1);
@@ -122,7 +123,7 @@ private:
         for (const auto &[name, bucket] : own["buckets"].members())
             enter({"filter", std::string(name)}, bucket);
         for (const JsonValue &bucket : own["buckets"].elements()) {
-            const bool staysNumber = isLast && !bucket["key_as_string"].exists() && !needsWholeAnswer(m_target.query);
+            const bool staysNumber = isLast && !bucket["key_as_string"].exists() && !needsCompleteResponse(m_target.query);
             enter({std::string(group["field"].string(m_target.options.timeField)), elasticKeyText(bucket),
                    staysNumber || isTime ? bucket["key"] : JsonValue(), isTime},
                   bucket);
@@ -137,7 +138,7 @@ private:
         };
         for (const Key &key : m_keys) {
             if (key.isTime)
-                m_table.setTime(unique(key.field), wholeSetting(key.number));
+                m_table.setTime(unique(key.field), integerSetting(key.number));
             else
                 key.number.isNumber() ? m_table.set(unique(key.field), key.number) : m_table.setText(unique(key.field), key.text);
         }
@@ -156,15 +157,15 @@ private:
     void addSeries(const std::vector<JsonValue> &buckets, std::size_t edge)
     {
         for (const JsonValue &metric : m_shown) {
-            std::map<std::string, std::size_t> places; // in m_frames
+            std::map<std::string, std::size_t> places; // indexes into m_frames
             for (std::size_t i = edge; i + edge < buckets.size() && !m_isCut; ++i) {
                 const std::vector<ElasticReading> readings = elasticReadings(metric, buckets[i]);
                 for (const ElasticReading &reading : readings) {
-                    const auto [place, isNew] = places.emplace(reading.title + reading.field, m_frames.size());
+                    const auto [it, isNew] = places.emplace(reading.title + reading.field, m_frames.size());
                     if (isNew)
                         m_frames.push_back(emptySeries(metric, reading, m_shown.size() > 1 || readings.size() > 1));
-                    std::vector<Field> &fields = m_frames[place->second].fields;
-                    fields[0].values.append(static_cast<std::int64_t>(wholeSetting(buckets[i]["key"])));
+                    std::vector<Field> &fields = m_frames[it->second].fields;
+                    fields[0].values.append(static_cast<std::int64_t>(integerSetting(buckets[i]["key"])));
                     reading.value.isNumber() ? fields[1].values.append(reading.value.number()) : fields[1].values.appendNull();
                 }
                 m_points += readings.size();
@@ -186,7 +187,7 @@ private:
             name += longName(metric, reading);
         if (const std::string_view alias = m_target.model.root()["alias"].string(); !alias.empty())
             name = aliased(alias, labels, reading);
-        if (hasOthers && needsWholeAnswer(m_target.query)) // alerts are told apart by labels
+        if (hasOthers && needsCompleteResponse(m_target.query)) // alerts are identified by labels
             labels.emplace("metric", longName(metric, reading));
         Frame frame;
         frame.name = value.config.displayNameFromDS = trimmed(name);
@@ -195,10 +196,10 @@ private:
         return frame;
     }
 
-    /// `Average load`, `Derivative Sum bytes`, or a script with such names for its variables.
+    /// Returns a name such as `Average load` or `Derivative Sum bytes`, or a script with such names in place of its variables.
     [[nodiscard]] std::string longName(const JsonValue &metric, const ElasticReading &reading) const
     {
-        constexpr qsizetype longestScript = 1'000;
+        constexpr qsizetype maxScriptLength = 1'000;
         const auto inputName = [this](const JsonValue &user) {
             const JsonValue input = m_target.inputOf(user);
             return input["type"].string() == "count" ? "Count" : elasticTitle(input["type"].string()) + ' ' + textSetting(input["field"]);
@@ -210,8 +211,8 @@ private:
         const JsonValue given = metric["settings"]["script"];
         QString script = given.text(given["inline"].text());
         for (const JsonValue &variable : metric["pipelineVariables"].elements())
-            script = script.left(longestScript)
-                         .replace(u"params."_s + variable["name"].text(), fromUtf8(inputName(variable)).left(longestScript));
+            script = script.left(maxScriptLength)
+                         .replace(u"params."_s + variable["name"].text(), fromUtf8(inputName(variable)).left(maxScriptLength));
         return script.toStdString();
     }
 
@@ -232,7 +233,7 @@ private:
 
     const ElasticTarget &m_target;
     std::vector<JsonValue> m_shown;
-    std::vector<Key> m_keys; // of the buckets around the one that is read
+    std::vector<Key> m_keys; // of the buckets that enclose the current one
     Frames m_frames;
     SparseTable m_table;
     std::size_t m_points = 0;

@@ -1,13 +1,14 @@
 #pragma once
 
-#include "features/queries/elastic/elastictarget.h"
+#include "features/datasources/queries/elastic/elastictarget.h"
 
 namespace mdash {
 
-/// If the innermost buckets are of time, a frame for each metric in each bucket around them, which give its labels; else one table.
+/// If the innermost buckets are time buckets, returns a frame per metric and enclosing bucket, labelled with the enclosing buckets' keys.
+/// Otherwise returns one table.
 [[nodiscard]] Result<Frames> elasticBucketFrames(const JsonValue &aggregations, const ElasticTarget &target);
 
-/// Dates and truth values as the server writes them.
+/// Dates and booleans keep the server's formatting.
 [[nodiscard]] std::string elasticKeyText(const JsonValue &bucket);
 
 } // namespace mdash

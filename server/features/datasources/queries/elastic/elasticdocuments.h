@@ -1,10 +1,10 @@
 #pragma once
 
-#include "features/queries/elastic/elastictarget.h"
+#include "features/datasources/queries/elastic/elastictarget.h"
 
 namespace mdash {
 
-/// A row for each of @p hits: its time, for logs its line and level, then its members by their dotted names.
+/// Returns a row for each of @p hits: its time, the line and level for logs, then its fields under their dotted names.
 [[nodiscard]] Frame elasticDocumentFrame(const JsonValue &hits, const ElasticTarget &target);
 
 } // namespace mdash

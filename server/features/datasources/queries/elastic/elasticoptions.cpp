@@ -1,10 +1,10 @@
-#include "features/queries/elastic/elasticoptions.h"
+#include "features/datasources/queries/elastic/elasticoptions.h"
 
 #include "base/asciitext.h"
 #include "base/percentencoding.h"
 #include "base/timeformat.h"
 #include "base/utf8.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 
 #include <QDateTime>
 
@@ -14,15 +14,23 @@ namespace mdash {
 
 namespace {
 
-/// @p pattern with what @p date makes of the parts outside brackets.
+/// Returns @p pattern with @p date applied to the parts outside brackets.
 std::string indexName(std::string_view pattern, const std::function<std::string(std::string_view)> &date)
 {
     std::string name;
     while (!pattern.empty()) {
-        const bool isLiteral = pattern.starts_with('[');
-        const std::size_t end = pattern.starts_with(',') ? 1 : std::min(pattern.find_first_of(isLiteral ? "]" : "[,"), pattern.size());
-        name += isLiteral ? std::string(pattern.substr(1, end - 1)) : pattern.starts_with(',') ? "," : date(pattern.substr(0, end));
-        pattern.remove_prefix(std::min(end + (isLiteral ? 1 : 0), pattern.size()));
+        if (pattern.starts_with(',')) {
+            name += ',';
+            pattern.remove_prefix(1);
+        } else if (pattern.starts_with('[')) {
+            const std::size_t close = std::min(pattern.find(']'), pattern.size());
+            name += pattern.substr(1, close - 1);
+            pattern.remove_prefix(std::min(close + 1, pattern.size()));
+        } else {
+            const std::size_t end = std::min(pattern.find_first_of("[,"), pattern.size());
+            name += date(pattern.substr(0, end));
+            pattern.remove_prefix(end);
+        }
     }
     return name;
 }
@@ -59,9 +67,9 @@ ElasticOptions::ElasticOptions(const DataSourceSettings &source)
 
 std::string ElasticOptions::indicesIn(const TimeRange &range) const
 {
-    constexpr qint64 mostIndices = 500;
+    constexpr qint64 maxIndices = 500;
     const Millis step = std::chrono::hours(period == "hourly" ? 1 : period == "daily" || period == "weekly" ? 24 : 28 * 24);
-    if (period.empty() || range.length() / step > mostIndices)
+    if (period.empty() || range.length() / step > maxIndices)
         return allIndices();
     std::string all, last;
     for (TimePoint at = range.from; at < range.to + step; at += step) {

@@ -1,16 +1,16 @@
-#include "features/queries/elastic/elasticsearchbody.h"
+#include "features/datasources/queries/elastic/elasticsearchbody.h"
 
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/utf8.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 #include "panels/queries/labelfilters.h"
 
 namespace mdash {
 
 namespace {
 
-constexpr qint64 usualElasticSize = 500;
+constexpr qint64 defaultElasticSize = 500;
 
 std::string_view elasticFilterName(const JsonValue &filter)
 {
@@ -57,7 +57,7 @@ private:
         m_json.member("format", "epoch_millis").endObject().endObject().endObject();
     }
 
-    /// A region counts if it begins before the range ends, and begins or ends after the range begins.
+    /// A region matches if it starts before the end of the range, and starts or ends after the start of the range.
     void timeConditions()
     {
         const TimeRange &range = m_target.query.range;
@@ -108,9 +108,9 @@ private:
     void documents()
     {
         const JsonValue settings = m_target.metrics.front()["settings"];
-        const qint64 size = wholeSetting(settings["limit"], wholeSetting(settings["size"]));
+        const qint64 size = integerSetting(settings["limit"], integerSetting(settings["size"]));
         const bool ascends = lowered(settings["sortDirection"].string(settings["order"].string())) == "asc";
-        m_json.member("size", size > 0 ? std::min<qint64>(size, 10'000) : usualElasticSize).key("sort").beginArray().beginObject();
+        m_json.member("size", size > 0 ? std::min<qint64>(size, 10'000) : defaultElasticSize).key("sort").beginArray().beginObject();
         open(m_target.options.timeField)
             .member("order", ascends ? "asc" : "desc")
             .member("unmapped_type", "boolean")
@@ -126,7 +126,7 @@ private:
             .endArray();
     }
 
-    /// @p ordering: the metric by which the terms around them are ordered, which has to be their own child.
+    /// @p ordering is the metric that sorts the enclosing terms aggregation. It must be a direct child of that aggregation.
     void aggregations(std::size_t depth, const JsonValue &ordering)
     {
         open("aggs");
@@ -155,7 +155,7 @@ private:
             m_json.member(type == "nested" ? "path" : "field",
                           field.empty() && type == "date_histogram" ? std::string_view(m_target.options.timeField) : field);
         if (type == "terms" || type.ends_with("histogram")) {
-            m_json.member("min_doc_count", wholeSetting(settings["min_doc_count"], type == "terms" ? 1 : 0));
+            m_json.member("min_doc_count", integerSetting(settings["min_doc_count"], type == "terms" ? 1 : 0));
             setting("missing", settings["missing"]);
         }
         if (type == "date_histogram")
@@ -167,7 +167,7 @@ private:
         else if (type == "histogram")
             m_json.member("interval", numberInText(textSetting(settings["interval"])).value_or(1'000));
         else if (type == "geohash_grid")
-            m_json.member("precision", wholeSetting(settings["precision"], 3));
+            m_json.member("precision", integerSetting(settings["precision"], 3));
         m_json.endObject();
     }
 
@@ -191,9 +191,9 @@ private:
 
     void terms(const JsonValue &settings, const JsonValue &ordering)
     {
-        const qint64 size = wholeSetting(settings["size"]);
+        const qint64 size = integerSetting(settings["size"]);
         const std::string by = textSetting(settings["orderBy"]);
-        m_json.member("size", size > 0 ? size : usualElasticSize);
+        m_json.member("size", size > 0 ? size : defaultElasticSize);
         setting("script", settings["script"]);
         if (!by.empty())
             open("order")
@@ -266,7 +266,7 @@ private:
             setting(name, value["inline"].exists() ? value["inline"] : value);
     }
 
-    /// Editors store numbers as texts, and what is not set as an empty one.
+    /// Editors store numbers as strings, and unset values as empty strings.
     void setting(std::string_view name, const JsonValue &value)
     {
         const auto number = numberInText(value.string());

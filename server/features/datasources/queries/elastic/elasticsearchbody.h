@@ -1,10 +1,10 @@
 #pragma once
 
-#include "features/queries/elastic/elastictarget.h"
+#include "features/datasources/queries/elastic/elastictarget.h"
 
 namespace mdash {
 
-/// The search of @p target in the query DSL, on one line. Metrics that an editor has left unfinished are not in it.
+/// The search for @p target in the query DSL, on one line. Omits metrics that were left incomplete in the editor.
 [[nodiscard]] std::string elasticSearchBody(const ElasticTarget &target);
 
 } // namespace mdash

@@ -1,11 +1,11 @@
-#include "features/queries/elastic/elastictarget.h"
+#include "features/datasources/queries/elastic/elastictarget.h"
 
 #include "base/asciitext.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
-#include "features/queries/modelreader.h"
-#include "features/queries/prometheus/promtarget.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/modelreader.h"
+#include "features/datasources/queries/prometheus/promtarget.h"
+#include "features/datasources/queries/querymodel.h"
 #include "panels/queries/labelfilters.h"
 
 #include <set>
@@ -15,7 +15,8 @@ using namespace Qt::StringLiterals;
 namespace mdash {
 namespace {
 
-/// A type with a field or a script is sent, and the server refuses one that it does not know. Any other would be left out silently.
+/// An unknown type with a field or a script is sent, and the server validates it. Any other unknown type is rejected here, because it would
+/// be dropped silently.
 void checkElasticMetric(ModelReader &reader, const JsonValue &metric)
 {
     static const std::set<std::string_view> types{"count",          "avg",         "sum",         "min",         "max",
@@ -26,7 +27,7 @@ void checkElasticMetric(ModelReader &reader, const JsonValue &metric)
     const bool isLeftToServer =
         !type.empty() && !type.ends_with("_bucket") && (!metric["field"].string().empty() || !settings["script"].isNull());
     if (!types.contains(type) && !isElasticPipeline(type) && !isLeftToServer)
-        reader.refuse("metrics.type", metric["type"], u"a metric such as count or avg"_s);
+        reader.reject("metrics.type", metric["type"], userText("expected.elasticMetric", u"a metric such as count or avg"_s));
     reader.flag("metrics.hide", metric["hide"]);
     if (type == "logs" || type.starts_with("raw_")) {
         reader.number("metrics.settings.limit", settings["limit"]);
@@ -47,7 +48,8 @@ void checkElasticBucket(ModelReader &reader, const ElasticTarget &target, const 
     const std::string order = textSetting(settings["orderBy"]), id = order.substr(0, order.find_first_of("[."));
     const bool isKnown = order.empty() || order == "_term" || order == "_key" || order == "_count" || target.metricWithId(id).exists();
     if (type == "terms" && !isKnown && !numberInText(id)) // the editor keeps the id of a metric that was removed
-        reader.refuse("bucketAggs.settings.orderBy", settings["orderBy"], u"_term, _count or the id of a metric"_s);
+        reader.reject("bucketAggs.settings.orderBy", settings["orderBy"],
+                      userText("expected.elasticOrderBy", u"_term, _count or the id of a metric"_s));
 }
 
 Result<void> checkElasticModel(const ElasticTarget &target)
@@ -57,7 +59,7 @@ Result<void> checkElasticModel(const ElasticTarget &target)
     ModelReader reader(target.query.refId);
     for (const char *list : {"metrics", "bucketAggs"}) {
         if (!model[list].isArray() && !model[list].isNull())
-            reader.refuse(list, model[list], u"a list"_s);
+            reader.reject(list, model[list], userText("expected.list", u"a list"_s));
     }
     reader.text("query", model["query"]);
     for (const JsonValue &metric : target.metrics)
@@ -66,7 +68,7 @@ Result<void> checkElasticModel(const ElasticTarget &target)
         checkElasticBucket(reader, target, bucket);
     for (const JsonValue &text : model["labelFilters"].elements()) {
         if (const auto filter = readLabelFilter(text.string()); !filter || !operators.contains(filter->operation))
-            reader.refuse("labelFilters", text, u"a filter with one of = != < > =~ !~"_s);
+            reader.reject("labelFilters", text, userText("expected.elasticFilter", u"a filter with one of = != < > =~ !~"_s));
     }
     return reader.done();
 }
@@ -92,31 +94,34 @@ JsonValue ElasticTarget::inputOf(const JsonValue &metric) const
 
 Result<ElasticTarget> readElasticTarget(const DataQuery &query, const ElasticOptions &options)
 {
-    constexpr std::size_t mostMetrics = 100, mostBuckets = 20;
-    constexpr qint64 mostSteps = 10'000; // servers refuse 65,536 buckets
-    static const JsonDocument usual =
+    constexpr std::size_t maxMetrics = 100, maxBuckets = 20;
+    constexpr qint64 maxSteps = 10'000; // servers reject 65,536 buckets
+    static const JsonDocument defaultValue =
         jsonOrEmpty(R"({"metrics":[{"id":"count","type":"count"}],"bucketAggs":[{"id":"time","type":"date_histogram"}]})");
     const Millis step =
-        std::max(intervalOf(query, options.timeInterval, Millis(10'000)), calculateInterval(query.range, mostSteps, Millis(1)));
+        std::max(intervalOf(query, options.timeInterval, Millis(10'000)), calculateInterval(query.range, maxSteps, Millis(1)));
     ElasticTarget target{options, query, jsonOrEmpty(replacePromMacros(query.model, query.range, step, step)), step};
     const JsonValue model = target.model.root();
     const QString refId = fromUtf8(query.refId);
     if (const std::string kind = lowered(query.queryType);
         kind == "ppl" || kind == "dsl" || kind == "esql" || model["luceneQueryType"].string() == "Traces")
         return fail(ErrorCode::NotImplemented,
-                    u"Query %1: PPL, ES|QL, raw DSL and traces are not supported: expected a Lucene query"_s.arg(refId));
-    target.metrics = (model["metrics"].elements().empty() ? usual.root() : model)["metrics"].elements();
-    target.buckets = (model["bucketAggs"].isArray() ? model : usual.root())["bucketAggs"].elements();
-    if (query.queryType == "annotations" && !model["timeField"].string().empty()) // in panels it is an old copy of the source's
+                    userText("elasticsearch.unsupportedLanguage",
+                             u"Query %1: PPL, ES|QL, raw DSL and traces are not supported: expected a Lucene query"_s, refId));
+    target.metrics = (model["metrics"].elements().empty() ? defaultValue.root() : model)["metrics"].elements();
+    target.buckets = (model["bucketAggs"].isArray() ? model : defaultValue.root())["bucketAggs"].elements();
+    if (query.queryType == "annotations" && !model["timeField"].string().empty()) // in panels it is a stale copy of the source's setting
         target.options.timeField = model["timeField"].string();
     if (query.queryType == "annotations")
         target.timeEndField = model["timeEndField"].string();
-    if (target.metrics.size() > mostMetrics || target.buckets.size() > mostBuckets)
+    if (target.metrics.size() > maxMetrics || target.buckets.size() > maxBuckets)
         return fail(ErrorCode::InvalidInput,
-                    u"Query %1: expected at most %2 metrics and %3 bucketAggs"_s.arg(refId).arg(mostMetrics).arg(mostBuckets));
+                    userText("elasticsearch.tooManyAggregations", u"Query %1: expected at most %2 metrics and %3 bucketAggs"_s, refId,
+                             maxMetrics, maxBuckets));
     if (target.buckets.empty() && !target.wantsDocuments())
         return fail(ErrorCode::InvalidInput,
-                    u"Query %1: bucketAggs is empty: expected at least one, such as a date_histogram"_s.arg(refId));
+                    userText("elasticsearch.bucketAggsEmpty",
+                             u"Query %1: bucketAggs is empty: expected at least one, such as a date_histogram"_s, refId));
     return checkElasticModel(target).map([&] { return std::move(target); });
 }
 

@@ -1,34 +1,35 @@
 #pragma once
 
-#include "features/queries/elastic/elasticoptions.h"
+#include "features/datasources/queries/elastic/elasticoptions.h"
 
 namespace mdash {
 
-/// A query of an Elasticsearch or OpenSearch: documents, or metrics within buckets within buckets.
+/// An Elasticsearch or OpenSearch query: documents, or metrics in nested buckets.
 struct ElasticTarget
 {
     ElasticOptions options;
     DataQuery query;
-    JsonDocument model; // macros replaced
+    JsonDocument model; // with macros expanded
     Millis interval{0};
-    std::string timeEndField{}; // of an annotation whose events are regions
-    std::vector<JsonValue> metrics{}, buckets{}; // of the model; at least one metric
+    std::string timeEndField{}; // for an annotation whose events are regions
+    std::vector<JsonValue> metrics{}, buckets{}; // from the model; at least one metric
 
     [[nodiscard]] std::string_view firstType() const { return metrics.front()["type"].string(); }
     [[nodiscard]] bool wantsDocuments() const
     {
         return firstType() == "logs" || firstType() == "raw_data" || firstType() == "raw_document";
     }
-    /// One that does not exist if there is none.
+    /// Returns a non-existent value if there is no such metric.
     [[nodiscard]] JsonValue metricWithId(std::string_view id) const;
-    /// The metric that the pipeline @p metric works on.
+    /// The input metric of the pipeline aggregation @p metric.
     [[nodiscard]] JsonValue inputOf(const JsonValue &metric) const;
 };
 
-/// Without metrics it counts, without `bucketAggs` over time. Fails with InvalidInput, or NotImplemented for PPL and the like.
+/// `metrics` defaults to a count, and `bucketAggs` to a date histogram. Fails with InvalidInput, or with NotImplemented for PPL and similar
+/// query types.
 [[nodiscard]] Result<ElasticTarget> readElasticTarget(const DataQuery &query, const ElasticOptions &options);
 
-/// Whether metrics of @p type are made of another one.
+/// Whether metrics of @p type are computed from another metric.
 [[nodiscard]] bool isElasticPipeline(std::string_view type);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/queries/expressions/classicconditions.h"
+#include "features/datasources/queries/expressions/classicconditions.h"
 
 #include <charconv>
 #include <cmath>
@@ -12,7 +12,7 @@ using ClassicOperator = ClassicConditions::Operator;
 
 bool fires(const ClassicConditions::Condition &condition, const Maybe &value)
 {
-    return condition.comparison ? value && condition.comparison->holds(*value) : !value;
+    return condition.comparison ? value && condition.comparison->matches(*value) : !value;
 }
 
 ClassicConditions::Condition readClassicCondition(const ExpressionField &json, bool isFirst)
@@ -20,9 +20,9 @@ ClassicConditions::Condition readClassicCondition(const ExpressionField &json, b
     using enum ExpressionField::Severity;
     ClassicConditions::Condition condition{.reducer = "avg"};
     if (const auto params = json["query"]["params"].elements(); params.empty())
-        json["query"]["params"].refuse(u"the name of a query"_s);
+        json["query"]["params"].reject(userText("expected.queryName", u"the name of a query"_s));
     else
-        condition.refId = params.front().text(u"the name of a query"_s);
+        condition.refId = params.front().text(userText("expected.queryName", u"the name of a query"_s));
     if (const ExpressionField reducer = json["reducer"]["type"]; !reducer.json().isNull()) {
         const std::string name = reducer.oneOf({"avg", "min", "max", "sum", "count", "last", "median", "diff", "diff_abs", "percent_diff",
                                                 "percent_diff_abs", "count_non_null"},
@@ -105,7 +105,7 @@ ClassicConditions readClassicConditions(const ExpressionField &model)
     for (const ExpressionField &json : model["conditions"].elements())
         result.conditions.push_back(readClassicCondition(json, result.conditions.empty()));
     if (result.conditions.empty())
-        model["conditions"].note(u"expected at least one"_s);
+        model["conditions"].record(userText("validation.atLeastOne", u"expected at least one"_s));
     return result;
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/queries/expressions/comparison.h"
-#include "features/queries/expressions/mathvalue.h"
+#include "features/datasources/queries/expressions/comparison.h"
+#include "features/datasources/queries/expressions/mathvalue.h"
 
 #include <map>
 

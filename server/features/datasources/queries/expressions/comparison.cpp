@@ -1,4 +1,4 @@
-#include "features/queries/expressions/comparison.h"
+#include "features/datasources/queries/expressions/comparison.h"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-bool Comparison::holds(double value) const
+bool Comparison::matches(double value) const
 {
     switch (kind) {
     case Kind::Above: return value > first;
@@ -34,7 +34,8 @@ Comparison readComparison(const ExpressionField &evaluator)
     Comparison comparison{static_cast<Comparison::Kind>(std::ranges::find(names, name) - names.begin())};
     const auto limits = evaluator["params"].elements();
     if (const std::size_t needed = comparison.isRange() ? 2 : 1; limits.size() < needed) {
-        evaluator["params"].note(u"%1 needs %2"_s.arg(QString::fromStdString(name), needed == 2 ? u"two numbers"_s : u"a number"_s));
+        evaluator["params"].record(needed == 2 ? userText("expressions.needsTwoNumbers", u"%1 needs two numbers"_s, name)
+                                               : userText("expressions.needsNumber", u"%1 needs a number"_s, name));
         return {};
     }
     comparison.first = limits[0].number(ExpressionField::Severity::Tolerated);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/expressions/expressionfield.h"
+#include "features/datasources/queries/expressions/expressionfield.h"
 
 namespace mdash {
 
@@ -13,11 +13,11 @@ struct Comparison
     double first = 0, second = 0; // only ranges have a second limit
 
     /// NaN satisfies NotEqual and nothing else.
-    [[nodiscard]] bool holds(double value) const;
+    [[nodiscard]] bool matches(double value) const;
     [[nodiscard]] bool isRange() const { return kind >= Kind::Within; }
 };
 
-/// Reads `{"type": "gt", "params": [90]}`. Parameters that the type does not use may be anything, as editors leave them behind.
+/// Reads `{"type": "gt", "params": [90]}`. Unused parameters are not validated, because editors leave old ones behind.
 [[nodiscard]] Comparison readComparison(const ExpressionField &evaluator);
 
 } // namespace mdash

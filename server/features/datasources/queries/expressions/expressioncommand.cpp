@@ -1,11 +1,12 @@
-#include "features/queries/expressions/expressioncommand.h"
+#include "features/datasources/queries/expressions/expressioncommand.h"
 
 #include "base/asciitext.h"
 #include "base/duration.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/queries/expressions/classicconditions.h"
-#include "features/queries/expressions/reduction.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/expressions/classicconditions.h"
+#include "features/datasources/queries/expressions/reduction.h"
+#include "features/datasources/queries/resultmemory.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -14,16 +15,16 @@ namespace {
 
 using CommandContext = ExpressionCommand::Context;
 
-/// "A", "$A" and "${A}" all name A.
+/// "A", "$A" and "${A}" all refer to A.
 std::string inputOf(const ExpressionField &model)
 {
-    const std::string text = model["expression"].text(u"the name of a query or expression"_s);
+    const std::string text = model["expression"].text(userText("expected.queryOrExpressionName", u"the name of a query or expression"_s));
     if (text.starts_with("${") && text.ends_with('}'))
         return text.substr(2, text.size() - 3);
     return text.substr(text.starts_with('$') ? 1 : 0);
 }
 
-/// Of the values without their points.
+/// The size of the values without their points.
 std::size_t sizeOfLabelled(const ValueSet &set)
 {
     std::size_t bytes = 0;
@@ -32,13 +33,12 @@ std::size_t sizeOfLabelled(const ValueSet &set)
     return bytes;
 }
 
-/// Calls @p compute if the budget has room for its result of at most @p bytes.
+/// Calls @p compute if the budget has room for a result of up to @p bytes.
 template<class Compute>
 Result<ValueSet> computedWithin(const MemoryBudget &budget, std::size_t bytes, Compute compute)
 {
     const MemoryCharge memory(budget);
-    if (const auto room = memory.add(bytes); !room)
-        return tl::unexpected(room.error());
+    TRY(memory.add(bytes));
     ValueSet set = compute();
     set.memory = memory;
     return set;
@@ -46,9 +46,9 @@ Result<ValueSet> computedWithin(const MemoryBudget &budget, std::size_t bytes, C
 
 ExpressionCommand readMath(const ExpressionField &model)
 {
-    auto parsed = parseMath(model["expression"].text(u"a formula such as $A > 1"_s));
+    auto parsed = parseMath(model["expression"].text(userText("expected.formula", u"a formula such as $A > 1"_s)));
     if (!parsed) {
-        model["expression"].note(parsed.error().detail);
+        model["expression"].record(parsed.error().detail);
         return {};
     }
     const auto expression = std::make_shared<const MathExpression>(*std::move(parsed));
@@ -91,7 +91,7 @@ ExpressionCommand readResample(const ExpressionField &model)
     const std::string name = inputOf(model);
     const Millis window = parseDuration(model["window"].json().string()).value_or(Millis(0));
     if (window.count() <= 0)
-        model["window"].refuse(u"a duration such as 10s"_s);
+        model["window"].reject(userText("expected.duration10s", u"a duration such as 10s"_s));
     const ResampleOptions options{window, model["downsampler"].oneOf({"sum", "mean", "median", "min", "max", "last"}),
                                   model["upsampler"].oneOf({"pad", "backfilling", "fillna"})};
     return {{name}, [name, options](const CommandContext &context) {
@@ -104,16 +104,17 @@ ExpressionCommand readThreshold(const ExpressionField &model)
     const std::string name = inputOf(model);
     const auto conditions = model["conditions"].elements();
     if (conditions.size() != 1) {
-        model["conditions"].note(u"expected exactly one condition, got %1"_s.arg(conditions.size()));
+        model["conditions"].record(
+            userText("expressions.invalidConditionCount", u"expected exactly one condition, got %1"_s, conditions.size()));
         return {};
     }
     const Comparison comparison = readComparison(conditions.front()["evaluator"]);
-    // Only the condition of an alert rule uses a recovery value, which is then evaluated as a threshold of its own.
+    // A recovery threshold is used only in the condition of an alert rule, where it is evaluated as a separate threshold.
     if (const JsonValue recovery = conditions.front()["unloadEvaluator"].json(); !recovery.isNull()) {
         ExpressionProblems problems;
         std::ignore = readComparison(ExpressionField(recovery, problems, u"conditions[0].unloadEvaluator"_s));
-        if (const QString &problem = problems.tolerated.isEmpty() ? problems.fatal : problems.tolerated; !problem.isEmpty())
-            model.note(problem, ExpressionField::Severity::Tolerated);
+        if (const UserText &problem = problems.tolerated.isEmpty() ? problems.fatal : problems.tolerated; !problem.isEmpty())
+            model.record(problem, ExpressionField::Severity::Tolerated);
     }
     return {{name}, [name, comparison](const CommandContext &context) {
                 const ValueSet &input = context.inputs.at(name);
@@ -152,10 +153,11 @@ ExpressionCommand readByType(const ExpressionField &model)
         return readThreshold(model);
     if (type == "classic_conditions")
         return readClassic(model);
-    const QString expected = u"expected math, reduce, resample, threshold or classic_conditions"_s;
-    model["type"].note(type == "sql"  ? u"SQL expressions are not supported"_s
-                       : type.empty() ? u"no expression command type in query: %1"_s.arg(expected)
-                                      : u"'%1' is not a recognized expression type: %2"_s.arg(fromUtf8(type).left(60), expected));
+    const UserText expected = userText("expressions.expectedType", u"expected math, reduce, resample, threshold or classic_conditions"_s);
+    model["type"].record(type == "sql"  ? userText("expressions.sqlUnsupported", u"SQL expressions are not supported"_s)
+                         : type.empty() ? userText("expressions.typeMissing", u"no expression command type in query: %1"_s, expected)
+                                        : userText("expressions.unknownType", u"'%1' is not a recognized expression type: %2"_s,
+                                                   fromUtf8(type).left(60), expected));
     return {};
 }
 

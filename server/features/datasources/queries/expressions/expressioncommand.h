@@ -1,25 +1,25 @@
 #pragma once
 
 #include "base/timerange.h"
-#include "features/queries/expressions/querymath.h"
+#include "features/datasources/queries/expressions/querymath.h"
 
 #include <functional>
 
 namespace mdash {
 
-/// One expression, read from its model.
+/// An expression, parsed from its model.
 struct ExpressionCommand
 {
     struct Context
     {
-        const std::map<std::string, ValueSet> &inputs; // all that it needs, by refId
+        const std::map<std::string, ValueSet> &inputs; // all of its inputs, by refId
         TimeRange range;
         const MemoryBudget &budget;
         FunctionsOfNull nulls;
     };
 
     std::set<std::string> needs; // refIds
-    std::function<Result<ValueSet>(const Context &)> run; // not to be called after a fatal problem
+    std::function<Result<ValueSet>(const Context &)> run; // do not call after a fatal problem
     ExpressionProblems problems{};
 };
 

@@ -1,8 +1,8 @@
-#include "features/queries/expressions/expressionengine.h"
+#include "features/datasources/queries/expressions/expressionengine.h"
 
 #include "base/utf8.h"
-#include "features/queries/expressions/expressioncommand.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/expressions/expressioncommand.h"
+#include "features/datasources/queries/resultmemory.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -48,7 +48,8 @@ private:
             return known->second;
         const auto result = m_data.find(refId);
         if (result == m_data.end())
-            return m_unknown = fail(ErrorCode::InvalidInput, u"unable to find dependent node '%1'"_s.arg(fromUtf8(refId)));
+            return m_unknown = fail(ErrorCode::InvalidInput,
+                                    userText("expressions.dependencyNotFound", u"unable to find dependent node '%1'"_s, refId));
         return set(refId, result->second.error ? tl::unexpected(*result->second.error) : valuesOf(result->second.frames, refId, m_budget));
     }
 
@@ -58,7 +59,8 @@ private:
             return; // done, or failed
         if (!m_running.insert(refId).second) {
             set(refId, fail(ErrorCode::InvalidInput,
-                            u"expression '%1' cannot reference itself. Must be query or another expression"_s.arg(fromUtf8(refId))));
+                            userText("expressions.selfReference",
+                                     u"expression '%1' cannot reference itself. Must be query or another expression"_s, refId)));
             return;
         }
         const ExpressionStep &step = *m_commands.at(refId);
@@ -97,11 +99,13 @@ private:
         const bool hasFailed = m_commands.contains(need) || (result != m_data.end() && result->second.error);
         if (need == refId || !hasFailed || isOverBudget(cause))
             return cause;
-        return {cause.code,
-                u"[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]"_s.arg(
-                    fromUtf8(refId), fromUtf8(need)),
-                u"sse.dependencyError"_s,
-                {}};
+        return {
+            cause.code,
+            userText("expressions.dependencyFailed",
+                     u"[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]"_s,
+                     refId, need),
+            u"sse.dependencyError"_s,
+            {}};
     }
 
     const Result<ValueSet> &set(const std::string &refId, Result<ValueSet> value)
@@ -140,7 +144,7 @@ bool isExpression(const DataQuery &query)
     return query.datasourceUid == "__expr__" || query.datasourceUid == "-100";
 }
 
-QString problemWithExpression(std::string_view model)
+UserText problemWithExpression(std::string_view model)
 {
     const ExpressionProblems problems = readExpressionCommand(model).problems;
     return problems.fatal.isEmpty() ? problems.tolerated : problems.fatal;
@@ -151,10 +155,11 @@ PreparedExpressions::PreparedExpressions(const std::vector<DataQuery> &expressio
     for (const DataQuery &query : expressions) {
         Result<ExpressionCommand> command = readExpressionCommand(query.model);
         const auto [fatal, tolerated] = command->problems;
-        if (const QString &problem = fatal.isEmpty() && !options.isStored ? tolerated : fatal; !problem.isEmpty())
-            command = fail(ErrorCode::InvalidInput, u"failed to parse expression '%1': %2"_s.arg(fromUtf8(query.refId), problem));
+        if (const UserText &problem = fatal.isEmpty() && !options.isStored ? tolerated : fatal; !problem.isEmpty())
+            command = fail(ErrorCode::InvalidInput,
+                           userText("expressions.parseFailed", u"failed to parse expression '%1': %2"_s, query.refId, problem));
         else if (!tolerated.isEmpty() && m_warning.isEmpty())
-            m_warning = u"expression %1: %2"_s.arg(fromUtf8(query.refId), tolerated);
+            m_warning = userText("evaluation.expressionFailed", u"expression %1: %2"_s, query.refId, tolerated);
         m_steps.push_back(
             {query.refId, std::move(command), query.range, options.keepsNull ? FunctionsOfNull::Legacy : FunctionsOfNull::NotANumber});
     }

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
-#include "features/queries/expressions/mathvalue.h"
+#include "features/datasources/queries/datasourcequery.h"
+#include "features/datasources/queries/expressions/mathvalue.h"
 
 namespace mdash {
 
@@ -10,7 +10,7 @@ namespace mdash {
 
 /// Why @p model is not a valid expression, with the path of the field: `conditions[0].evaluator.params[0]: expected a number, got true`.
 /// Empty if it is valid.
-[[nodiscard]] QString problemWithExpression(std::string_view model);
+[[nodiscard]] UserText problemWithExpression(std::string_view model);
 
 struct ExpressionOptions
 {
@@ -32,11 +32,11 @@ public:
     /// and names it. The expressions' time ranges are moved by @p shift.
     [[nodiscard]] Values evaluate(const QueryResults &data, const MemoryBudget &budget, Millis shift = Millis(0)) const;
     /// Names the first value that was replaced by a default; else empty.
-    [[nodiscard]] const QString &warning() const { return m_warning; }
+    [[nodiscard]] const UserText &warning() const { return m_warning; }
 
 private:
     std::vector<Step> m_steps;
-    QString m_warning;
+    UserText m_warning;
 };
 
 /// Evaluates @p expressions on @p data, the results of the request's other queries, in the order of what they need; answers

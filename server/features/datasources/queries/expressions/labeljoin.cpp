@@ -1,4 +1,4 @@
-#include "features/queries/expressions/labeljoin.h"
+#include "features/datasources/queries/expressions/labeljoin.h"
 
 #include <algorithm>
 
@@ -7,9 +7,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-constexpr std::size_t mostJoinedPairs = 1'000'000;
+constexpr std::size_t maxJoinedPairs = 1'000'000;
 
-/// Finds the values of one operand whose labels are contained in given labels.
+/// Finds the values of one operand whose labels are a subset of given labels.
 class LabelSubsets
 {
 public:
@@ -25,15 +25,15 @@ public:
         }
     }
 
-    /// How many different sets of label names there are: the look-ups of one forEachIn().
+    /// The number of distinct sets of label names, which is the number of look-ups in one forEachIn().
     [[nodiscard]] std::size_t shapes() const { return m_positions.size(); }
 
-    /// Calls @p visit with the position of each value that has at most @p most labels, all of them in @p labels.
+    /// Calls @p visit with the position of each value that has at most @p limit labels, all of them in @p labels.
     template<class Visit>
-    void forEachIn(const Labels &labels, std::size_t most, Visit visit) const
+    void forEachIn(const Labels &labels, std::size_t limit, Visit visit) const
     {
         for (const auto &[names, positions] : m_positions) {
-            if (names.size() > most)
+            if (names.size() > limit)
                 continue;
             Texts texts;
             for (const auto &[name, value] : labels) {
@@ -55,23 +55,23 @@ private:
 
 Result<JoinedPairs> joinByLabels(const std::vector<MathValue> &left, const std::vector<MathValue> &right)
 {
-    const auto refusal = [&] {
-        return fail(
-            ErrorCode::TooLarge,
-            u"%1 and %2 series cannot be combined: at most %3 pairs are tried"_s.arg(left.size()).arg(right.size()).arg(mostJoinedPairs));
+    const auto rejection = [&] {
+        return fail(ErrorCode::TooLarge,
+                    userText("expressions.tooManyPairs", u"%1 and %2 series cannot be combined: the limit is %3 pairs"_s, left.size(),
+                             right.size(), maxJoinedPairs));
     };
     const LabelSubsets ofLeft(left), ofRight(right);
-    if (std::max(left.size() * ofRight.shapes(), right.size() * ofLeft.shapes()) > mostJoinedPairs)
-        return refusal();
+    if (std::max(left.size() * ofRight.shapes(), right.size() * ofLeft.shapes()) > maxJoinedPairs)
+        return rejection();
     JoinedPairs pairs;
-    for (std::size_t a = 0; a < left.size() && pairs.size() <= mostJoinedPairs; ++a)
+    for (std::size_t a = 0; a < left.size() && pairs.size() <= maxJoinedPairs; ++a)
         ofRight.forEachIn(labelsOf(left[a]), labelsOf(left[a]).size(), [&](std::size_t b) { pairs.emplace_back(a, b); });
-    for (std::size_t b = 0; b < right.size() && pairs.size() <= mostJoinedPairs; ++b) {
+    for (std::size_t b = 0; b < right.size() && pairs.size() <= maxJoinedPairs; ++b) {
         if (const Labels &labels = labelsOf(right[b]); !labels.empty()) // equal labels are paired above
             ofLeft.forEachIn(labels, labels.size() - 1, [&](std::size_t a) { pairs.emplace_back(a, b); });
     }
-    if (pairs.size() > mostJoinedPairs)
-        return refusal();
+    if (pairs.size() > maxJoinedPairs)
+        return rejection();
     std::ranges::sort(pairs);
     return pairs;
 }

@@ -1,4 +1,4 @@
-#include "features/queries/expressions/mathparser.h"
+#include "features/datasources/queries/expressions/mathparser.h"
 
 #include "base/utf8.h"
 
@@ -54,7 +54,7 @@ public:
         Node root = parseOr();
         skipSpace();
         if (root && m_at < m_text.size())
-            refuse(u"an operator or the end"_s);
+            refuse(userText("expected.operatorOrEnd", u"an operator or the end of the expression"_s));
         if (m_error)
             return tl::unexpected(*m_error);
         return MathExpression{std::move(root), std::move(m_variables)};
@@ -136,7 +136,7 @@ private:
             return parseNumber();
         if (isNameCharacter(c))
             return parseFunction();
-        return refuse(u"a number, a variable such as $A, a function or ("_s);
+        return refuse(userText("expected.operand", u"a number, a variable such as $A, a function or ("_s));
     }
 
     Node parseParenthesis()
@@ -161,7 +161,7 @@ private:
         node->kind = MathNode::Kind::Variable;
         node->name = m_text.substr(begin, m_at - begin);
         if (node->name.empty())
-            return refuse(u"the name of a query after $"_s);
+            return refuse(userText("expected.queryNameAfterDollar", u"the name of a query after $"_s));
         if (isBraced && !take('}'))
             return nullptr;
         m_variables.insert(node->name);
@@ -182,7 +182,7 @@ private:
             read = std::from_chars(begin, end, node->number);
         }
         if (read.ec != std::errc{} || (read.ptr < end && isNameCharacter(*read.ptr)))
-            return refuse(u"a number"_s);
+            return refuse(userText("expected.number", u"a number"_s));
         m_at = static_cast<std::size_t>(read.ptr - m_text.data());
         return node;
     }
@@ -196,7 +196,7 @@ private:
         const auto known = std::find_if(functions.begin(), functions.end(), [&](const FunctionInfo &info) { return info.name == name; });
         if (known == functions.end()) {
             m_at = begin;
-            return refuse(u"a function that exists, not \"%1\""_s.arg(fromUtf8(name)));
+            return refuse(userText("expected.knownFunction", u"a known function, not \"%1\""_s, name));
         }
         if (!take('('))
             return nullptr;
@@ -232,16 +232,22 @@ private:
             ++m_at;
     }
 
-    Node refuse(const QString &expected)
+    Node refuse(const UserText &expected)
     {
         if (!m_error)
-            m_error = Error{ErrorCode::InvalidInput, u"at character %1: expected %2"_s.arg(m_at + 1).arg(expected), {}, {}};
+            m_error = Error{ErrorCode::InvalidInput,
+                            userText("expressions.syntaxError", u"at character %1: expected %2"_s, m_at + 1, expected),
+                            {},
+                            {}};
         return nullptr;
     }
 
     Node tooDeep()
     {
-        m_error = Error{ErrorCode::InvalidInput, u"at character %1: nested more than %2 levels deep"_s.arg(m_at + 1).arg(deepest), {}, {}};
+        m_error = Error{ErrorCode::InvalidInput,
+                        userText("expressions.nestedTooDeeply", u"at character %1: nested more than %2 levels deep"_s, m_at + 1, deepest),
+                        {},
+                        {}};
         return nullptr;
     }
 
@@ -257,7 +263,8 @@ private:
 Result<MathExpression> parseMath(std::string_view text)
 {
     if (text.size() > mostCharacters)
-        return fail(ErrorCode::InvalidInput, u"the expression has %1 characters: at most %2 are accepted"_s.arg(text.size()).arg(mostCharacters));
+        return fail(ErrorCode::InvalidInput, userText("expressions.tooLong", u"the expression has %1 characters: at most %2 are accepted"_s,
+                                                      text.size(), mostCharacters));
     return Parser(text).parse();
 }
 

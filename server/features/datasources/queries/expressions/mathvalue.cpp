@@ -1,7 +1,7 @@
-#include "features/queries/expressions/mathvalue.h"
+#include "features/datasources/queries/expressions/mathvalue.h"
 
 #include "base/utf8.h"
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/resultmemory.h"
 
 #include <algorithm>
 #include <numeric>
@@ -188,7 +188,8 @@ Result<ValueSet> valuesOf(const Frames &frames, const std::string &refId, const 
         const Shape shape(frame);
         if (shape.numbers.empty())
             return fail(ErrorCode::Unprocessable,
-                        u"The data of query %1 has no number column, so it cannot be used in an expression"_s.arg(fromUtf8(refId)));
+                        userText("expressions.noNumericColumn",
+                                 u"The result of query %1 has no numeric column, so it cannot be used in an expression"_s, refId));
         for (const Field *number : shape.numbers) {
             if (const auto done = appendValuesOfField(frame, shape, *number, set); !done)
                 return tl::unexpected(done.error());

@@ -1,9 +1,11 @@
-#include "features/queries/expressions/querymath.h"
+#include "features/datasources/queries/expressions/querymath.h"
 
-#include "features/queries/expressions/labeljoin.h"
+#include "features/datasources/queries/expressions/labeljoin.h"
 
 #include <cmath>
 #include <limits>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
@@ -253,8 +255,9 @@ Result<ValueSet> evaluateMath(const MathExpression &expression, const std::map<s
     Evaluator evaluator(variables, budget, nulls);
     auto set = evaluator.run(*expression.root);
     if (set && evaluator.dropped() > 0)
-        set->notices.push_back(
-            {"warning", std::to_string(evaluator.dropped()) + " series were dropped: no labels on the other side match"});
+        set->notices.push_back({"warning", userText("expressions.seriesDropped",
+                                                    u"%1 series were dropped, because their labels match no series of the other operand"_s,
+                                                    evaluator.dropped())});
     return set;
 }
 
@@ -262,7 +265,8 @@ ValueSet threshold(const ValueSet &set, const Comparison &comparison)
 {
     ValueSet result;
     for (const MathValue &value : set.values)
-        result.values.push_back(mapped(value, [&](const Maybe &point) { return point ? Maybe(comparison.holds(*point) ? 1 : 0) : point; }));
+        result.values.push_back(
+            mapped(value, [&](const Maybe &point) { return point ? Maybe(comparison.matches(*point) ? 1 : 0) : point; }));
     return result;
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "features/queries/expressions/comparison.h"
-#include "features/queries/expressions/mathparser.h"
-#include "features/queries/expressions/mathvalue.h"
+#include "features/datasources/queries/expressions/comparison.h"
+#include "features/datasources/queries/expressions/mathparser.h"
+#include "features/datasources/queries/expressions/mathvalue.h"
 
 #include <map>
 

@@ -1,6 +1,6 @@
-#include "features/queries/expressions/reduction.h"
+#include "features/datasources/queries/expressions/reduction.h"
 
-#include "features/queries/resultmemory.h"
+#include "features/datasources/queries/resultmemory.h"
 
 #include <cmath>
 
@@ -73,9 +73,12 @@ Result<std::int64_t> resampleSteps(const TimeRange &range, const ResampleOptions
     constexpr std::int64_t mostPoints = 100'000;
     const std::int64_t steps = options.window.count() > 0 ? range.length() / options.window : 0;
     if (steps <= 0)
-        return fail(ErrorCode::Unprocessable, u"the series cannot be sampled further; the time range is shorter than the interval"_s);
+        return fail(ErrorCode::Unprocessable,
+                    userText("expressions.rangeShorterThanInterval",
+                             u"the series cannot be sampled further; the time range is shorter than the interval"_s));
     if (steps > mostPoints)
-        return fail(ErrorCode::TooLarge, u"a window of %1 ms gives more than %2 points"_s.arg(options.window.count()).arg(mostPoints));
+        return fail(ErrorCode::TooLarge, userText("expressions.tooManyPoints", u"a window of %1 ms results in more than %2 points"_s,
+                                                  options.window.count(), mostPoints));
     return steps;
 }
 
@@ -143,7 +146,9 @@ ValueSet reduce(const ValueSet &set, const std::string &refId, const ReduceOptio
         }
     }
     if (hadNumbers)
-        result.notices.push_back({"warning", "Reduce operation is not needed. Input query or expression " + refId + " is already reduced data."});
+        result.notices.push_back(
+            {"warning", userText("expressions.alreadyReduced",
+                                 u"Reduce operation is not needed. Input query or expression %1 is already reduced data."_s, refId)});
     return result;
 }
 
@@ -155,7 +160,8 @@ Result<ValueSet> resample(const ValueSet &set, const TimeRange &range, const Res
         if (std::holds_alternative<NoData>(value))
             continue;
         if (!std::holds_alternative<Series>(value))
-            return fail(ErrorCode::Unprocessable, u"can only resample type series, got a number"_s);
+            return fail(ErrorCode::Unprocessable,
+                        userText("expressions.resampleNeedsSeries", u"can only resample type series, got a number"_s));
         if (!steps)
             return tl::unexpected(steps.error());
         bytes += sizeof(MathValue) + sizeOf(labelsOf(value)) + static_cast<std::size_t>(*steps + 1) * bytesOfSeriesPoint;

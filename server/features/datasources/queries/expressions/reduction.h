@@ -1,7 +1,7 @@
 #pragma once
 
 #include "base/timerange.h"
-#include "features/queries/expressions/mathvalue.h"
+#include "features/datasources/queries/expressions/mathvalue.h"
 
 namespace mdash {
 

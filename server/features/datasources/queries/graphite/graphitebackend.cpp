@@ -1,13 +1,14 @@
-#include "features/queries/graphite/graphitebackend.h"
+#include "features/datasources/queries/graphite/graphitebackend.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/queries/answeredqueries.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/datasourcehttp.h"
-#include "features/queries/graphite/graphiteanswer.h"
-#include "features/queries/modelreader.h"
-#include "features/queries/prometheus/promtarget.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/graphite/graphiteresponse.h"
+#include "features/datasources/queries/modelreader.h"
+#include "features/datasources/queries/prometheus/promtarget.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
 #include "panels/queries/graphitetarget.h"
 
 #include <QRegularExpression>
@@ -24,7 +25,8 @@ FormText graphiteRange(const TimeRange &range)
     return FormText().add("from", std::to_string(from)).add("until", std::to_string(until));
 }
 
-/// Macros replaced, and minutes and months as Graphite spells them; not in aliases such as that of a load average.
+/// Expands macros and rewrites the units for minutes and months to Graphite's spelling. Aliases, such as that of a load average, keep their
+/// units.
 std::string graphiteText(std::string_view target, const DataQuery &query)
 {
     static const QRegularExpression parts(uR"((\w*+)\(|\)|(["'])[+-]?\d++([mM])\2|"[^"]*+"|'[^']*+')"_s);
@@ -68,15 +70,14 @@ Result<SentQuery> graphiteEventsQuery(const DataSourceSettings &source, const Da
 Result<SentQuery> graphiteQuery(const DataSourceSettings &source, const DataQuery &query, const QueryModels &models)
 {
     const JsonValue model = models.at(query.refId);
-    const auto whole = wholeGraphiteTarget(model, models);
-    if (!whole)
-        return tl::unexpected(whole.error());
-    if (trimmed(*whole).empty() && model["tags"].exists())
+    const auto whole = TRY(wholeGraphiteTarget(model, models));
+    if (trimmed(whole).empty() && model["tags"].exists())
         return graphiteEventsQuery(source, query, model["tags"]);
-    if (trimmed(*whole).empty())
+    if (trimmed(whole).empty())
         return fail(ErrorCode::InvalidInput,
-                    u"Query %1: target is empty: expected a path such as servers.*.load, or a function"_s.arg(fromUtf8(query.refId)));
-    const std::string target = graphiteText(*whole, query);
+                    userText("graphite.targetEmpty", u"Query %1: target is empty: expected a path such as servers.*.load, or a function"_s,
+                             query.refId));
+    const std::string target = graphiteText(whole, query);
     const auto read = [target, query](const EgressResponse &response) {
         auto frames = graphiteSeries(response, query);
         if (frames)
@@ -88,7 +89,7 @@ Result<SentQuery> graphiteQuery(const DataSourceSettings &source, const DataQuer
     });
 }
 
-/// `tags(…)`, `tag_values(tag, …)`, `expand(path)`, or a path whose last parts are wanted.
+/// Handles `tags(…)`, `tag_values(tag, …)`, `expand(path)`, or a path whose last segments are listed.
 Result<EgressRequest> graphiteSearch(const DataSourceSettings &source, const QString &text, FormText form)
 {
     static const QRegularExpression call(uR"(^(tags|tag_values|expand)\((.*)\)$)"_s), argument(uR"((?:\{[^{}]*+\}|[^,])++)"_s);
@@ -115,11 +116,13 @@ QFuture<QueryResults> GraphiteBackend::query(const DataSourceSettings &source, s
     return sendAll(m_egress, m_executor, queries, [&](const DataQuery &query) { return graphiteQuery(source, query, models); });
 }
 
-QFuture<Result<std::string>> GraphiteBackend::checkHealth(const DataSourceSettings &source)
+QFuture<Result<UserText>> GraphiteBackend::checkHealth(const DataSourceSettings &source)
 {
     auto request = graphiteRendering(source, "constantLine(100)", FormText().add("from", "-1h").add("until", "now"), 100);
-    return ask<std::string>(hurried(std::move(request)), [](const EgressResponse &response) {
-        return graphiteNames(response, false).map([](const auto &) { return std::string("Successfully connected to Graphite."); });
+    return ask<UserText>(hurried(std::move(request)), [](const EgressResponse &response) {
+        return graphiteNames(response, false).map([](const auto &) {
+            return userText("graphite.healthy", u"Successfully connected to Graphite."_s);
+        });
     });
 }
 
@@ -135,12 +138,12 @@ QFuture<Result<std::vector<std::string>>> GraphiteBackend::variableValues(const 
     const std::string_view type =
         isLeftoverQueryType(given.string()) ? "" : reader.choice("queryType", given, {"Default", "Value", "Metric Name"});
     const bool wantsPoints = type == "Value";
-    DataQuery asked;
-    asked.range = range;
-    asked.interval = intervalOf(asked, {}, asked.interval);
+    DataQuery requested;
+    requested.range = range;
+    requested.interval = intervalOf(requested, {}, requested.interval);
     auto request = reader.done().and_then([&] {
         return wantsPoints || type == "Metric Name"
-                   ? graphiteRendering(source, graphiteText(text.toStdString(), asked), graphiteRange(range), asked.maxDataPoints)
+                   ? graphiteRendering(source, graphiteText(text.toStdString(), requested), graphiteRange(range), requested.maxDataPoints)
                    : graphiteSearch(source, text, graphiteRange(range));
     });
     return ask<std::vector<std::string>>(std::move(request),

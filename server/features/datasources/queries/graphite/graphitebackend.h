@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/queries/httpbackend.h"
+#include "features/datasources/queries/httpbackend.h"
 
 namespace mdash {
 
-/// Graphite's render API; a query that has `tags` and no target asks for its events.
+/// Queries Graphite's render API. A query with `tags` and no target returns events.
 class GraphiteBackend final : public HttpBackend
 {
 public:
     using HttpBackend::HttpBackend;
 
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override;
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query, TimeRange range) override;
 };
 

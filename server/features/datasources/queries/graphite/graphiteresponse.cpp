@@ -1,11 +1,12 @@
-#include "features/queries/graphite/graphiteanswer.h"
+#include "features/datasources/queries/graphite/graphiteresponse.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/datasourcehttp.h"
-#include "features/queries/framevalues.h"
-#include "features/queries/querymodel.h"
-#include "features/queries/sparsetable.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/framevalues.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/sparsetable.h"
 #include "frames/numbertext.h"
 
 using namespace Qt::StringLiterals;
@@ -14,7 +15,7 @@ namespace mdash {
 
 namespace {
 
-/// Graphite writes infinity as 1e9999, which no double holds.
+/// Graphite writes infinity as 1e9999, which overflows a double.
 std::string withoutInfinities(std::string body)
 {
     for (const std::string_view infinity : {"[1e9999,", "[-1e9999,"}) {
@@ -67,11 +68,11 @@ Frame graphiteFrame(const JsonValue &series)
     return frame;
 }
 
-/// The tag `name` is the path before any alias, and after groupByNode() it is the same for all series. A legacy rule keeps it if that
-/// tells its series apart.
+/// The tag `name` is the path before aliasing, and is the same for all series after groupByNode(). A legacy rule keeps the tag if its
+/// series are distinct with it.
 void labelByGraphiteTarget(Frames &frames, const DataQuery &query)
 {
-    if (!needsWholeAnswer(query) || (query.isOfLegacyRule && !hasSeriesWithEqualLabels(frames)))
+    if (!needsCompleteResponse(query) || (query.isOfLegacyRule && !hasSeriesWithEqualLabels(frames)))
         return;
     for (Frame &frame : frames)
         frame.fields.back().labels->insert_or_assign("name", frame.name);
@@ -81,20 +82,19 @@ void labelByGraphiteTarget(Frames &frames, const DataQuery &query)
 
 Result<Frames> graphiteSeries(const EgressResponse &response, const DataQuery &query)
 {
-    constexpr std::size_t mostShown = 100'000;
-    return graphiteList(response).and_then([&query](const JsonDocument &list) -> Result<Frames> {
-        if (list.root().size() > query.mostSeries)
-            return tooManySeries(query.mostSeries);
-        Frames frames;
-        for (const JsonValue &series : list.root().elements()) {
-            if (frames.size() < mostShown)
-                frames.push_back(graphiteFrame(series));
-        }
-        labelByGraphiteTarget(frames, query);
-        if (list.root().size() > mostShown)
-            addWarning(frames, "Only the first 100,000 series are shown.");
-        return frames;
-    });
+    constexpr std::size_t maxShown = 100'000;
+    const JsonDocument list = TRY(graphiteList(response));
+    if (list.root().size() > query.mostSeries)
+        return tooManySeries(query.mostSeries);
+    Frames frames;
+    for (const JsonValue &series : list.root().elements()) {
+        if (frames.size() < maxShown)
+            frames.push_back(graphiteFrame(series));
+    }
+    labelByGraphiteTarget(frames, query);
+    if (list.root().size() > maxShown)
+        addWarning(frames, userText("graphite.seriesTruncated", u"Only the first 100,000 series are shown."_s));
+    return frames;
 }
 
 Result<Frames> graphiteEvents(const EgressResponse &response)

@@ -1,17 +1,17 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 #include "platform/net/egress.h"
 
 namespace mdash {
 
-// All fail with Graphite's own words, or with BadGateway for what is no answer of one.
+// All functions fail with Graphite's own error message, or with BadGateway if the response is not from Graphite.
 
-/// Of `/render`: a frame for each series, its tags as labels. For alert rules the label `name` is the series' target.
+/// Parses `/render`: a frame per series, with its tags as labels. For alert rules, the label `name` is the series' target.
 [[nodiscard]] Result<Frames> graphiteSeries(const EgressResponse &response, const DataQuery &query);
-/// Of `/events/get_data`: one frame of time, title, text and tags.
+/// Parses `/events/get_data`: one frame with time, title, text and tags.
 [[nodiscard]] Result<Frames> graphiteEvents(const EgressResponse &response);
-/// The names that finding, expanding, completing tags or rendering gave; @p wantsPoints: of the last, the values instead.
+/// Parses the names in a find, expand, tag completion or render response. With @p wantsPoints, a render response yields its values instead.
 [[nodiscard]] Result<std::vector<std::string>> graphiteNames(const EgressResponse &response, bool wantsPoints);
 
 } // namespace mdash

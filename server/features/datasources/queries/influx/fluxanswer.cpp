@@ -1,8 +1,8 @@
+#include "base/csvrow.h"
 #include "base/utf8.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/csvrow.h"
-#include "features/queries/framevalues.h"
-#include "features/queries/influx/influxanswer.h"
+#include "features/datasources/queries/framevalues.h"
+#include "features/datasources/queries/influx/influxanswer.h"
+#include "features/datasources/queries/responselimits.h"
 
 #include <QDateTime>
 
@@ -167,7 +167,7 @@ public:
     {
         bool needsHeader = true;
         while (!m_text.empty()) {
-            Row row = takeCsvRow(m_text);
+            Row row = takeCsvRow(m_text).cells;
             if (row.size() == 1 && row.front().empty()) {
                 needsHeader = true;
             } else if (row.front().starts_with('#')) {
@@ -242,9 +242,13 @@ Result<Frames> parseFluxAnswer(const std::string &body, int status, const Influx
     const auto document = JsonDocument::parse(body);
     const std::string_view words = document ? document->root()["message"].string(document->root()["error"].string()) : std::string_view{};
     if (status == 401 || status == 403)
-        return fail(ErrorCode::BadGateway, u"InfluxDB refused our token (HTTP status %1)"_s.arg(status), u"query.upstream"_s);
+        return fail(ErrorCode::BadGateway, userText("influxdb.tokenRejected", u"InfluxDB rejected the token (HTTP status %1)"_s, status),
+                    u"query.upstream"_s);
     if (words.empty())
-        return fail(ErrorCode::BadGateway, u"The data source's answer is not that of an InfluxDB (HTTP status %1)"_s.arg(status), u"query.upstream"_s);
+        return fail(
+            ErrorCode::BadGateway,
+            userText("influxdb.unexpectedResponse", u"The data source did not return a valid InfluxDB response (HTTP status %1)"_s, status),
+            u"query.upstream"_s);
     return fail(status < 500 ? ErrorCode::InvalidInput : ErrorCode::BadGateway, fromUtf8(words), u"query.upstream"_s);
 }
 

@@ -1,9 +1,9 @@
-#include "features/queries/influx/influxanswer.h"
+#include "features/datasources/queries/influx/influxanswer.h"
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/framevalues.h"
+#include "features/datasources/queries/framevalues.h"
+#include "features/datasources/queries/responselimits.h"
 
 #include <charconv>
 #include <cmath>
@@ -241,7 +241,8 @@ Result<Frames> influxTable(const std::vector<InfluxSeries> &all, const InfluxTar
     for (const InfluxSeries &series : all)
         rows += std::max<std::size_t>(1, series.rows.size());
     if (rows * columns.size() > mostCells)
-        return fail(ErrorCode::TooLarge, u"The table would have more than 20,000,000 cells: select fewer series or columns"_s);
+        return fail(ErrorCode::TooLarge, userText("influxdb.tableTooLarge",
+                                                  u"The table would have more than 20,000,000 cells: select fewer series or columns"_s));
     Frame table = emptyFrame({}, target);
     table.meta.preferredVisualisationType = "table";
     for (const InfluxTableColumn &column : columns)
@@ -281,8 +282,13 @@ tl::unexpected<Error> refusal(std::string_view words, int status)
 tl::unexpected<Error> noAnswer(int status)
 {
     if (status == 401 || status == 403)
-        return fail(ErrorCode::BadGateway, u"InfluxDB refused our credentials (HTTP status %1)"_s.arg(status), u"query.upstream"_s);
-    return fail(ErrorCode::BadGateway, u"The data source's answer is not that of an InfluxDB (HTTP status %1)"_s.arg(status), u"query.upstream"_s);
+        return fail(ErrorCode::BadGateway,
+                    userText("influxdb.credentialsRejected", u"InfluxDB rejected the credentials (HTTP status %1)"_s, status),
+                    u"query.upstream"_s);
+    return fail(
+        ErrorCode::BadGateway,
+        userText("influxdb.unexpectedResponse", u"The data source did not return a valid InfluxDB response (HTTP status %1)"_s, status),
+        u"query.upstream"_s);
 }
 
 } // namespace
@@ -310,12 +316,12 @@ Result<Frames> parseInfluxAnswer(const std::string &body, int status, const Infl
             isPartial = isPartial || series["partial"].boolean();
         }
     }
-    constexpr std::string_view cut = "InfluxDB returned only a part of the result, because of its max-row-limit.";
+    const UserText cut = userText("influxdb.partialResult", u"InfluxDB returned a partial result because of its max-row-limit."_s);
     if (isPartial && target.mostSeries != SIZE_MAX && !target.isOfLegacyRule)
-        return fail(ErrorCode::TooLarge, fromUtf8(cut));
+        return fail(ErrorCode::TooLarge, cut);
     auto frames = influxSeriesFrames(all, target);
     if (frames && isPartial)
-        addWarning(*frames, std::string(cut));
+        addWarning(*frames, cut);
     return frames;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/influx/influxtarget.h"
+#include "features/datasources/queries/influx/influxtarget.h"
 
 namespace mdash {
 

@@ -1,12 +1,12 @@
-#include "features/queries/influx/influxbackend.h"
+#include "features/datasources/queries/influx/influxbackend.h"
 
-#include "features/queries/answeredqueries.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/datasourcehttp.h"
-#include "features/queries/influx/influxanswer.h"
-#include "features/queries/influx/influxbuilder.h"
-#include "features/queries/prometheus/promvariable.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/influx/influxanswer.h"
+#include "features/datasources/queries/influx/influxbuilder.h"
+#include "features/datasources/queries/prometheus/promvariable.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -54,7 +54,8 @@ Result<Frames> influxFrames(const EgressResponse &response, const InfluxTarget &
 {
     auto frames = (target.isFlux ? parseFluxAnswer : parseInfluxAnswer)(response.body, response.status, target);
     if (frames && target.lacksFilters)
-        addWarning(*frames, "The filters are only applied to InfluxQL queries that have a WHERE clause.");
+        addWarning(*frames,
+                   userText("influxdb.filtersNeedWhere", u"The filters are only applied to InfluxQL queries that have a WHERE clause."_s));
     return frames;
 }
 
@@ -98,17 +99,17 @@ QFuture<QueryResults> InfluxBackend::query(const DataSourceSettings &source, std
     });
 }
 
-QFuture<Result<std::string>> InfluxBackend::checkHealth(const DataSourceSettings &source)
+QFuture<Result<UserText>> InfluxBackend::checkHealth(const DataSourceSettings &source)
 {
     const auto options = readInfluxOptions(source);
     const auto sent = options.and_then(
         [&](const InfluxOptions &known) { return rawInfluxQuery(source, known, known.usesFlux ? "buckets()" : "SHOW MEASUREMENTS", {}); });
     if (!sent)
-        return readyFuture(Result<std::string>(tl::unexpected(sent.error())));
+        return readyFuture(Result<UserText>(tl::unexpected(sent.error())));
     const std::string thing = options->usesFlux ? "buckets" : "measurements";
-    return ask<std::string>(hurried(sent->request), [thing, read = sent->read](EgressResponse response) {
+    return ask<UserText>(hurried(sent->request), [thing, read = sent->read](EgressResponse response) {
         return read(std::move(response)).map([&](const Frames &frames) {
-            return "datasource is working. " + std::to_string(influxValues(frames).size()) + ' ' + thing + " found";
+            return userText("influxdb.healthy", u"datasource is working. %1 %2 found"_s, influxValues(frames).size(), thing);
         });
     });
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/httpbackend.h"
+#include "features/datasources/queries/httpbackend.h"
 
 namespace mdash {
 
@@ -10,7 +10,7 @@ class InfluxBackend final : public HttpBackend
 public:
     using HttpBackend::HttpBackend;
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override;
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query, TimeRange range) override;
 };
 

@@ -1,8 +1,8 @@
-#include "features/queries/influx/influxbuilder.h"
+#include "features/datasources/queries/influx/influxbuilder.h"
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 #include "panels/queries/labelfilters.h"
 #include "panels/queries/querylexer.h"
 #include "panels/variables/interpolateformats.h"
@@ -15,7 +15,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash {
 namespace {
 
-/// One regular expression: no slash within it ends it early.
+/// Whether @p text is a single regular expression, with no inner slash that ends it early.
 bool isInfluxRegex(std::string_view text)
 {
     if (text.size() < 2 || !text.starts_with('/') || !text.ends_with('/') || text.starts_with("/*"))
@@ -25,7 +25,7 @@ bool isInfluxRegex(std::string_view text)
             return false;
         i += text[i] == '\\' ? 1 : 0;
         if (i + 1 == text.size())
-            return false; // the backslash takes the closing slash
+            return false; // the backslash escapes the closing slash
     }
     return true;
 }
@@ -41,13 +41,13 @@ std::string influxQuoted(std::string_view text, char quote)
     return quote + inner.toStdString() + quote;
 }
 
-/// The editor stores a variable as `/^$host$/` whatever the operator is.
+/// The editor stores a variable as `/^$host$/` regardless of the operator.
 std::string_view withoutRegexWrapper(std::string_view value)
 {
     return value.size() >= 4 && value.starts_with("/^") && value.ends_with("$/") ? value.substr(2, value.size() - 4) : value;
 }
 
-/// `Is` and `Is Not` compare with a boolean or a number where the value looks like one. Tags are always strings.
+/// `Is` and `Is Not` compare with a boolean or a number if the value looks like one. Tags are always strings.
 std::string influxComparison(std::string_view key, std::string_view operation, std::string_view value)
 {
     const std::string name = influxName(key) + ' ';
@@ -58,7 +58,8 @@ std::string influxComparison(std::string_view key, std::string_view operation, s
     const bool isOrder = operation.find_first_of("<>") == 0 && operation != "<>";
     const std::string word = lowered(value);
     const bool isBare = ((isTyped || isOrder) && isInfluxNumber(value)) || (isTyped && (word == "true" || word == "false"));
-    if (isOrder && value.size() >= 2 && value.starts_with('\'') && value.ends_with('\'')) // Grafana pastes these, so people quote them
+    // Grafana inserts these as is, so users quote them
+    if (isOrder && value.size() >= 2 && value.starts_with('\'') && value.ends_with('\''))
         value = value.substr(1, value.size() - 2);
     const std::string_view sign = operation == "Is" ? "=" : operation == "Is Not" ? "!=" : operation;
     return name + std::string(sign) + ' ' + (isBare ? word : influxQuoted(value, '\''));
@@ -94,11 +95,11 @@ private:
     std::vector<JsonValue> list(std::string_view path, const JsonValue &value)
     {
         if (!value.isArray() && !value.isNull())
-            m_reader.refuse(path, value, u"a list"_s);
+            m_reader.reject(path, value, userText("expected.list", u"a list"_s));
         return value.elements();
     }
 
-    /// All parameters of @p part after @p first, with commas between them.
+    /// Appends the parameters of @p part to @p first, separated by commas.
     std::string arguments(std::string first, const JsonValue &part)
     {
         for (const JsonValue &each : list("params", part["params"])) {
@@ -109,7 +110,7 @@ private:
         return first;
     }
 
-    /// A field, then functions around it. InfluxDB refuses a function that it does not know.
+    /// A field wrapped in functions. InfluxDB rejects unknown functions.
     std::string column(const JsonValue &parts)
     {
         std::string text;
@@ -124,7 +125,7 @@ private:
             else if (isLabelName(type))
                 text = type + '(' + arguments(text, part) + ')';
             else
-                m_reader.refuse("select.type", part["type"], u"the name of a function"_s);
+                m_reader.reject("select.type", part["type"], userText("expected.functionName", u"the name of a function"_s));
         }
         return text;
     }
@@ -163,7 +164,7 @@ private:
     ModelReader &m_reader;
 };
 
-/// `("host" = 'a' OR "host" = 'b')`; empty for an operator that InfluxQL does not have.
+/// Returns a condition such as `("host" = 'a' OR "host" = 'b')`. Empty if InfluxQL does not support the operator.
 std::string influxFilterCondition(const LabelFilter &filter)
 {
     static const std::set<std::string_view> operators{"=", "!=", "<", "<=", ">", ">=", "=~", "!~", "=|", "!=|"};
@@ -206,7 +207,7 @@ std::optional<std::string> withInfluxFilters(std::string_view text, const JsonVa
         const auto filter = readLabelFilter(each.string());
         const std::string condition = filter ? influxFilterCondition(*filter) : std::string();
         if (condition.empty())
-            reader.refuse("labelFilters", each, u"a filter with one of = != < > =~ !~"_s);
+            reader.reject("labelFilters", each, userText("expected.elasticFilter", u"a filter with one of = != < > =~ !~"_s));
         conditions += ' ' + condition + " AND";
     }
     QueryLexer lexer(QueryLanguage::InfluxQl);

@@ -1,10 +1,10 @@
-#include "features/queries/influx/influxtarget.h"
+#include "features/datasources/queries/influx/influxtarget.h"
 
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/utf8.h"
-#include "features/queries/influx/influxbuilder.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/influx/influxbuilder.h"
+#include "features/datasources/queries/querymodel.h"
 
 #include <QDateTime>
 
@@ -43,7 +43,8 @@ Result<InfluxOptions> readInfluxOptions(const DataSourceSettings &source)
     const std::string language = lowered(json["version"].string());
     if (language == "sql")
         return fail(ErrorCode::NotImplemented,
-                    u"Data source \"%1\": the query language SQL is not supported: expected InfluxQL or Flux"_s.arg(fromUtf8(source.name)));
+                    userText("influxdb.sqlUnsupported",
+                             u"Data source \"%1\": the query language SQL is not supported: expected InfluxQL or Flux"_s, source.name));
     InfluxOptions options;
     options.usesFlux = language == "flux";
     options.usesPost = lowered(json["httpMode"].string()) == "post";
@@ -105,7 +106,9 @@ Result<InfluxTarget> readInfluxTarget(const DataQuery &query, const InfluxOption
         }
     }
     if (trimmed(target.text).empty())
-        return fail(ErrorCode::InvalidInput, u"Query %1: expected query text, or a measurement and what to select"_s.arg(fromUtf8(query.refId)));
+        return fail(
+            ErrorCode::InvalidInput,
+            userText("influxdb.queryEmpty", u"Query %1: expected query text, or a measurement and fields to select"_s, query.refId));
     return reader.done().map([&] { return std::move(target); });
 }
 

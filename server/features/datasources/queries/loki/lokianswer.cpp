@@ -1,4 +1,4 @@
-#include "features/queries/loki/lokianswer.h"
+#include "features/datasources/queries/loki/lokianswer.h"
 
 #include "base/json.h"
 #include "base/utf8.h"

@@ -1,14 +1,14 @@
-#include "features/queries/loki/lokibackend.h"
+#include "features/datasources/queries/loki/lokibackend.h"
 
 #include "api/bodyreader.h"
-#include "features/queries/answeredqueries.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/datasourcehttp.h"
-#include "features/queries/loki/lokianswer.h"
-#include "features/queries/loki/lokitarget.h"
-#include "features/queries/prometheus/promframes.h"
-#include "features/queries/prometheus/promvariable.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/loki/lokianswer.h"
+#include "features/datasources/queries/loki/lokitarget.h"
+#include "features/datasources/queries/prometheus/promframes.h"
+#include "features/datasources/queries/prometheus/promvariable.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -28,8 +28,8 @@ Result<Frames> lokiFrames(EgressResponse response, const LokiTarget &target, con
     if (!answer->isLines)
         return promFrames(std::move(answer->numbers), series);
     Frames frames{lokiLinesFrame(*answer, series.refId, series.executed, target.isForward)};
-    if (target.lines > LokiTarget::mostLines && std::ssize(answer->lines) >= LokiTarget::mostLines)
-        addWarning(frames, "Only the first 5,000 lines are shown.");
+    if (target.lines > LokiTarget::maxLines && std::ssize(answer->lines) >= LokiTarget::maxLines)
+        addWarning(frames, userText("loki.linesTruncated", u"Only the first 5,000 lines are shown."_s));
     return frames;
 }
 
@@ -44,7 +44,7 @@ Result<SentQuery> lokiQuery(const DataSourceSettings &source, const DataQuery &q
     series.executed = "Expr: " + target.expr;
     FormText form;
     form.add("query", target.expr).add("direction", target.isForward ? "forward" : "backward");
-    form.add("limit", std::to_string(std::min(target.lines, LokiTarget::mostLines)));
+    form.add("limit", std::to_string(std::min(target.lines, LokiTarget::maxLines)));
     if (target.isInstant)
         form.add("time", nanoseconds(query.range.to));
     else
@@ -64,12 +64,15 @@ Result<PromVariable> readVariable(std::string_view query)
         if (*type == 0)
             return PromVariable{PromVariable::Kind::LabelNames, {}, {}};
         if (*type != 1 || model["label"].string().empty())
-            return fail(ErrorCode::InvalidInput, u"The variable's query: expected type 0 (label names), or type 1 with a label"_s);
+            return fail(ErrorCode::InvalidInput,
+                        userText("loki.invalidVariableType", u"Variable query: expected type 0 (label names), or type 1 with a label"_s));
         return PromVariable{PromVariable::Kind::LabelValues, std::string(model["label"].string()), std::string(model["stream"].string())};
     }
     auto variable = parsePromVariable(variableQueryText(query));
     if (variable && variable->kind != PromVariable::Kind::LabelNames && variable->kind != PromVariable::Kind::LabelValues)
-        return fail(ErrorCode::InvalidInput, u"The variable's query: expected label_names(), label_values(label) or label_values({…}, label)"_s);
+        return fail(ErrorCode::InvalidInput,
+                    userText("loki.invalidVariableQuery",
+                             u"Variable query: expected label_names(), label_values(label) or label_values({…}, label)"_s));
     return variable;
 }
 
@@ -82,12 +85,12 @@ QFuture<QueryResults> LokiBackend::query(const DataSourceSettings &source, std::
     });
 }
 
-QFuture<Result<std::string>> LokiBackend::checkHealth(const DataSourceSettings &source)
+QFuture<Result<UserText>> LokiBackend::checkHealth(const DataSourceSettings &source)
 {
-    return ask<std::string>(hurried(requestTo(source, "loki/api/v1/labels")), [](EgressResponse response) {
+    return ask<UserText>(hurried(requestTo(source, "loki/api/v1/labels")), [](EgressResponse response) {
         const PromVariable names{PromVariable::Kind::LabelNames, {}, {}};
         return readPromValues(names, std::move(response.body), response.status).map([](const auto &) {
-            return std::string("Data source successfully connected.");
+            return userText("loki.healthy", u"Data source successfully connected."_s);
         });
     });
 }

@@ -1,17 +1,18 @@
-#include "features/queries/loki/lokitarget.h"
+#include "features/datasources/queries/loki/lokitarget.h"
 
 #include "base/duration.h"
 #include "base/queryinterval.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/queries/modelreader.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/modelreader.h"
+#include "features/datasources/queries/querymodel.h"
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 namespace {
 
-/// `$__interval` is the query's interval, whatever its step. `$__auto` is the step, or in an instant query the whole range.
+/// `$__interval` is the query's interval, regardless of its step. `$__auto` is the step, or the whole range in an instant query.
 MacroValues lokiMacros(const DataQuery &query, Millis step, bool isInstant)
 {
     const qint64 millis = query.range.length().count();
@@ -34,12 +35,12 @@ Millis lokiStep(ModelReader &reader, const DataQuery &query, const JsonValue &mo
     const std::string given = withMacros(reader.text("step", model["step"]), lokiMacros(query, query.interval, false));
     const auto step = parseMinInterval(given);
     if (!step && !trimmed(given).empty() && !parseDuration(given))
-        reader.refuse("step", model["step"], u"a duration such as 1m"_s);
+        reader.reject("step", model["step"], userText("expected.duration1m", u"a duration such as 1m"_s));
     return std::max<Millis>(std::min<Millis>(step.value_or(query.interval), std::chrono::years(100)) * resolution,
                             safeInterval(query.range));
 }
 
-/// `queryType` decides; queries from before it have `instant`.
+/// `queryType` takes precedence. Older queries have `instant` instead.
 bool isLokiInstant(ModelReader &reader, const DataQuery &query, const JsonValue &model)
 {
     const JsonValue given = model["queryType"];
@@ -54,7 +55,7 @@ qint64 lokiLines(ModelReader &reader, const JsonValue &model, const DataSourceSe
 {
     if (const double own = reader.number("maxLines", model["maxLines"]).value_or(0); own >= 1)
         return static_cast<qint64>(std::min(own, 1e9));
-    const qint64 ofSource = wholeSetting(jsonOrEmpty(source.jsonData).root()["maxLines"]);
+    const qint64 ofSource = integerSetting(jsonOrEmpty(source.jsonData).root()["maxLines"]);
     return ofSource > 0 ? ofSource : 1'000;
 }
 
@@ -62,13 +63,12 @@ qint64 lokiLines(ModelReader &reader, const JsonValue &model, const DataSourceSe
 
 Result<LokiTarget> readLokiTarget(const DataQuery &query, const DataSourceSettings &source)
 {
-    const auto document = JsonDocument::parse(query.model);
-    if (!document)
-        return tl::unexpected(document.error());
-    const JsonValue model = document->root();
+    const auto document = TRY(JsonDocument::parse(query.model));
+    const JsonValue model = document.root();
     const std::string_view expr = model["expr"].string();
     if (trimmed(expr).empty())
-        return fail(ErrorCode::InvalidInput, u"Query %1: expr is empty: expected a LogQL expression"_s.arg(fromUtf8(query.refId)));
+        return fail(ErrorCode::InvalidInput,
+                    userText("loki.exprEmpty", u"Query %1: expr is empty: expected a LogQL expression"_s, query.refId));
     ModelReader reader(query.refId);
     LokiTarget target;
     target.step = lokiStep(reader, query, model);

@@ -1,7 +1,7 @@
-#include "features/queries/prometheus/promanswer.h"
+#include "features/datasources/queries/prometheus/promanswer.h"
 
 #include "base/utf8.h"
-#include "features/queries/answerlimits.h"
+#include "features/datasources/queries/responselimits.h"
 
 #include <simdjson.h>
 
@@ -225,10 +225,12 @@ void readEnvelope(ondemand::document &document, Envelope &envelope, PromAnswer &
         else if (key == "data" && !member.value().is_null())
             reader.readData(member.value());
         else if (key == "isPartial" && member.value().raw_json_token().value().starts_with("true")) // of VictoriaMetrics
-            answer.notices.push_back({"warning", "The answer is partial: some of the data source's storage nodes did not answer."});
+            answer.notices.push_back(
+                {"warning",
+                 userText("prometheus.partialResponse", u"Partial response: some of the data source's storage nodes did not respond."_s)});
         else if ((key == "warnings" || key == "infos") && !member.value().is_null())
             for (auto text : member.value().get_array())
-                answer.notices.push_back({key == "warnings" ? "warning" : "info", std::string(std::string_view(text))});
+                answer.notices.push_back({key == "warnings" ? "warning" : "info", fromUtf8(std::string_view(text))});
     }
 }
 
@@ -247,19 +249,29 @@ QString wordsOf(std::string_view body)
 {
     constexpr std::size_t most = 200;
     const std::string_view line = trimmed(body.substr(0, body.find('\n')).substr(0, most));
-    return line.empty() || line.starts_with('<') ? QString() : u": "_s + fromUtf8(line);
+    return line.empty() || line.starts_with('<') ? QString() : fromUtf8(line);
 }
 
 tl::unexpected<Error> notPrometheus(int status, std::string_view body)
 {
     if (status == 401 || status == 403)
-        return fail(ErrorCode::BadGateway, u"The data source refused our credentials (HTTP status %1)"_s.arg(status), u"query.upstream"_s);
-    if (status >= 400)
-        return fail(ErrorCode::BadGateway, u"The data source answered HTTP status %1%2"_s.arg(status).arg(wordsOf(body)), u"query.upstream"_s);
-    if (status >= 300)
-        return fail(ErrorCode::BadGateway, u"The data source redirects to another address (HTTP status %1): expected a URL that answers itself"_s.arg(status),
+        return fail(ErrorCode::BadGateway,
+                    userText("prometheus.credentialsRejected", u"The data source rejected the credentials (HTTP status %1)"_s, status),
                     u"query.upstream"_s);
-    return fail(ErrorCode::BadGateway, u"The data source's answer is not that of a Prometheus API"_s, u"query.upstream"_s);
+    if (const QString words = wordsOf(body); status >= 400)
+        return fail(ErrorCode::BadGateway,
+                    words.isEmpty()
+                        ? userText("prometheus.errorStatus", u"The data source returned HTTP status %1"_s, status)
+                        : userText("queries.errorStatusWithBody", u"The data source returned HTTP status %1: %2"_s, status, words),
+                    u"query.upstream"_s);
+    if (status >= 300)
+        return fail(ErrorCode::BadGateway,
+                    userText("prometheus.redirected",
+                             u"The data source redirects to another URL (HTTP status %1): configure the final URL"_s, status),
+                    u"query.upstream"_s);
+    return fail(ErrorCode::BadGateway,
+                userText("prometheus.unexpectedResponse", u"The data source did not return a valid Prometheus API response"_s),
+                u"query.upstream"_s);
 }
 
 } // namespace
@@ -292,7 +304,8 @@ Result<PromAnswer> parsePromAnswer(std::string body, int status, std::size_t mos
         if (answer.series.size() > mostSeries)
             return tooManySeries(mostSeries);
         if (problem.error() == simdjson::CAPACITY)
-            return fail(ErrorCode::TooLarge, u"The answer has more than the %1 points that are accepted"_s.arg(mostAnswerPoints));
+            return fail(ErrorCode::TooLarge,
+                        userText("prometheus.tooManyPoints", u"The response exceeds the limit of %1 points"_s, mostAnswerPoints));
         if (envelope.status != "error")
             return notPrometheus(status, body);
     }

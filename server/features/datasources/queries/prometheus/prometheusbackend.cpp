@@ -1,11 +1,12 @@
-#include "features/queries/prometheus/prometheusbackend.h"
+#include "features/datasources/queries/prometheus/prometheusbackend.h"
 
+#include "base/commontexts.h"
 #include "base/queryinterval.h"
 #include "base/utf8.h"
-#include "features/queries/answeredqueries.h"
-#include "features/queries/datasourcehttp.h"
-#include "features/queries/prometheus/promframes.h"
-#include "features/queries/prometheus/promvariable.h"
+#include "features/datasources/queries/answeredqueries.h"
+#include "features/datasources/queries/datasourcehttp.h"
+#include "features/datasources/queries/prometheus/promframes.h"
+#include "features/datasources/queries/prometheus/promvariable.h"
 #include "platform/work/continuation.h"
 
 #include <chrono>
@@ -96,7 +97,7 @@ void merge(QueryResult &result, Part part)
     if (!part.isOptional)
         result.error = part.frames.error();
     else if (!result.frames.empty())
-        result.frames.front().meta.notices.push_back({"warning", "Exemplars: " + part.frames.error().detail.toStdString()});
+        result.frames.front().meta.notices.push_back({"warning", withLabel("Exemplars", part.frames.error().detail)});
 }
 
 /// Gives panels the shape that the query's format asks for.
@@ -159,13 +160,13 @@ QFuture<QueryResults> PrometheusBackend::query(const DataSourceSettings &source,
     });
 }
 
-QFuture<Result<std::string>> PrometheusBackend::checkHealth(const DataSourceSettings &source)
+QFuture<Result<UserText>> PrometheusBackend::checkHealth(const DataSourceSettings &source)
 {
     FormText form;
     form.add("query", "1+1");
-    return ask<std::string>(hurried(apiRequest(source, readPromOptions(source), "api/v1/query", form)), [](EgressResponse response) {
+    return ask<UserText>(hurried(apiRequest(source, readPromOptions(source), "api/v1/query", form)), [](EgressResponse response) {
         return parsePromAnswer(std::move(response.body), response.status).map([](const auto &) {
-            return std::string("Successfully queried the Prometheus API.");
+            return userText("prometheus.healthy", u"Successfully queried the Prometheus API."_s);
         });
     });
 }

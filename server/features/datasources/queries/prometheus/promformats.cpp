@@ -1,4 +1,4 @@
-#include "features/queries/prometheus/promframes.h"
+#include "features/datasources/queries/prometheus/promframes.h"
 #include "frames/fieldnames.h"
 
 #include <algorithm>
@@ -6,15 +6,19 @@
 #include <numeric>
 #include <set>
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace mdash {
 namespace {
 
-/// Of a table, which repeats labels in each row, and of a heat map, which has each time in each bucket: far more than the answer had.
-constexpr std::size_t mostShapedCells = 2'000'000, mostShapedText = 64u << 20;
+/// Limits for tables, which repeat the labels in each row, and heat maps, which have every time in every bucket. Both can be much larger
+/// than the response.
+constexpr std::size_t maxShapedCells = 2'000'000, maxShapedText = 64u << 20;
 
 Notice shapedRowsCut(std::size_t rows)
 {
-    return {"warning", "Only the first " + std::to_string(rows) + " rows are shown: choose a shorter time range or fewer series."};
+    return {"warning", userText("prometheus.rowsTruncated",
+                                u"Only the first %1 rows are shown: choose a shorter time range or fewer series."_s, rows)};
 }
 
 bool isPromSeries(const Frame &frame)
@@ -69,8 +73,8 @@ double bucketBound(const Frame &frame)
     return bound.empty() ? std::nan("") : parseSampleValue(bound);
 }
 
-/// @p buckets are those of one histogram. The result has at most @p mostRows rows.
-Frame promHistogramRows(std::vector<const Frame *> buckets, std::size_t mostRows)
+/// @p buckets belong to one histogram. The result has at most @p maxRows rows.
+Frame promHistogramRows(std::vector<const Frame *> buckets, std::size_t maxRows)
 {
     std::ranges::stable_sort(buckets, {}, [](const Frame *bucket) { return bucketBound(*bucket); });
     std::map<std::int64_t, std::size_t> rowOf;
@@ -81,7 +85,7 @@ Frame promHistogramRows(std::vector<const Frame *> buckets, std::size_t mostRows
     std::vector<std::int64_t> times;
     for (auto &[time, row] : rowOf) {
         row = times.size();
-        if (times.size() < mostRows)
+        if (times.size() < maxRows)
             times.push_back(time);
     }
     const Frame &lowest = *buckets.front();
@@ -108,7 +112,7 @@ Frame promHistogramRows(std::vector<const Frame *> buckets, std::size_t mostRows
     return heatmap;
 }
 
-/// The legend `__auto` of series that have a metric name.
+/// Implements the legend `__auto` for series that have a metric name.
 void nameByDifferingLabels(const std::vector<Frame *> &series)
 {
     Labels common = promLabelsOf(*series.front());
@@ -137,9 +141,9 @@ Frames promTable(const Frames &frames, const std::string &valueName, LabelColumn
     }
     Column time(FieldType::Time), value(FieldType::Number);
     std::vector<Field> labels = emptyLabelColumns(series, order);
-    const auto hasRoom = [&] { return (time.size() + 1) * (labels.size() + 1) <= mostShapedCells && textBytes < mostShapedText; };
+    const auto hasCapacity = [&] { return (time.size() + 1) * (labels.size() + 1) <= maxShapedCells && textBytes < maxShapedText; };
     for (const Frame *one : series) {
-        for (std::size_t row = 0; row < one->rows() && hasRoom(); ++row) {
+        for (std::size_t row = 0; row < one->rows() && hasCapacity(); ++row) {
             time.appendFrom(one->fields[0].values, row);
             value.appendFrom(one->fields[1].values, row);
             for (Field &label : labels) {
@@ -174,14 +178,14 @@ Frames promHeatmap(const Frames &frames)
         }
         Labels others = promLabelsOf(frame);
         others.erase("le");
-        const auto [place, isNew] = histogramOf.emplace(std::move(others), histograms.size());
+        const auto [it, isNew] = histogramOf.emplace(std::move(others), histograms.size());
         if (isNew)
             histograms.emplace_back();
-        histograms[place->second].push_back(&frame);
+        histograms[it->second].push_back(&frame);
         std::ranges::copy(frame.meta.notices, std::back_inserter(notices));
     }
     for (std::vector<const Frame *> &buckets : histograms)
-        result.push_back(promHistogramRows(std::move(buckets), mostShapedCells / frames.size()));
+        result.push_back(promHistogramRows(std::move(buckets), maxShapedCells / frames.size()));
     if (!notices.empty())
         std::ranges::move(notices, std::back_inserter(result.front().meta.notices));
     return result;

@@ -1,4 +1,4 @@
-#include "features/queries/prometheus/promframes.h"
+#include "features/datasources/queries/prometheus/promframes.h"
 
 #include "base/utf8.h"
 

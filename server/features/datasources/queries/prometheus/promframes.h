@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/queries/prometheus/promanswer.h"
-#include "features/queries/prometheus/promtarget.h"
+#include "features/datasources/queries/prometheus/promanswer.h"
+#include "features/datasources/queries/prometheus/promtarget.h"
 
 namespace mdash {
 

@@ -1,4 +1,4 @@
-#include "features/queries/prometheus/promtarget.h"
+#include "features/datasources/queries/prometheus/promtarget.h"
 
 #include "api/bodyreader.h"
 #include "base/asciitext.h"
@@ -144,7 +144,8 @@ Result<PromTarget> readPromTarget(const DataQuery &query, const PromOptions &opt
     const JsonValue model = document->root();
     const std::string_view expr = model["expr"].string();
     if (expr.find_first_not_of(" \t\r\n") == std::string_view::npos)
-        return fail(ErrorCode::InvalidInput, u"Query %1: expr is empty: expected a PromQL expression"_s.arg(fromUtf8(query.refId)));
+        return fail(ErrorCode::InvalidInput,
+                    userText("prometheus.exprEmpty", u"Query %1: expr is empty: expected a PromQL expression"_s, query.refId));
 
     PromTarget target;
     target.refId = query.refId;
@@ -157,8 +158,9 @@ Result<PromTarget> readPromTarget(const DataQuery &query, const PromOptions &opt
     target.step = stepOf(query, model, options);
     const std::string minStep = minStepOf(model);
     if (!isReadableMinStep(minStep))
-        target.notices.push_back({"warning", "Min step (interval) \"" + repairedUtf8(minStep.substr(0, 100)) +
-                                                 "\" is not applied: expected a duration such as 1m."});
+        target.notices.push_back(
+            {"warning", userText("prometheus.invalidMinStep", u"Min step (interval) \"%1\" is ignored: expected a duration such as 1m."_s,
+                                 repairedUtf8(minStep.substr(0, 100)))});
     target.expr = replacePromMacros(expr, query.range, target.step, rateWindowOf(query, minStep, target.step, options));
     constexpr double farthestOffset = 1e12; // seconds; keeps the sums below within 64 bits
     const auto offset =

@@ -1,10 +1,11 @@
-#include "features/queries/prometheus/promvariable.h"
+#include "features/datasources/queries/prometheus/promvariable.h"
 
+#include "base/commontexts.h"
 #include "base/json.h"
 #include "base/regex.h"
-#include "base/regexwatch.h"
+#include "base/regexbudget.h"
 #include "base/utf8.h"
-#include "features/queries/prometheus/promanswer.h"
+#include "features/datasources/queries/prometheus/promanswer.h"
 
 #include <charconv>
 #include <cmath>
@@ -37,7 +38,9 @@ Result<PromVariable> labelValues(std::string_view arguments)
     const auto comma = arguments.rfind(',');
     const std::string_view label = trimmed(comma == std::string_view::npos ? arguments : arguments.substr(comma + 1));
     if (!isLabelName(label))
-        return fail(ErrorCode::InvalidInput, u"label_values: expected a label, or a selector and a label, got \"%1\""_s.arg(fromUtf8(arguments)));
+        return fail(ErrorCode::InvalidInput,
+                    withLabel(u"label_values"_s, userText("prometheus.invalidLabelValues",
+                                                          u"expected a label, or a selector and a label, got \"%1\""_s, arguments)));
     PromVariable variable{.kind = PromVariable::Kind::LabelValues, .label = std::string(label), .selector = {}};
     if (comma != std::string_view::npos)
         variable.selector = trimmed(arguments.substr(0, comma));
@@ -77,7 +80,8 @@ Result<JsonDocument> parseList(const std::string &body, int status)
     const auto error = parsePromAnswer(body, status); // it has the words for what went wrong
     if (!error)
         return tl::unexpected(error.error());
-    return fail(ErrorCode::BadGateway, u"The data source's answer is not that of a Prometheus API"_s);
+    return fail(ErrorCode::BadGateway,
+                userText("prometheus.unexpectedResponse", u"The data source did not return a valid Prometheus API response"_s));
 }
 
 } // namespace
@@ -118,8 +122,10 @@ Result<PromVariable> parsePromVariable(std::string_view query)
     using Kind = PromVariable::Kind;
     const std::string_view text = trimmed(query);
     if (text.empty())
-        return fail(ErrorCode::InvalidInput,
-                    u"The variable's query is empty: expected label_values(…), label_names(), metrics(…), query_result(…) or a selector"_s);
+        return fail(
+            ErrorCode::InvalidInput,
+            userText("prometheus.variableQueryEmpty",
+                     u"The variable query is empty: expected label_values(…), label_names(), metrics(…), query_result(…) or a selector"_s));
     if (const auto arguments = argumentsOf(text, "label_values"))
         return labelValues(*arguments);
     if (const auto arguments = argumentsOf(text, "label_names"))
@@ -143,7 +149,7 @@ Result<std::vector<std::string>> promValuesOf(const PromVariable &variable, cons
     }
     std::vector<std::string> values;
     std::unordered_set<std::string> known;
-    RegexWatch watch;
+    RegexBudget watch;
     for (const std::string &value : found) {
         if ((!pattern || pattern->matches(value)) && known.insert(value).second)
             values.push_back(value);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/prometheus/promanswer.h"
+#include "features/datasources/queries/prometheus/promanswer.h"
 
 #include <string>
 #include <string_view>

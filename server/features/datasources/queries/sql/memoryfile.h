@@ -9,7 +9,7 @@
 
 namespace mdash {
 
-/// A certificate or key for libraries that only read files. It never reaches a disk.
+/// Holds a certificate or key for libraries that can only read files. It is never written to disk.
 class MemoryFile
 {
 public:
@@ -28,7 +28,7 @@ public:
     MemoryFile(const MemoryFile &) = delete;
     MemoryFile &operator=(const MemoryFile &) = delete;
 
-    /// Without content one that cannot exist, since libraries look into the home folder when they are told none.
+    /// Without content, returns a path that cannot exist, because libraries search the home directory if they get no path.
     [[nodiscard]] const char *path() const { return m_path.c_str(); }
 
 private:

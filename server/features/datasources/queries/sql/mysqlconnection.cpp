@@ -1,12 +1,15 @@
-#include "features/queries/sql/sqlconnection.h"
+#include "features/datasources/queries/sql/sqlconnection.h"
 
-#include "features/queries/sql/memoryfile.h"
+#include "base/try.h"
+#include "features/datasources/queries/sql/memoryfile.h"
 #include "frames/numbertext.h"
 #include "panels/variables/interpolateformats.h"
 
 #include <errmsg.h>
 #include <mysql.h>
 #include <sys/socket.h>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
@@ -34,17 +37,18 @@ bool isOfMySqlClient(unsigned error)
     return error >= CR_MIN_ERROR && error <= CR_MAX_ERROR;
 }
 
-/// The client library reports errno as a number, and after a refused connection it is still that of the pending connect().
-std::string mySqlConnectReason(unsigned error, std::string_view words)
+/// The client library reports errno as a number. After a refused connection, it still holds the value from the pending connect().
+UserText mySqlConnectReason(unsigned error, std::string_view words)
 {
     const auto hasErrno = [words](int number) {
         return words.ends_with(std::to_string(number) + ')') || words.ends_with(": " + std::to_string(number));
     };
     if (error == CR_SSL_CONNECTION_ERROR)
-        return "TLS: " + std::string(words);
+        return u"TLS: "_s + fromUtf8(words);
     if (hasErrno(ETIMEDOUT))
-        return "timeout";
-    return std::string(hasErrno(ECONNREFUSED) || hasErrno(EINPROGRESS) ? "connection refused, or no route to the host" : words);
+        return u"timeout"_s;
+    return hasErrno(ECONNREFUSED) || hasErrno(EINPROGRESS) ? userText("sql.hostUnreachable", u"connection refused, or no route to host"_s)
+                                                           : UserText::from(words);
 }
 
 class MySqlConnection final : public SqlConnection
@@ -57,25 +61,24 @@ public:
 
     [[nodiscard]] int socket() const override { return mysql_get_socket(m_session.get()); }
 
-    Result<void> begin(Millis patience) override
+    Result<void> begin(Millis timeout) override
     {
         std::string settings = "SET NAMES utf8mb4, sql_mode = REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', '')";
         if (mariadb_connection(m_session.get()))
-            settings += ", max_statement_time = " + plainText(static_cast<double>(patience.count()) / 1000);
+            settings += ", max_statement_time = " + plainText(static_cast<double>(timeout.count()) / 1000);
         else if (mysql_get_server_version(m_session.get()) >= 50708)
-            settings += ", max_execution_time = " + std::to_string(patience.count());
+            settings += ", max_execution_time = " + std::to_string(timeout.count());
         auto done = send(settings);
         if (done && !m_timezone.empty())
             done = send("SET time_zone = '" + escaped(m_timezone == "UTC" ? "+00:00" : m_timezone, "'\\", "\\") + '\'');
-        if (done && !m_allowsWrites) // of the session, for some statements end a transaction by themselves
+        if (done && !m_allowsWrites) // for the session, because some statements commit implicitly
             done = send("SET SESSION TRANSACTION READ ONLY");
         return done ? send("START TRANSACTION") : done;
     }
 
     Result<void> run(const std::string &statement, SqlRows &rows) override
     {
-        if (auto sent = send(statement); !sent)
-            return sent;
+        TRY(send(statement));
         do {
             if (const std::unique_ptr<MYSQL_RES, decltype(&mysql_free_result)> result{mysql_use_result(m_session.get()), mysql_free_result})
                 read(result.get(), rows);
@@ -83,7 +86,7 @@ public:
         return rows.isCut() || mysql_errno(m_session.get()) == 0 ? Result<void>() : failure();
     }
 
-    /// Who may write may also have said USE or SET ROLE, which outlast a reset.
+    /// A connection that may write may also have run USE or SET ROLE, which survive a reset.
     bool reset() override { return !m_allowsWrites && mysql_reset_connection(m_session.get()) == 0; }
 
     [[nodiscard]] std::string stoppingStatement() const override { return "KILL " + std::to_string(m_thread); }
@@ -97,7 +100,7 @@ private:
             rows.addColumn({field.name, field.name_length}, fieldTypeOfMySql(field.type));
         while (const MYSQL_ROW row = mysql_fetch_row(result)) {
             if (!rows.beginRow()) {
-                ::shutdown(socket(), SHUT_RDWR); // else the library reads all the rest
+                ::shutdown(socket(), SHUT_RDWR); // otherwise the library reads the remaining rows
                 return;
             }
             const unsigned long *lengths = mysql_fetch_lengths(result);
@@ -135,13 +138,13 @@ OpenedSqlConnection openMySqlConnection(const SqlSource &source, const std::stri
 {
     MySqlSession session(mysql_init(nullptr), mysql_close);
     if (!session)
-        return sqlUnreachable(source, "the client library does not start");
+        return sqlUnreachable(source, userText("sql.clientInitFailed", u"failed to initialise the client library"_s));
     const auto set = [&session](mysql_option option, const void *value) { mysql_options(session.get(), option, value); };
     const unsigned never = 0, tcp = MYSQL_PROTOCOL_TCP;
     const my_bool encrypts = source.tlsMode != "disable", verifies = source.tlsMode == "verify-full";
-    std::string methods = "mysql_native_password,caching_sha2_password,sha256_password,client_ed25519"; // others use terminal or tickets
+    std::string methods = "mysql_native_password,caching_sha2_password,sha256_password,client_ed25519"; // others use a terminal or tickets
     methods += source.allowsCleartextPassword ? ",mysql_clear_password" : "";
-    set(MYSQL_OPT_LOCAL_INFILE, &never); // else a server may ask for any file of the node
+    set(MYSQL_OPT_LOCAL_INFILE, &never); // otherwise a server could request any file on the node
     set(MYSQL_OPT_PROTOCOL, &tcp);
     set(MYSQL_OPT_CONNECT_TIMEOUT, &seconds);
     set(MYSQL_SET_CHARSET_NAME, "utf8mb4");
@@ -156,17 +159,17 @@ OpenedSqlConnection openMySqlConnection(const SqlSource &source, const std::stri
         set(MYSQL_OPT_SSL_KEY, key.path());
     }
 
-    // The library holds the certificate against what it connects to. If the name leads elsewhere by now, that check fails.
+    // The library verifies the certificate against the host that it connects to. If the name now resolves elsewhere, verification fails.
     const std::string &host = verifies ? source.host : address;
     if (!mysql_real_connect(session.get(), host.c_str(), source.user.c_str(), source.password.reveal().constData(),
                             source.database.empty() ? nullptr : source.database.c_str(), static_cast<unsigned>(source.port), nullptr,
                             CLIENT_MULTI_RESULTS)) {
         const unsigned error = mysql_errno(session.get());
         const char *words = mysql_error(session.get());
-        return isOfMySqlClient(error) ? sqlUnreachable(source, mySqlConnectReason(error, words)) : sqlRefusedUs(source, words);
+        return isOfMySqlClient(error) ? sqlUnreachable(source, mySqlConnectReason(error, words)) : sqlConnectionRefused(source, words);
     }
     if (encrypts && !mysql_get_ssl_cipher(session.get()))
-        return sqlUnreachable(source, "TLS: the server does not offer it");
+        return sqlUnreachable(source, userText("sql.tlsUnsupported", u"the server does not support TLS"_s));
     return std::make_unique<MySqlConnection>(std::move(session), source);
 }
 

@@ -1,17 +1,19 @@
-#include "features/queries/sql/sqlconnection.h"
+#include "features/datasources/queries/sql/sqlconnection.h"
 
-#include "features/queries/sql/memoryfile.h"
-#include "features/queries/sql/sqlstatements.h"
+#include "features/datasources/queries/sql/memoryfile.h"
+#include "features/datasources/queries/sql/sqlstatements.h"
 #include "panels/variables/interpolateformats.h"
 
 #include <libpq-fe.h>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
 namespace {
 
 using PostgresSession = std::unique_ptr<PGconn, decltype(&PQfinish)>;
-using PostgresAnswer = std::unique_ptr<PGresult, decltype(&PQclear)>;
+using PostgresResponse = std::unique_ptr<PGresult, decltype(&PQclear)>;
 
 FieldType fieldTypeOfOid(Oid type)
 {
@@ -46,12 +48,12 @@ public:
 
     [[nodiscard]] int socket() const override { return PQsocket(m_session.get()); }
 
-    /// LOCAL, for a pooler may give the session to others. After its first SELECT a transaction cannot be set to write.
-    Result<void> begin(Millis patience) override
+    /// Uses SET LOCAL, because a pooler may share the session. After its first SELECT, a transaction cannot be switched to read-write.
+    Result<void> begin(Millis timeout) override
     {
-        if (m_guards.empty()) // not all versions and systems have it
+        if (m_guards.empty()) // not supported by all versions and platforms
             m_seesClosing = command("SELECT set_config('client_connection_check_interval', '1000', true)").has_value();
-        m_guards = "SET LOCAL statement_timeout = " + std::to_string(patience.count()) +
+        m_guards = "SET LOCAL statement_timeout = " + std::to_string(timeout.count()) +
                    "; SET LOCAL standard_conforming_strings = on; SET LOCAL DateStyle = ISO";
         m_guards += m_seesClosing ? "; SET LOCAL client_connection_check_interval = 1000" : "";
         m_guards += m_allowsWrites ? "" : "; SET TRANSACTION READ ONLY; SELECT 1";
@@ -65,19 +67,20 @@ public:
         outcome = outcome.and_then([&] { return checkStaysReadOnly(statement); });
         if (!outcome)
             return outcome;
-        // By the extended protocol, which takes one statement only.
+        // Uses the extended protocol, which accepts only one statement.
         if (!PQsendQueryParams(m_session.get(), statement.c_str(), 0, nullptr, nullptr, nullptr, nullptr, 0) ||
             !PQsetSingleRowMode(m_session.get()))
             return failure(nullptr);
         bool isFirst = true;
-        while (const PostgresAnswer answer{PQgetResult(m_session.get()), PQclear}) {
-            const ExecStatusType status = PQresultStatus(answer.get());
+        while (const PostgresResponse result{PQgetResult(m_session.get()), PQclear}) {
+            const ExecStatusType status = PQresultStatus(result.get());
             if (status == PGRES_COPY_IN || status == PGRES_COPY_OUT || status == PGRES_COPY_BOTH)
-                return sqlQueryError(ErrorCode::InvalidInput, "COPY from or to the client is not possible");
+                return sqlQueryError(ErrorCode::InvalidInput,
+                                     userText("sql.copyUnsupported", u"COPY from or to the client is not supported"_s));
             if (status == PGRES_SINGLE_TUPLE || status == PGRES_TUPLES_OK)
-                read(answer.get(), std::exchange(isFirst, false), rows);
+                read(result.get(), std::exchange(isFirst, false), rows);
             else if (status == PGRES_FATAL_ERROR && outcome)
-                outcome = failure(answer.get());
+                outcome = failure(result.get());
             if (rows.isCut() || PQstatus(m_session.get()) == CONNECTION_BAD)
                 break;
         }
@@ -92,58 +95,58 @@ public:
     [[nodiscard]] std::string stoppingStatement() const override { return {}; }
 
 private:
-    /// The rollback undoes what a statement writes after it has left read-only mode, but not what it does to sequences.
+    /// If a statement leaves read-only mode, the rollback undoes its writes, but not its changes to sequences.
     Result<void> checkStaysReadOnly(const std::string &statement)
     {
         constexpr int firstSafeVersion = 160'000;
         const std::string words =
-            m_allowsWrites || PQserverVersion(m_session.get()) >= firstSafeVersion ? std::string() : whatMayResetReadOnly(statement);
+            m_allowsWrites || PQserverVersion(m_session.get()) >= firstSafeVersion ? std::string() : findReadOnlyReset(statement);
         if (words.empty())
             return {};
-        const PostgresAnswer writable(PQexec(m_session.get(),
-                                             "SELECT 1 FROM pg_catalog.pg_sequence s, pg_catalog.pg_roles r"
-                                             " WHERE pg_catalog.pg_has_role(session_user, r.oid, 'MEMBER')"
-                                             " AND pg_catalog.has_sequence_privilege(r.oid, s.seqrelid, 'USAGE, UPDATE') LIMIT 1"),
-                                      PQclear);
+        const PostgresResponse writable(PQexec(m_session.get(),
+                                               "SELECT 1 FROM pg_catalog.pg_sequence s, pg_catalog.pg_roles r"
+                                               " WHERE pg_catalog.pg_has_role(session_user, r.oid, 'MEMBER')"
+                                               " AND pg_catalog.has_sequence_privilege(r.oid, s.seqrelid, 'USAGE, UPDATE') LIMIT 1"),
+                                        PQclear);
         if (PQresultStatus(writable.get()) == PGRES_TUPLES_OK && PQntuples(writable.get()) == 0)
             return {};
-        return sqlReadOnlyRefusal(words);
+        return sqlReadOnlyRejection(words);
     }
 
-    static void read(const PGresult *answer, bool isFirst, SqlRows &rows)
+    static void read(const PGresult *result, bool isFirst, SqlRows &rows)
     {
-        const int columns = PQnfields(answer);
+        const int columns = PQnfields(result);
         if (isFirst) {
             rows.beginResult();
             for (int column = 0; column < columns; ++column)
-                rows.addColumn(PQfname(answer, column), fieldTypeOfOid(PQftype(answer, column)));
+                rows.addColumn(PQfname(result, column), fieldTypeOfOid(PQftype(result, column)));
         }
-        if (PQntuples(answer) == 0 || !rows.beginRow())
+        if (PQntuples(result) == 0 || !rows.beginRow())
             return;
         for (int column = 0; column < columns; ++column) {
-            rows.addCell(static_cast<std::size_t>(column), PQgetisnull(answer, 0, column) ? nullptr : PQgetvalue(answer, 0, column),
-                         static_cast<std::size_t>(PQgetlength(answer, 0, column)));
+            rows.addCell(static_cast<std::size_t>(column), PQgetisnull(result, 0, column) ? nullptr : PQgetvalue(result, 0, column),
+                         static_cast<std::size_t>(PQgetlength(result, 0, column)));
         }
     }
 
     Result<void> command(const std::string &sql)
     {
-        const PostgresAnswer answer(PQexec(m_session.get(), sql.c_str()), PQclear);
-        const ExecStatusType status = PQresultStatus(answer.get());
-        return status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK ? Result<void>() : failure(answer.get());
+        const PostgresResponse result(PQexec(m_session.get(), sql.c_str()), PQclear);
+        const ExecStatusType status = PQresultStatus(result.get());
+        return status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK ? Result<void>() : failure(result.get());
     }
 
-    static tl::unexpected<Error> failure(const PGresult *answer)
+    static tl::unexpected<Error> failure(const PGresult *result)
     {
-        const char *words = PQresultErrorField(answer, PG_DIAG_MESSAGE_PRIMARY), *hint = PQresultErrorField(answer, PG_DIAG_MESSAGE_HINT);
+        const char *words = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY), *hint = PQresultErrorField(result, PG_DIAG_MESSAGE_HINT);
         if (!words)
-            return sqlQueryError(ErrorCode::BadGateway, "the connection was lost");
+            return sqlQueryError(ErrorCode::BadGateway, userText("sql.connectionLost", u"the connection was lost"_s));
         return sqlQueryError(ErrorCode::InvalidInput, hint ? std::string(words) + ". " + hint : std::string(words));
     }
 
     PostgresSession m_session;
     bool m_allowsWrites, m_seesClosing = false, m_isGuarded = false;
-    std::string m_guards; // said before each statement, since the one before it may have changed them
+    std::string m_guards; // sent before each statement, because the previous one may have changed the settings
 };
 
 } // namespace
@@ -152,7 +155,8 @@ OpenedSqlConnection openPostgresConnection(const SqlSource &source, const std::s
 {
     const MemoryFile authority(source.caCertificate), certificate(source.clientCertificate), key(source.clientKey), nothing{Secret()};
     const bool trustsSystem = source.caCertificate.isEmpty() && source.tlsMode.starts_with("verify");
-    // As one text, where empty values count: what is not said, libpq takes from the node's environment, home folder and Kerberos tickets.
+    // Uses a single connection string, in which empty values take effect. libpq reads omitted settings from the node's environment, home
+    // directory and Kerberos tickets.
     std::string settings = "client_encoding=UTF8 application_name=metrics-dashboard-query options='' target_session_attrs=any "
                            "gssencmode=disable krbsrvname=none channel_binding=prefer sslpassword=none";
     const auto set = [&settings](const char *name, std::string_view value) {
@@ -180,12 +184,14 @@ OpenedSqlConnection openPostgresConnection(const SqlSource &source, const std::s
     words = words.substr(0, words.find('\n'));
     if (const auto at = words.find(afterAddress); at != std::string_view::npos)
         words.remove_prefix(at + afterAddress.size());
-    const auto says = [words](const char *word) { return words.find(word) != std::string_view::npos; };
-    if (says(":  ") || says("password")) // the server's own message
-        return sqlRefusedUs(source, words);
-    if (std::ranges::any_of(std::array{"certificate", "private key", "SSL"}, says))
-        return sqlUnreachable(source, "TLS: " + std::string(words));
-    return sqlUnreachable(source, says("Connection refused") ? "connection refused" : says("timeout expired") ? "timeout" : words);
+    const auto contains = [words](const char *word) { return words.find(word) != std::string_view::npos; };
+    if (contains(":  ") || contains("password")) // the server's own message
+        return sqlConnectionRefused(source, words);
+    if (std::ranges::any_of(std::array{"certificate", "private key", "SSL"}, contains))
+        return sqlUnreachable(source, u"TLS: "_s + fromUtf8(words));
+    return sqlUnreachable(source, contains("Connection refused") ? userText("sql.connectionRefused", u"connection refused"_s)
+                                  : contains("timeout expired")  ? UserText(u"timeout"_s)
+                                                                 : UserText::from(words));
 }
 
 } // namespace mdash

@@ -10,49 +10,49 @@
 
 namespace mdash {
 
-/// Frees threads that wait within a database's library, by shutting their sockets down. Thread-safe; its thread begins with the
-/// first guard and sleeps while there is none.
-class SocketWatch
+/// Unblocks threads that wait in a database client library by shutting down their sockets. Thread-safe. Its thread starts with the first
+/// guard and sleeps while there is none.
+class SocketWatchdog
 {
 public:
     using Deadline = std::chrono::steady_clock::time_point;
-    enum class Verdict { None, Late, Unwanted, TooLarge };
+    enum class AbortReason { None, Late, Cancelled, TooLarge };
 
-    /// Libraries hold a whole row in memory before they show it, however large it is.
-    static constexpr std::uint64_t mostReceived = 128u << 20;
+    /// The libraries buffer a whole row before returning it, regardless of its size.
+    static constexpr std::uint64_t maxReceived = 128u << 20;
 
-    /// Has a socket watched as long as it lives.
+    /// Monitors a socket for the lifetime of this object.
     class Guard
     {
     public:
-        Guard(SocketWatch &watch, int socket, Deadline deadline, std::shared_ptr<const std::atomic<bool>> isUnwanted);
+        Guard(SocketWatchdog &watch, int socket, Deadline deadline, std::shared_ptr<const std::atomic<bool>> isUnwanted);
         ~Guard();
         Guard(const Guard &) = delete;
         Guard &operator=(const Guard &) = delete;
 
-        [[nodiscard]] Verdict verdict() const { return m_verdict; }
+        [[nodiscard]] AbortReason abortReason() const { return m_abortReason; }
 
     private:
-        friend class SocketWatch;
-        void look();
+        friend class SocketWatchdog;
+        void poll();
 
-        SocketWatch &m_watch;
-        const int m_socket; // a duplicate: the library may close its own, and the number be given to another
+        SocketWatchdog &m_watch;
+        const int m_socket; // a duplicate, because the library may close its descriptor and the number may be reused
         const Deadline m_deadline;
         const std::shared_ptr<const std::atomic<bool>> m_isUnwanted;
         const std::uint64_t m_receivedBefore;
-        std::atomic<Verdict> m_verdict = Verdict::None;
+        std::atomic<AbortReason> m_abortReason = AbortReason::None;
     };
 
-    /// From now on all are unwanted.
-    void giveUp() { m_hasGivenUp = true; }
-    [[nodiscard]] bool hasGivenUp() const { return m_hasGivenUp; }
+    /// Cancels all current and future guards.
+    void abort() { m_isAborted = true; }
+    [[nodiscard]] bool isAborted() const { return m_isAborted; }
 
 private:
     void run(const std::stop_token &stop);
 
-    std::atomic<bool> m_hasGivenUp = false;
-    std::mutex m_mutex; // guards the rest
+    std::atomic<bool> m_isAborted = false;
+    std::mutex m_mutex; // guards the members below
     std::condition_variable_any m_hasGuards;
     std::set<Guard *> m_guards;
     std::jthread m_thread;

@@ -1,10 +1,10 @@
-#include "features/queries/sql/sqlframes.h"
+#include "features/datasources/queries/sql/sqlframes.h"
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
-#include "features/queries/answerlimits.h"
-#include "features/queries/querymodel.h"
-#include "features/queries/sql/sqlrows.h"
+#include "features/datasources/queries/querymodel.h"
+#include "features/datasources/queries/responselimits.h"
+#include "features/datasources/queries/sql/sqlrows.h"
 #include "frames/numbertext.h"
 
 #include <cmath>
@@ -15,8 +15,8 @@ namespace mdash {
 
 namespace {
 
-constexpr std::size_t mostWideCells = 2'000'000;
-constexpr std::size_t mostSqlSeries = 10'000;
+constexpr std::size_t maxWideCells = 2'000'000;
+constexpr std::size_t maxSqlSeries = 10'000;
 
 using SqlTimes = std::vector<std::int64_t>;
 using RowsByLabels = std::map<std::vector<std::string>, std::vector<std::size_t>>;
@@ -26,7 +26,7 @@ bool namesSqlTime(const Field &field)
     return lowered(field.name) == "time" || field.name == "time_sec";
 }
 
-/// Seconds, milli-, micro- or nanoseconds, told by their size.
+/// Detects seconds, milliseconds, microseconds or nanoseconds by magnitude.
 std::optional<std::int64_t> millisOfEpoch(double epoch)
 {
     const double size = std::abs(epoch);
@@ -34,7 +34,7 @@ std::optional<std::int64_t> millisOfEpoch(double epoch)
     return std::abs(millis) < 1e14 ? std::optional<std::int64_t>(std::llround(millis)) : std::nullopt;
 }
 
-/// @p column itself if it has something else than times.
+/// Returns @p column unchanged if it contains anything other than times.
 Column asSqlTimes(const Column &column)
 {
     if (column.type() == FieldType::Time || column.type() == FieldType::Boolean)
@@ -52,7 +52,7 @@ Column asSqlTimes(const Column &column)
     return times;
 }
 
-/// The columns of a table by what they are to a series.
+/// A table's columns, grouped by their role in a time series.
 struct SqlColumns
 {
     const Column &time;
@@ -70,13 +70,13 @@ struct SqlColumns
         return texts;
     }
 
-    /// The rows of each series in the order of time. Series beyond @p most are left out, which @p isCut says.
-    [[nodiscard]] RowsByLabels grouped(std::size_t most, bool &isCut) const
+    /// The rows of each series, sorted by time. Drops series beyond @p limit and then sets @p isCut.
+    [[nodiscard]] RowsByLabels grouped(std::size_t limit, bool &isCut) const
     {
         RowsByLabels groups;
         for (std::size_t row = 0; row < time.size(); ++row) {
             std::vector<std::string> key = labelsAt(row);
-            if ((groups.size() + 1) * values.size() > most && !groups.contains(key))
+            if ((groups.size() + 1) * values.size() > limit && !groups.contains(key))
                 isCut = true;
             else if (!time.isNull(row))
                 groups[std::move(key)].push_back(row);
@@ -100,7 +100,7 @@ struct SqlColumns
         return field;
     }
 
-    /// Where @p times has a time once and @p rows more often, the last row counts.
+    /// If a time occurs once in @p times and several times in @p rows, the last row wins.
     void fillSeries(Column &series, const Column &value, const std::vector<std::size_t> &rows, const SqlTimes &times,
                     const SqlFill &fill) const
     {
@@ -119,15 +119,15 @@ struct SqlColumns
     }
 };
 
-/// The times of all series and the steps that are to be filled; none if they are more than @p most.
-SqlTimes sharedSqlTimes(const Column &time, const RowsByLabels &groups, qint64 step, const TimeRange &range, std::size_t most)
+/// The times of all series, plus the steps to be filled. Empty if there are more than @p limit.
+SqlTimes sharedSqlTimes(const Column &time, const RowsByLabels &groups, qint64 step, const TimeRange &range, std::size_t limit)
 {
     SqlTimes times;
     for (const auto &[key, rows] : groups)
         std::ranges::transform(rows, std::back_inserter(times), [&](std::size_t row) { return time.times()[row]; });
-    if (times.empty() || (step > 0 && std::cmp_greater(range.length().count() / step, most)))
+    if (times.empty() || (step > 0 && std::cmp_greater(range.length().count() / step, limit)))
         return {};
-    if (step > 0) { // in step with the rows: weeks of TimescaleDB do not begin with the epoch
+    if (step > 0) { // align with the rows: TimescaleDB's weeks do not start at the epoch
         const qint64 from = epochMillisOf(range.from);
         for (qint64 at = from - ((from - times.front()) % step + step) % step; at <= epochMillisOf(range.to); at += step)
             times.push_back(at);
@@ -136,7 +136,7 @@ SqlTimes sharedSqlTimes(const Column &time, const RowsByLabels &groups, qint64 s
         std::ranges::sort(times);
         times.erase(std::unique(times.begin(), times.end()), times.end());
     }
-    return times.size() > most ? SqlTimes() : times;
+    return times.size() > limit ? SqlTimes() : times;
 }
 
 Frames framesOfSqlSeries(const SqlColumns &columns, const RowsByLabels &groups, const SqlTimes &shared, const SqlFill &fill,
@@ -177,7 +177,8 @@ Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &quer
         time->values = asSqlTimes(time->values);
     if (time == table.fields.end() || time->type() != FieldType::Time)
         return fail(ErrorCode::InvalidInput,
-                    u"db has no time column: no time column found; expected times in a column named time, or the format table"_s);
+                    userText("sql.timeColumnMissing",
+                             u"db has no time column: no time column found; add a column named time, or use the table format"_s));
 
     SqlColumns columns{time->values};
     for (const Field &field : table.fields) {
@@ -190,21 +191,24 @@ Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &quer
         return Frames{std::move(table)};
     }
     bool isCut = false;
-    const RowsByLabels groups = columns.grouped(needsWholeAnswer(query) ? query.mostSeries : mostSqlSeries, isCut);
-    if (isCut && needsWholeAnswer(query))
+    const RowsByLabels groups = columns.grouped(needsCompleteResponse(query) ? query.mostSeries : maxSqlSeries, isCut);
+    if (isCut && needsCompleteResponse(query))
         return tooManySeries(query.mostSeries);
     if (groups.empty())
         return Frames();
-    const qint64 step = table.meta.notices.empty() ? fill.step.count() : 0; // rows that were cut off are no gaps
-    const SqlTimes shared =
-        sharedSqlTimes(columns.time, groups, step, query.range, mostWideCells / (groups.size() * columns.values.size()));
-    Frames frames = framesOfSqlSeries(columns, groups, shared, fill, needsWholeAnswer(query) || query.feedsExpression);
+    const qint64 step = table.meta.notices.empty() ? fill.step.count() : 0; // truncated rows are not gaps
+    const SqlTimes shared = sharedSqlTimes(columns.time, groups, step, query.range, maxWideCells / (groups.size() * columns.values.size()));
+    Frames frames = framesOfSqlSeries(columns, groups, shared, fill, needsCompleteResponse(query) || query.feedsExpression);
     for (const Notice &notice : table.meta.notices)
         addWarning(frames, notice.text);
     if (isCut)
-        addWarning(frames, "Only the first 10,000 series are shown: each combination of the text columns is one.");
+        addWarning(frames,
+                   userText("sql.seriesTruncated",
+                            u"Only the first 10,000 series are shown. Each combination of values in the string columns is one series."_s));
     if (step > 0 && shared.empty())
-        addWarning(frames, "Gaps are not filled, since that would make more than 2,000,000 points: choose a longer interval.");
+        addWarning(frames,
+                   userText("sql.gapsNotFilled",
+                            u"Gaps are not filled, because that would result in more than 2,000,000 points: choose a longer interval."_s));
     return frames;
 }
 

@@ -1,15 +1,15 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
-#include "features/queries/sql/sqlmacros.h"
+#include "features/datasources/queries/datasourcequery.h"
+#include "features/datasources/queries/sql/sqlmacros.h"
 
 namespace mdash {
 
-/// The format `table`: @p table with times in its columns `time`, `time_sec` and `timeend`.
+/// The format `table`. Converts the columns `time`, `time_sec` and `timeend` of @p table to times.
 [[nodiscard]] Frame sqlTable(Frame table);
 
-/// The format `time_series`: a series for each column of numbers and each combination of texts, in the order of time, gaps filled.
-/// One wide frame; a frame for each series where that would be too large. Fails with InvalidInput without a column of times.
+/// The format `time_series`. Creates a series for each numeric column and each combination of string values, sorted by time and with gaps
+/// filled. Returns one wide frame, or a frame per series if that would be too large. Fails with InvalidInput if there is no time column.
 [[nodiscard]] Result<Frames> sqlSeries(Frame table, const SqlFill &fill, const DataQuery &query);
 
 } // namespace mdash

@@ -1,10 +1,11 @@
-#include "features/queries/sql/sqlmacros.h"
+#include "features/datasources/queries/sql/sqlmacros.h"
 
 #include "base/asciitext.h"
 #include "base/duration.h"
 #include "base/timeformat.h"
+#include "base/try.h"
 #include "base/utf8.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 #include "frames/numbertext.h"
 
 using namespace Qt::StringLiterals;
@@ -13,9 +14,9 @@ namespace mdash {
 
 namespace {
 
-tl::unexpected<Error> macroFailure(const std::string &why)
+tl::unexpected<Error> macroFailure(const UserText &reason)
 {
-    return fail(ErrorCode::InvalidInput, fromUtf8("interpolation failed: " + why));
+    return fail(ErrorCode::InvalidInput, userText("sql.interpolationFailed", u"interpolation failed: %1"_s, reason));
 }
 
 std::string sqlSeconds(TimePoint time)
@@ -28,11 +29,11 @@ std::string sqlNanoseconds(TimePoint time)
     return std::to_string(epochMillisOf(time)) + "000000";
 }
 
-/// As sqlCodeOf(), but `$$…$$` counts as code: it holds the queries of crosstab() and dblink(), and never what a viewer typed.
-std::string macroCodeOf(std::string_view sql, SqlFlavour flavour)
+/// Like sqlCodeOf(), but treats `$$…$$` as code. It holds the queries of crosstab() and dblink(), and never viewer input.
+std::string macroCodeOf(std::string_view sql, SqlDialect dialect)
 {
-    std::string code = sqlCodeOf(sql, flavour);
-    SqlScanner scanner(flavour);
+    std::string code = sqlCodeOf(sql, dialect);
+    SqlScanner scanner(dialect);
     for (std::size_t at = 0, begin = 0; at < sql.size(); ++at) {
         const bool wasInside = scanner.place() == SqlScanner::Place::DollarText;
         scanner.take(sql[at]);
@@ -40,7 +41,7 @@ std::string macroCodeOf(std::string_view sql, SqlFlavour flavour)
             begin = at + 1;
         } else if (scanner.place() != SqlScanner::Place::DollarText) {
             const std::size_t length = sql.rfind('$', at - 1) - begin; // up to the closing tag
-            code.replace(begin, length, sqlCodeOf(sql.substr(begin, length), flavour));
+            code.replace(begin, length, sqlCodeOf(sql.substr(begin, length), dialect));
         }
     }
     return code;
@@ -50,7 +51,7 @@ class SqlExpansion
 {
 public:
     SqlExpansion(std::string_view sql, const SqlMacroContext &context)
-        : m_sql(sql), m_code(macroCodeOf(sql, context.flavour)), m_context(context), m_isPostgres(context.flavour == SqlFlavour::Postgres)
+        : m_sql(sql), m_code(macroCodeOf(sql, context.dialect)), m_context(context), m_isPostgres(context.dialect == SqlDialect::Postgres)
     {}
 
     Result<ExpandedSql> run()
@@ -61,7 +62,7 @@ public:
 private:
     using Arguments = std::vector<std::string>;
 
-    /// To the end of the query, or at a @p depth above 0 to that of an argument, which loses its comments.
+    /// Expands up to the end of the query. If @p depth is above 0, expands up to the end of an argument and strips its comments.
     Result<std::string> textUpToEnd(int depth)
     {
         std::string text;
@@ -70,10 +71,8 @@ private:
             if (depth > 0 && open == 0 && (c == ',' || c == ')'))
                 break;
             if (m_code.compare(m_at, 3, "$__") == 0) {
-                auto written = call(depth + 1);
-                if (!written)
-                    return written;
-                text += *written;
+                auto written = TRY(call(depth + 1));
+                text += written;
                 continue;
             }
             open += c == '(' ? 1 : c == ')' ? -1 : 0;
@@ -89,17 +88,15 @@ private:
         std::string name(rest.begin(), std::ranges::find_if_not(rest, isWord));
         m_at += 3 + name.size();
         if (depth > 3)
-            return macroFailure("macro __" + name + " stands within three others");
+            return macroFailure(userText("sql.macroNestedTooDeeply", u"macro __%1 is nested inside three other macros"_s, name));
         Arguments arguments;
         for (char mark = '('; m_code[m_at] == mark; mark = ',') {
             ++m_at;
-            auto argument = textUpToEnd(depth);
-            if (!argument)
-                return argument;
-            arguments.emplace_back(trimmed(*argument));
+            auto argument = TRY(textUpToEnd(depth));
+            arguments.emplace_back(trimmed(argument));
         }
         if (!arguments.empty() && m_code[m_at++] != ')')
-            return macroFailure("macro __" + name + " lacks its closing bracket");
+            return macroFailure(userText("sql.macroUnclosed", u"macro __%1 is missing its closing parenthesis"_s, name));
         if (m_isPostgres && name == "timeGroup" && m_code[m_at] == ',' && isFirstColumn(m_sql.size() - rest.size() - 3))
             name += "Alias"; // as old dashboards expect
         arguments.resize(3);
@@ -139,9 +136,9 @@ private:
         else if (name == "unixEpochNanoFilter")
             text = column + " >= " + sqlNanoseconds(from) + " AND " + column + " <= " + sqlNanoseconds(to);
         else
-            return macroFailure("unknown macro \"__" + name + '"');
+            return macroFailure(userText("sql.unknownMacro", u"unknown macro \"__%1\""_s, name));
         if (column.empty())
-            return macroFailure("missing time column argument for macro __" + name);
+            return macroFailure(userText("sql.macroNeedsTimeColumn", u"missing time column argument for macro __%1"_s, name));
         return text;
     }
 
@@ -149,14 +146,17 @@ private:
     {
         const std::string &column = arguments[0];
         if (column.empty() || arguments[1].empty())
-            return macroFailure("macro __" + name + " needs time column and interval and optional fill value");
+            return macroFailure(
+                userText("sql.macroNeedsInterval", u"macro __%1 needs time column and interval and optional fill value"_s, name));
         const auto step = parseDuration(trimmed(arguments[1], "'\""));
         if (!step || step->count() == 0)
-            return macroFailure("error parsing interval " + arguments[1] + ": expected one like 5m");
+            return macroFailure(
+                userText("sql.invalidInterval", u"error parsing interval %1: expected a duration such as 5m"_s, arguments[1]));
         if (const std::string fill = lowered(trimmed(arguments[2], "'\"")); !fill.empty()) {
             m_fill = {*step, fill == "previous", numberInText(fill)};
             if (!m_fill.repeatsPrevious && !m_fill.value && fill != "null")
-                return macroFailure("error parsing fill value " + arguments[2] + ": expected NULL, previous or a number");
+                return macroFailure(
+                    userText("sql.invalidFillValue", u"error parsing fill value %1: expected NULL, previous or a number"_s, arguments[2]));
         }
         const double length = static_cast<double>(step->count()) / 1000;
         const std::string seconds = plainText(length);
@@ -177,7 +177,7 @@ private:
     {
         if (m_isPostgres)
             return '\'' + fromUtf8(formatIsoTime(time)).remove(".000"_L1).toStdString() + '\'';
-        const bool fits = epochMillisOf(time) >= 0 && epochMillisOf(time) / 1000 <= INT32_MAX; // else FROM_UNIXTIME gives NULL
+        const bool fits = epochMillisOf(time) >= 0 && epochMillisOf(time) / 1000 <= INT32_MAX; // otherwise FROM_UNIXTIME returns NULL
         return fits ? "FROM_UNIXTIME(" + sqlSeconds(time) + ')' : "DATE_ADD(FROM_UNIXTIME(0), INTERVAL " + sqlSeconds(time) + " SECOND)";
     }
 

@@ -7,7 +7,7 @@
 
 namespace mdash {
 
-/// What stands where a series has no row: the third argument of `$__timeGroup`.
+/// How to fill gaps in a series: the third argument of `$__timeGroup`.
 struct SqlFill
 {
     Millis step{0}; // 0: no rows are added
@@ -17,7 +17,7 @@ struct SqlFill
 
 struct SqlMacroContext
 {
-    SqlFlavour flavour = SqlFlavour::Postgres;
+    SqlDialect dialect = SqlDialect::Postgres;
     TimeRange range{};
     bool isTimescale = false;
 };
@@ -28,9 +28,8 @@ struct ExpandedSql
     SqlFill fill;
 };
 
-/// Replaces `$__timeFilter(…)` and its like; also in `$$…$$`, but not in other strings, where a viewer may have typed
-/// them, nor in comments.
-/// Fails with InvalidInput "interpolation failed: …".
+/// Expands `$__timeFilter(…)` and similar macros, including in `$$…$$`. Does not expand them in comments or in other strings, which may
+/// contain viewer input. Fails with InvalidInput "interpolation failed: …".
 [[nodiscard]] Result<ExpandedSql> expandSqlMacros(std::string_view sql, const SqlMacroContext &context);
 
 } // namespace mdash

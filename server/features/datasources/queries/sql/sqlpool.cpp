@@ -1,5 +1,6 @@
-#include "features/queries/sql/sqlpool.h"
+#include "features/datasources/queries/sql/sqlpool.h"
 
+#include "base/try.h"
 #include "platform/work/executor.h"
 
 using namespace Qt::StringLiterals;
@@ -8,25 +9,27 @@ namespace mdash {
 
 namespace {
 
-constexpr int mostSqlThreads = 64;
-constexpr std::size_t mostWaitingSqlJobs = 2'000; // of one data source
-constexpr std::chrono::minutes longestSqlIdle{1}, longestSqlLife{30};
+constexpr int maxSqlThreads = 64;
+constexpr std::size_t maxWaitingSqlJobs = 2'000; // per data source
+constexpr std::chrono::minutes maxSqlIdleTime{1}, maxSqlLifetime{30};
 
-Millis timeLeftUntil(SocketWatch::Deadline deadline)
+Millis timeLeftUntil(SocketWatchdog::Deadline deadline)
 {
-    return std::max(Millis(0), std::chrono::ceil<Millis>(deadline - SocketWatch::Deadline::clock::now()));
+    return std::max(Millis(0), std::chrono::ceil<Millis>(deadline - SocketWatchdog::Deadline::clock::now()));
 }
 
-tl::unexpected<Error> sqlGivenUp(const SqlSource &source, SocketWatch::Verdict verdict)
+tl::unexpected<Error> sqlAborted(const SqlSource &source, SocketWatchdog::AbortReason abortReason)
 {
-    if (verdict == SocketWatch::Verdict::TooLarge)
-        return fail(ErrorCode::TooLarge, u"The answer is larger than the %1 MiB that are accepted"_s.arg(SocketWatch::mostReceived >> 20),
+    if (abortReason == SocketWatchdog::AbortReason::TooLarge)
+        return fail(ErrorCode::TooLarge,
+                    userText("queries.responseTooLarge", u"The response exceeds the limit of %1 MiB"_s, SocketWatchdog::maxReceived >> 20),
                     u"egress.tooLarge"_s);
-    if (verdict == SocketWatch::Verdict::Unwanted)
-        return fail(ErrorCode::Unavailable, u"The query was cancelled"_s);
-    return fail(ErrorCode::Timeout,
-                u"Data source \"%1\" did not answer within %2 s"_s.arg(source.name, QString::number(source.limits.timeout.count() / 1000)),
-                u"egress.timeout"_s);
+    if (abortReason == SocketWatchdog::AbortReason::Cancelled)
+        return fail(ErrorCode::Unavailable, userText("queries.cancelled", u"The query was cancelled"_s));
+    return fail(
+        ErrorCode::Timeout,
+        userText("sql.timeout", u"Data source \"%1\" did not respond within %2 s"_s, source.name, source.limits.timeout.count() / 1000),
+        u"egress.timeout"_s);
 }
 
 Result<void> runSqlJob(const SqlJob &job, SqlConnection &connection, SqlRows &rows)
@@ -40,26 +43,27 @@ Result<void> runSqlJob(const SqlJob &job, SqlConnection &connection, SqlRows &ro
 
 } // namespace
 
-SqlPool::SqlPool(const EgressOptions &egress, std::size_t mostRows) : m_policy(egress), m_limits{egress.timeout, mostRows}
+SqlPool::SqlPool(const EgressOptions &egress, std::size_t maxRows) : m_policy(egress), m_limits{egress.timeout, maxRows}
 {
     m_threads.setObjectName(u"sql-source"_s);
-    m_threads.setMaxThreadCount(mostSqlThreads);
+    m_threads.setMaxThreadCount(maxSqlThreads);
 }
 
 SqlPool::~SqlPool()
 {
-    m_watch.giveUp();
+    m_watch.abort();
     m_threads.waitForDone();
 }
 
-QFuture<Result<Frame>> SqlPool::ask(SqlJob job)
+QFuture<Result<Frame>> SqlPool::submit(SqlJob job)
 {
     const std::lock_guard lock(m_mutex);
     Lane &lane = m_lanes[job.source.id.value];
-    if (lane.waiting.size() >= mostWaitingSqlJobs)
-        return readyFuture(Result<Frame>(fail(
-            ErrorCode::TooManyRequests, u"%1 queries wait for data source \"%2\" already"_s.arg(mostWaitingSqlJobs).arg(job.source.name))));
-    if (lane.runners < job.source.mostConnections) {
+    if (lane.waiting.size() >= maxWaitingSqlJobs)
+        return readyFuture(Result<Frame>(
+            fail(ErrorCode::TooManyRequests, userText("sql.queueFull", u"%1 queries are already waiting for data source \"%2\""_s,
+                                                      maxWaitingSqlJobs, job.source.name))));
+    if (lane.runners < job.source.maxConnections) {
         ++lane.runners;
         m_threads.start([this, &lane] { serveNext(lane); });
     }
@@ -69,7 +73,7 @@ QFuture<Result<Frame>> SqlPool::ask(SqlJob job)
     return lane.waiting.back().promise.future();
 }
 
-/// One job, and then to the end of the threads' queue, so that data sources take turns when all threads are busy.
+/// Runs one job, then requeues at the back of the thread pool, so that data sources take turns when all threads are busy.
 void SqlPool::serveNext(Lane &lane)
 {
     std::unique_lock lock(m_mutex);
@@ -79,85 +83,83 @@ void SqlPool::serveNext(Lane &lane)
     }
     Waiting waiting = std::move(lane.waiting.front());
     lane.waiting.pop_front();
-    std::erase_if(lane.idle, [&](const Held &each) { return each.fingerprint != waiting.job.source.fingerprint; });
-    Held held;
+    std::erase_if(lane.idle, [&](const PooledConnection &each) { return each.fingerprint != waiting.job.source.fingerprint; });
+    PooledConnection pooled;
     if (!lane.idle.empty()) {
-        held = std::move(lane.idle.back());
+        pooled = std::move(lane.idle.back());
         lane.idle.pop_back();
     }
     lock.unlock();
 
-    waiting.promise.addResult(answer(waiting, held));
+    waiting.promise.addResult(execute(waiting, pooled));
     waiting.promise.finish();
-    if (!held.toStop.empty() && !m_watch.hasGivenUp())
-        stopAtServer(waiting.job.source, held.toStop);
+    if (!pooled.toStop.empty() && !m_watch.isAborted())
+        stopAtServer(waiting.job.source, pooled.toStop);
 
-    held.usedAt = Instant::clock::now();
+    pooled.usedAt = Instant::clock::now();
     lock.lock();
-    if (held.connection && held.usedAt - held.openedAt < longestSqlLife)
-        lane.idle.push_back(std::move(held));
+    if (pooled.connection && pooled.usedAt - pooled.openedAt < maxSqlLifetime)
+        lane.idle.push_back(std::move(pooled));
     m_threads.start([this, &lane] { serveNext(lane); });
 }
 
-Result<Frame> SqlPool::answer(const Waiting &waiting, Held &held)
+Result<Frame> SqlPool::execute(const Waiting &waiting, PooledConnection &pooled)
 {
-    using enum SocketWatch::Verdict;
+    using enum SocketWatchdog::AbortReason;
     const SqlJob &job = waiting.job;
-    if (const auto begun = begin(waiting, held); !begun)
-        return tl::unexpected(begun.error());
-    const SocketWatch::Guard guard(m_watch, held.connection->socket(), waiting.deadline, job.isUnwanted);
+    TRY(begin(waiting, pooled));
+    const SocketWatchdog::Guard guard(m_watch, pooled.connection->socket(), waiting.deadline, job.isUnwanted);
     SqlRows rows(job.source.limits.rows, job.keepsText, job.memory);
-    const auto done = runSqlJob(job, *held.connection, rows);
-    const SocketWatch::Verdict verdict = guard.verdict();
-    if (verdict != None)
-        held.toStop = held.connection->stoppingStatement();
-    if (verdict != None || rows.isCut() || !held.connection->reset())
-        held.connection.reset();
+    const auto done = runSqlJob(job, *pooled.connection, rows);
+    const SocketWatchdog::AbortReason abortReason = guard.abortReason();
+    if (abortReason != None)
+        pooled.toStop = pooled.connection->stoppingStatement();
+    if (abortReason != None || rows.isCut() || !pooled.connection->reset())
+        pooled.connection.reset();
     if (!done)
-        return verdict == None ? tl::unexpected(done.error()) : sqlGivenUp(job.source, verdict);
+        return abortReason == None ? tl::unexpected(done.error()) : sqlAborted(job.source, abortReason);
     if (!rows.charged())
         return tl::unexpected(rows.charged().error());
     Frame table = rows.takeTable();
     if (job.source.allowsWrites && !table.meta.notices.empty())
-        table.meta.notices.front().text += " The transaction was rolled back.";
+        table.meta.notices.front().text =
+            userText("sql.rolledBack", u"%1 The transaction was rolled back."_s, table.meta.notices.front().text);
     return table;
 }
 
-/// On the connection that is held; on a new one if there is none, or if the server has closed it meanwhile.
-Result<void> SqlPool::begin(const Waiting &waiting, Held &held)
+/// Uses the pooled connection. Opens a new one if there is none or the server has closed it.
+Result<void> SqlPool::begin(const Waiting &waiting, PooledConnection &pooled)
 {
     const SqlJob &job = waiting.job;
     for (;;) {
-        if (m_watch.hasGivenUp() || (job.isUnwanted && *job.isUnwanted))
-            return sqlGivenUp(job.source, SocketWatch::Verdict::Unwanted);
+        if (m_watch.isAborted() || (job.isUnwanted && *job.isUnwanted))
+            return sqlAborted(job.source, SocketWatchdog::AbortReason::Cancelled);
         const Millis left = timeLeftUntil(waiting.deadline);
         if (left.count() == 0)
-            return sqlGivenUp(job.source, SocketWatch::Verdict::Late);
-        const bool isNew = !held.connection;
+            return sqlAborted(job.source, SocketWatchdog::AbortReason::Late);
+        const bool isNew = !pooled.connection;
         if (isNew) {
-            auto opened = openSqlConnection(job.source, m_policy, left);
-            if (!opened)
-                return tl::unexpected(opened.error());
-            held = {std::move(*opened), job.source.fingerprint, Instant::clock::now(), {}, {}};
+            auto opened = TRY(openSqlConnection(job.source, m_policy, left));
+            pooled = {std::move(opened), job.source.fingerprint, Instant::clock::now(), {}, {}};
         }
-        const SocketWatch::Guard guard(m_watch, held.connection->socket(), isNew ? waiting.deadline : Instant::clock::now() + left / 4,
-                                       job.isUnwanted);
-        auto begun = held.connection->begin(left + Millis(500)); // later than the watch, which has the better words
-        const bool wasCut = guard.verdict() != SocketWatch::Verdict::None;
-        if (!begun || wasCut)
-            held.connection.reset();
-        if (!wasCut && (begun || isNew))
-            return begun;
+        const SocketWatchdog::Guard guard(m_watch, pooled.connection->socket(), isNew ? waiting.deadline : Instant::clock::now() + left / 4,
+                                          job.isUnwanted);
+        auto started = pooled.connection->begin(left + Millis(500)); // after the watchdog, whose error is clearer
+        const bool wasCut = guard.abortReason() != SocketWatchdog::AbortReason::None;
+        if (!started || wasCut)
+            pooled.connection.reset();
+        if (!wasCut && (started || isNew))
+            return started;
     }
 }
 
 void SqlPool::stopAtServer(const SqlSource &source, const std::string &statement)
 {
-    constexpr Millis patience{2'000};
-    if (const auto opened = openSqlConnection(source, m_policy, patience)) {
-        const SocketWatch::Guard guard(m_watch, (*opened)->socket(), Instant::clock::now() + patience, nullptr);
+    constexpr Millis timeout{2'000};
+    if (const auto opened = openSqlConnection(source, m_policy, timeout)) {
+        const SocketWatchdog::Guard guard(m_watch, (*opened)->socket(), Instant::clock::now() + timeout, nullptr);
         SqlRows none(0, true);
-        std::ignore = (*opened)->run(statement, none); // fails if the work is over
+        std::ignore = (*opened)->run(statement, none); // fails if the query has already ended
     }
 }
 
@@ -165,7 +167,7 @@ void SqlPool::closeIdle()
 {
     const std::lock_guard lock(m_mutex);
     for (auto &[id, lane] : m_lanes)
-        std::erase_if(lane.idle, [](const Held &held) { return Instant::clock::now() - held.usedAt > longestSqlIdle; });
+        std::erase_if(lane.idle, [](const PooledConnection &pooled) { return Instant::clock::now() - pooled.usedAt > maxSqlIdleTime; });
     std::erase_if(m_lanes, [](const auto &entry) { return entry.second.runners == 0 && entry.second.idle.empty(); });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/queries/sql/socketwatch.h"
-#include "features/queries/sql/sqlconnection.h"
+#include "features/datasources/queries/sql/socketwatchdog.h"
+#include "features/datasources/queries/sql/sqlconnection.h"
 #include "platform/net/addresspolicy.h"
 
 #include <QThreadPool>
@@ -20,23 +20,23 @@ struct SqlJob
     MemoryCharge memory{}; // for the rows
 };
 
-/// The connections of a node to the databases of data sources, and the threads that wait for them. Each data source has a queue of
-/// its own, so that a slow one holds up no other. Thread-safe.
+/// A node's connections to SQL data sources, and the threads that block on them. Each data source has its own queue, so a slow one does not
+/// delay the others. Thread-safe.
 class SqlPool
 {
 public:
-    SqlPool(const EgressOptions &egress, std::size_t mostRows);
+    SqlPool(const EgressOptions &egress, std::size_t maxRows);
     ~SqlPool();
 
-    /// The last result that has columns. Finished on a thread of the pool; the source's time limit counts from now.
-    [[nodiscard]] QFuture<Result<Frame>> ask(SqlJob job);
-    /// Call now and then.
+    /// Returns the last result set that has columns. The future finishes on a pool thread. The data source's timeout starts with this call.
+    [[nodiscard]] QFuture<Result<Frame>> submit(SqlJob job);
+    /// Call periodically.
     void closeIdle();
 
     [[nodiscard]] SqlLimits limits() const { return m_limits; }
 
 private:
-    using Instant = SocketWatch::Deadline;
+    using Instant = SocketWatchdog::Deadline;
 
     struct Waiting
     {
@@ -44,30 +44,30 @@ private:
         Instant deadline;
         QPromise<Result<Frame>> promise{};
     };
-    struct Held
+    struct PooledConnection
     {
         std::unique_ptr<SqlConnection> connection;
         QByteArray fingerprint;
         Instant openedAt, usedAt;
-        std::string toStop; // SqlConnection::stoppingStatement() of one that was given up
+        std::string toStop; // SqlConnection::stoppingStatement() of an aborted connection
     };
     struct Lane
     {
         std::deque<Waiting> waiting;
-        std::vector<Held> idle;
+        std::vector<PooledConnection> idle;
         std::size_t runners = 0;
     };
 
     void serveNext(Lane &lane);
-    [[nodiscard]] Result<Frame> answer(const Waiting &waiting, Held &held);
-    [[nodiscard]] Result<void> begin(const Waiting &waiting, Held &held);
+    [[nodiscard]] Result<Frame> execute(const Waiting &waiting, PooledConnection &pooled);
+    [[nodiscard]] Result<void> begin(const Waiting &waiting, PooledConnection &pooled);
     void stopAtServer(const SqlSource &source, const std::string &statement);
 
     const AddressPolicy m_policy;
     const SqlLimits m_limits;
     std::mutex m_mutex; // guards m_lanes
-    std::map<qint64, Lane> m_lanes; // by id of the data source
-    SocketWatch m_watch;
+    std::map<qint64, Lane> m_lanes; // by data source id
+    SocketWatchdog m_watch;
     QThreadPool m_threads;
 };
 

@@ -1,9 +1,11 @@
-#include "features/queries/sql/sqlrows.h"
+#include "features/datasources/queries/sql/sqlrows.h"
 
 #include "base/utf8.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 
 #include <cmath>
+
+using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
@@ -45,11 +47,13 @@ bool SqlRows::beginRow()
 {
     if (constexpr std::size_t step = 64u << 10; m_bytes > m_memory.bytes() + step)
         m_charged = m_memory.resize(m_bytes);
-    if (m_charged && m_table.rows() < m_mostRows && m_bytes < mostBytes)
+    if (m_charged && m_table.rows() < m_maxRows && m_bytes < maxBytes)
         return true;
-    const char *limit = m_bytes < mostBytes ? "the SQL row limit" : "the limit of 64 MiB";
+    const UserText limit =
+        m_bytes < maxBytes ? userText("sql.rowLimit", u"the SQL row limit"_s) : userText("sql.sizeLimit", u"the limit of 64 MiB"_s);
     m_table.meta.notices.push_back(
-        {"warning", "Results have been limited to " + std::to_string(m_table.rows()) + " rows because " + limit + " was reached."});
+        {"warning",
+         userText("sql.resultsLimited", u"Results have been limited to %1 rows because %2 was reached."_s, m_table.rows(), limit)});
     return false;
 }
 

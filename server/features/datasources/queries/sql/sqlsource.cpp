@@ -1,7 +1,7 @@
-#include "features/queries/sql/sqlsource.h"
+#include "features/datasources/queries/sql/sqlsource.h"
 
 #include "base/utf8.h"
-#include "features/queries/querymodel.h"
+#include "features/datasources/queries/querymodel.h"
 
 #include <QCryptographicHash>
 #include <QUrl>
@@ -12,9 +12,9 @@ namespace mdash {
 
 namespace {
 
-tl::unexpected<Error> wrongSqlSetting(const SqlSource &source, const QString &what)
+tl::unexpected<Error> invalidSqlSetting(const SqlSource &source, const UserText &what)
 {
-    return fail(ErrorCode::InvalidInput, u"Data source \"%1\": %2"_s.arg(source.name, what));
+    return fail(ErrorCode::InvalidInput, userText("sql.dataSourceError", u"Data source \"%1\": %2"_s, source.name, what));
 }
 
 QByteArray fingerprintOfSource(const DataSourceSettings &settings)
@@ -31,7 +31,7 @@ QByteArray fingerprintOfSource(const DataSourceSettings &settings)
 
 Result<void> readSqlTls(SqlSource &source, const DataSourceSettings &settings, const JsonValue &json)
 {
-    const bool isPostgres = source.flavour == SqlFlavour::Postgres;
+    const bool isPostgres = source.dialect == SqlDialect::Postgres;
     const bool hasCa = isSettingOn(json["tlsAuthWithCACert"]), hasOwn = isSettingOn(json["tlsAuth"]);
     if (isPostgres || hasCa)
         source.caCertificate = secretOf(settings, "tlsCACert");
@@ -46,35 +46,37 @@ Result<void> readSqlTls(SqlSource &source, const DataSourceSettings &settings, c
     source.tlsMode = json["sslmode"].string().empty() ? "prefer" : json["sslmode"].string();
     const QString modes = u"disable, allow, prefer, require, verify-ca, verify-full"_s;
     if (!modes.split(u", "_s).contains(fromUtf8(source.tlsMode)))
-        return wrongSqlSetting(source, u"sslmode is \"%1\": expected one of %2"_s.arg(fromUtf8(source.tlsMode), modes));
+        return invalidSqlSetting(source, userText("sql.invalidSslMode", u"sslmode is \"%1\": expected one of %2"_s, source.tlsMode, modes));
     for (const auto &[file, text] :
          {std::pair{"sslRootCertFile", "tlsCACert"}, {"sslCertFile", "tlsClientCert"}, {"sslKeyFile", "tlsClientKey"}}) {
         if (source.tlsMode != "disable" && !json[file].string().empty() && secretOf(settings, text).isEmpty())
-            return wrongSqlSetting(
-                source, u"%1 names a file of the server: expected its content in secureJsonData.%2"_s.arg(fromUtf8(file), fromUtf8(text)));
+            return invalidSqlSetting(source, userText("sql.fileReferenceUnsupported",
+                                                      u"%1 refers to a file on the server: put its content in secureJsonData.%2 instead"_s,
+                                                      file, text));
     }
     return {};
 }
 
 } // namespace
 
-Result<SqlSource> readSqlSource(const DataSourceSettings &settings, SqlFlavour flavour, SqlLimits limits)
+Result<SqlSource> readSqlSource(const DataSourceSettings &settings, SqlDialect dialect, SqlLimits limits)
 {
     const JsonDocument document = jsonOrEmpty(settings.jsonData);
     const JsonValue json = document.root();
     const QUrl url(fromUtf8(settings.url.find("://") == std::string::npos ? "sql://" + settings.url : settings.url));
     SqlSource source;
-    source.flavour = flavour;
+    source.dialect = dialect;
     source.id = settings.id;
     source.name = fromUtf8(settings.name);
     source.fingerprint = fingerprintOfSource(settings);
     source.host = url.host(QUrl::FullyEncoded).toStdString();
-    source.port = url.port(flavour == SqlFlavour::Postgres ? 5432 : 3306);
+    source.port = url.port(dialect == SqlDialect::Postgres ? 5432 : 3306);
     source.user = settings.user;
     if (!url.isValid() || source.host.empty())
-        return wrongSqlSetting(source, u"url has no host: expected host:port, and no socket of the server"_s);
+        return invalidSqlSetting(source,
+                                 userText("sql.hostMissing", u"url has no host: expected host:port (Unix sockets are not allowed)"_s));
     if (source.user.empty())
-        return wrongSqlSetting(source, u"user is empty: expected the name of an account of the database"_s);
+        return invalidSqlSetting(source, userText("sql.userMissing", u"user is empty: expected a database username"_s));
 
     source.database = json["database"].string().empty() ? settings.database : std::string(json["database"].string());
     if (source.database.empty())
@@ -84,14 +86,14 @@ Result<SqlSource> readSqlSource(const DataSourceSettings &settings, SqlFlavour f
     source.timeInterval = json["timeInterval"].string();
     source.allowsWrites = isSettingOn(json["allowWrites"]);
     source.allowsCleartextPassword = isSettingOn(json["allowCleartextPasswords"]);
-    source.isTimescale = flavour == SqlFlavour::Postgres && isSettingOn(json["timescaledb"]);
+    source.isTimescale = dialect == SqlDialect::Postgres && isSettingOn(json["timescaledb"]);
     source.limits = limits;
-    if (const qint64 rows = wholeSetting(json["rowLimit"]); rows > 0)
+    if (const qint64 rows = integerSetting(json["rowLimit"]); rows > 0)
         source.limits.rows = std::min(limits.rows, static_cast<std::size_t>(rows));
-    if (const qint64 seconds = wholeSetting(json["timeout"]); seconds > 0)
+    if (const qint64 seconds = integerSetting(json["timeout"]); seconds > 0)
         source.limits.timeout = std::chrono::seconds(std::min<qint64>(seconds, 300));
-    if (const qint64 connections = wholeSetting(json["maxOpenConns"]); connections > 0)
-        source.mostConnections = static_cast<std::size_t>(std::min<qint64>(connections, 16));
+    if (const qint64 connections = integerSetting(json["maxOpenConns"]); connections > 0)
+        source.maxConnections = static_cast<std::size_t>(std::min<qint64>(connections, 16));
     return readSqlTls(source, settings, json).map([&] { return std::move(source); });
 }
 

@@ -1,36 +1,36 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 #include "panels/queries/sqlscanner.h"
 
 namespace mdash {
 
-/// What the node allows each query.
+/// The node's limits for each query.
 struct SqlLimits
 {
-    Millis timeout{30'000}; // unless the data source says another
+    Millis timeout{30'000}; // unless the data source overrides it
     std::size_t rows = 1'000'000;
 };
 
-/// How a PostgreSQL, MySQL or MariaDB is reached and asked.
+/// Connection and query settings for PostgreSQL, MySQL or MariaDB.
 struct SqlSource
 {
-    SqlFlavour flavour = SqlFlavour::Postgres;
+    SqlDialect dialect = SqlDialect::Postgres;
     DataSourceId id;
     QString name;
-    QByteArray fingerprint; // of all settings: connections serve those who have the same
+    QByteArray fingerprint; // of all settings; a connection is reused only for the same fingerprint
     std::string host;
     int port = 0;
     std::string user, database;
-    std::string tlsMode; // in PostgreSQL's words: disable, allow, prefer, require, verify-ca, verify-full
+    std::string tlsMode; // PostgreSQL's names: disable, allow, prefer, require, verify-ca, verify-full
     Secret password, caCertificate, clientCertificate, clientKey;
     std::string timezone, timeInterval;
     bool allowsWrites = false, allowsCleartextPassword = false, isTimescale = false;
-    std::size_t mostConnections = 8;
+    std::size_t maxConnections = 8;
     SqlLimits limits;
 };
 
-/// Fails with InvalidInput, also for what would make use of the node's files, sockets or account.
-[[nodiscard]] Result<SqlSource> readSqlSource(const DataSourceSettings &settings, SqlFlavour flavour, SqlLimits limits);
+/// Fails with InvalidInput, also for settings that would use the node's files, sockets or system account.
+[[nodiscard]] Result<SqlSource> readSqlSource(const DataSourceSettings &settings, SqlDialect dialect, SqlLimits limits);
 
 } // namespace mdash

@@ -1,4 +1,4 @@
-#include "features/queries/sql/sqlstatements.h"
+#include "features/datasources/queries/sql/sqlstatements.h"
 
 #include "base/asciitext.h"
 #include "base/utf8.h"
@@ -14,10 +14,12 @@ namespace mdash {
 
 namespace {
 
-/// `into outfile` or `into dumpfile` if MySQL may read that in the statement; or empty. @p text and @p code are in lower case.
+/// Returns `into outfile` or `into dumpfile` if MySQL might parse that clause in the statement, otherwise empty. @p text and @p code are in
+/// lower case.
 std::string mySqlFileClause(const std::string &text, const std::string &code)
 {
-    // MySQL runs some comments, and its modes and versions differ in what these quote. Then any place of the words counts.
+    // MySQL executes some comments, and quoting differs between its modes and versions. If the statement is ambiguous in this way, any
+    // occurrence of the words counts.
     const auto has = [&text](const char *mark) { return text.find(mark) != std::string::npos; };
     const bool isAmbiguous =
         std::ranges::any_of(std::array{"/*!", "/*m!", "/*+", "\\\"", "--\x7f"}, has) || code.find_first_of("[$") != std::string::npos;
@@ -33,14 +35,14 @@ std::string mySqlFileClause(const std::string &text, const std::string &code)
     return {};
 }
 
-/// The words for which @p statement does not count as reading; or empty.
-std::string whatMayWrite(std::string_view statement, std::string_view code, SqlFlavour flavour)
+/// The keywords that make @p statement a possible write. Empty if it only reads.
+std::string findWriteClause(std::string_view statement, std::string_view code, SqlDialect dialect)
 {
     static const std::set<std::string> reading{"select", "with", "values", "table", "show", "explain", "describe", "desc"};
     const std::size_t begin = std::min(code.find_first_not_of(" \t\r\n("), code.size() - 1);
     const std::string_view rest = code.substr(begin);
     const std::string verb = lowered({rest.begin(), std::find_if_not(rest.begin() + 1, rest.end(), isWord)});
-    if (flavour == SqlFlavour::Postgres)
+    if (dialect == SqlDialect::Postgres)
         return reading.contains(verb) || verb == "set" || verb == "call" ? std::string() : verb;
 
     const std::string text = lowered(statement);
@@ -51,11 +53,11 @@ std::string whatMayWrite(std::string_view statement, std::string_view code, SqlF
     return reading.contains(verb) ? std::string() : verb;
 }
 
-/// @p sql in lower case, with spaces for comments and strings. Quoted names and `$$…$$` stay.
+/// Returns @p sql in lower case, with comments and strings replaced by spaces. Keeps quoted names and `$$…$$`.
 std::string postgresNamesOf(std::string_view sql)
 {
     std::string names = lowered(sql);
-    SqlScanner scanner(SqlFlavour::Postgres);
+    SqlScanner scanner(SqlDialect::Postgres);
     for (char &c : names) {
         const bool isHidden = scanner.isInComment() || scanner.place() == SqlScanner::Place::Text;
         scanner.take(sql[static_cast<std::size_t>(&c - names.data())]);
@@ -66,19 +68,19 @@ std::string postgresNamesOf(std::string_view sql)
 
 } // namespace
 
-std::string whatMayResetReadOnly(std::string_view statement)
+std::string findReadOnlyReset(std::string_view statement)
 {
     static const QRegularExpression ofOtherSetting(uR"(^set_config"?\s*\(\s*'(?!transaction_read_only')[\w.]+'\s*,)"_s);
-    constexpr std::size_t longestCall = 200;
+    constexpr std::size_t maxCallTime = 200;
     const std::string names = postgresNamesOf(statement);
     const auto has = [&names](const char *word) { return names.find(word) != std::string::npos; };
     for (std::size_t at = names.find("set_config"); at != std::string::npos; at = names.find("set_config", at + 1)) {
-        if (!ofOtherSetting.match(fromUtf8(lowered(statement.substr(at, longestCall)))).hasMatch())
+        if (!ofOtherSetting.match(fromUtf8(lowered(statement.substr(at, maxCallTime)))).hasMatch())
             return "set_config";
     }
     if (has("pg_settings") && has("update")) // its rule calls set_config()
         return "pg_settings";
-    for (const char *indirect : {"query_to_xml", "ts_stat", "ts_rewrite", "u&\""}) { // they run a string, or spell a name
+    for (const char *indirect : {"query_to_xml", "ts_stat", "ts_rewrite", "u&\""}) { // these execute a string or encode a name
         for (std::size_t at = names.find(indirect); at != std::string::npos; at = names.find(indirect, at + 1)) {
             if (at == 0 || !isWord(names[at - 1]))
                 return indirect;
@@ -87,19 +89,21 @@ std::string whatMayResetReadOnly(std::string_view statement)
     return {};
 }
 
-tl::unexpected<Error> sqlReadOnlyRefusal(std::string_view words)
+tl::unexpected<Error> sqlReadOnlyRejection(std::string_view words)
 {
-    return fail(ErrorCode::Forbidden,
-                u"db query error: the data source is read-only (allowWrites is off): expected a statement such as SELECT, got %1"_s.arg(
-                    fromUtf8(words).left(40).toUpper()),
-                u"query.readOnly"_s);
+    return fail(
+        ErrorCode::Forbidden,
+        userText("sql.readOnly",
+                 u"db query error: the data source is read-only (allowWrites is off): expected a statement such as SELECT, got %1"_s,
+                 fromUtf8(words).left(40).toUpper()),
+        u"query.readOnly"_s);
 }
 
-Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlFlavour flavour, bool allowsWrites)
+Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlDialect dialect, bool allowsWrites)
 {
     if (sql.find('\0') != std::string_view::npos)
-        return fail(ErrorCode::InvalidInput, u"rawSql has the character U+0000: expected text"_s);
-    const std::string code = sqlCodeOf(sql, flavour);
+        return fail(ErrorCode::InvalidInput, userText("sql.nulCharacter", u"rawSql must not contain the character U+0000"_s));
+    const std::string code = sqlCodeOf(sql, dialect);
     std::vector<std::string> statements;
     for (std::size_t begin = 0, end = 0; begin < sql.size(); begin = end + 1) {
         end = std::min(code.find(';', begin), code.size());
@@ -107,8 +111,8 @@ Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlFlavou
         if (trimmed(itsCode).empty())
             continue;
         const std::string &statement = statements.emplace_back(sql.substr(begin, end - begin));
-        if (const std::string words = whatMayWrite(statement, itsCode, flavour); !words.empty() && !allowsWrites)
-            return sqlReadOnlyRefusal(words);
+        if (const std::string words = findWriteClause(statement, itsCode, dialect); !words.empty() && !allowsWrites)
+            return sqlReadOnlyRejection(words);
     }
     return statements;
 }

@@ -7,15 +7,16 @@
 
 namespace mdash {
 
-/// The statements of @p sql, to be sent one by one; none for blanks and comments. It is the server's read-only transaction that keeps
-/// data from being changed. Unless @p allowsWrites, this fails with Forbidden for what could end that transaction or acts beside it.
-[[nodiscard]] Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlFlavour flavour, bool allowsWrites);
+/// Splits @p sql into statements that are sent one by one, skipping blanks and comments. The server's read-only transaction is what
+/// prevents writes. Unless @p allowsWrites is set, fails with Forbidden for statements that could end that transaction or have effects
+/// outside it.
+[[nodiscard]] Result<std::vector<std::string>> sqlStatementsOf(std::string_view sql, SqlDialect dialect, bool allowsWrites);
 
-/// Before version 16, PostgreSQL lets a running statement reset `transaction_read_only`. The built-in function or view by which
-/// @p statement could do that; or empty.
-[[nodiscard]] std::string whatMayResetReadOnly(std::string_view statement);
+/// Before version 16, PostgreSQL lets a running statement reset `transaction_read_only`. Returns the built-in function or view through
+/// which @p statement could do that, or an empty string.
+[[nodiscard]] std::string findReadOnlyReset(std::string_view statement);
 
-/// Forbidden: a read-only data source does not run a statement with @p words.
-[[nodiscard]] tl::unexpected<Error> sqlReadOnlyRefusal(std::string_view words);
+/// A Forbidden error for a statement with @p words on a read-only data source.
+[[nodiscard]] tl::unexpected<Error> sqlReadOnlyRejection(std::string_view words);
 
 } // namespace mdash

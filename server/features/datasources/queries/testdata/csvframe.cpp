@@ -1,9 +1,9 @@
-#include "features/queries/testdata/csvframe.h"
+#include "features/datasources/queries/testdata/csvframe.h"
 
 #include "base/asciitext.h"
+#include "base/csvrow.h"
 #include "base/utf8.h"
-#include "features/queries/csvrow.h"
-#include "features/queries/testdata/csvtable.h"
+#include "features/datasources/queries/testdata/csvtable.h"
 
 #include <QDateTime>
 
@@ -105,8 +105,8 @@ Result<Frame> frameFromCsv(std::string_view text, const MemoryCharge &memory)
             const std::string &name = table.header[column];
             frame.fields.push_back({.name = name, .labels = {}, .values = columnOf(name, table.rows, column), .config = {}});
         }
-        for (const QString &warning : table.warnings)
-            frame.meta.notices.push_back({.severity = "warning", .text = warning.toStdString()});
+        for (const UserText &warning : table.warnings)
+            frame.meta.notices.push_back({.severity = "warning", .text = warning});
         return frame;
     });
 }
@@ -114,7 +114,7 @@ Result<Frame> frameFromCsv(std::string_view text, const MemoryCharge &memory)
 Column columnFromCsv(std::string_view line)
 {
     std::vector<Row> rows;
-    for (const std::string &cell : takeCsvRow(line))
+    for (const std::string &cell : takeCsvRow(line).cells)
         rows.push_back({std::string(trimmed(cell))});
     return columnOf({}, rows, 0);
 }

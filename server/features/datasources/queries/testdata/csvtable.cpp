@@ -1,7 +1,7 @@
-#include "features/queries/testdata/csvtable.h"
+#include "features/datasources/queries/testdata/csvtable.h"
 
+#include "base/csvrow.h"
 #include "base/utf8.h"
-#include "features/queries/csvrow.h"
 
 #include <QDateTime>
 #include <QRegularExpression>
@@ -17,11 +17,11 @@ namespace {
 using CsvCells = std::vector<std::string>;
 constexpr std::size_t maxCsvRows = 100'000;
 
-/// The next row that is not blank; empty at the end of @p text.
+/// The next non-blank row. Empty at the end of @p text.
 CsvCells takeFilledCsvRow(std::string_view &text, char separator)
 {
     while (!text.empty()) {
-        CsvCells row = takeCsvRow(text, separator);
+        CsvCells row = takeCsvRow(text, separator).cells;
         for (std::string &cell : row) {
             if (const std::string_view bare = trimmed(cell); bare.size() < cell.size())
                 cell = std::string(bare);
@@ -32,7 +32,7 @@ CsvCells takeFilledCsvRow(std::string_view &text, char separator)
     return {};
 }
 
-/// The one that splits the first row into most cells; a comma unless the second row agrees with another one.
+/// The separator that splits the first row into the most cells. Prefers the comma unless the second row confirms another separator.
 char csvSeparatorOf(std::string_view text)
 {
     char best = ',';
@@ -54,7 +54,7 @@ bool hasCsvValue(const CsvCells &row, std::size_t column)
     return column < row.size() && !row[column].empty() && row[column] != "null";
 }
 
-/// Rewrites the cells of @p column if @p rewrite can do so for all that have a value.
+/// Rewrites the cells of @p column if @p rewrite succeeds for every cell that has a value.
 bool rewriteCsvColumn(CsvTable &table, std::size_t column, const std::function<std::optional<QString>(const QString &)> &rewrite)
 {
     std::vector<std::pair<std::string *, QString>> changes;
@@ -86,7 +86,7 @@ bool mayGroupThousands(const CsvTable &table, std::size_t column)
     });
 }
 
-/// @p cell in ISO 8601, if it is a date in @p format with an optional time of day.
+/// Converts @p cell to ISO 8601 if it is a date in @p format with an optional time of day.
 std::optional<QString> isoDateOfCsvCell(const QString &cell, const QString &format)
 {
     const QDate date = QDate::fromString(cell.section(u' ', 0, 0), format);
@@ -102,7 +102,7 @@ std::optional<QString> isoDateOfCsvCell(const QString &cell, const QString &form
     return std::nullopt;
 }
 
-/// By the first value. It saves most columns the attempts to parse them, which are slow.
+/// Checks only the first value. This avoids slow parse attempts for most columns.
 bool mayHaveDates(const CsvTable &table, std::size_t column)
 {
     const auto row = std::ranges::find_if(table.rows, [&](const CsvCells &cells) { return hasCsvValue(cells, column); });
@@ -127,11 +127,13 @@ void readCsvDates(CsvTable &table, std::size_t column)
     const bool looksLikeDates =
         rewriteCsvColumn(table, column, [](const QString &cell) { return cell.contains(otherDate) ? std::optional(cell) : std::nullopt; });
     if (looksLikeDates && fromUtf8(table.header[column]).contains(QRegularExpression(u"(?i)time|dat[eu]|day"_s)))
-        table.warnings << u"CSV column \"%1\" is read as text, since its dates are ambiguous: expected dates such as 2024-05-31"_s.arg(
-            fromUtf8(table.header[column]));
+        table.warnings << userText(
+            "testData.ambiguousDates",
+            u"CSV column \"%1\" is read as text, because its dates are ambiguous: expected dates such as 2024-05-31"_s,
+            table.header[column]);
 }
 
-/// A single column whose cells all have the same number of another separator.
+/// Whether the table has a single column whose cells all contain the same number of another separator.
 bool looksLikeTableBelowTitle(const CsvTable &table)
 {
     return table.header.size() == 1 && table.rows.size() > 1 && std::ranges::any_of(std::string_view(";\t"), [&](char separator) {
@@ -142,25 +144,24 @@ bool looksLikeTableBelowTitle(const CsvTable &table)
            });
 }
 
-QString csvTitleProblem()
+UserText csvTitleProblem()
 {
-    return u"the first CSV row looks like a title: expected the names of the columns"_s;
+    return userText("testData.headerMissing", u"the first CSV row looks like a title: expected column names"_s);
 }
 
 Result<CsvTable> readCsvCells(std::string_view text, char separator)
 {
     if (std::ranges::count(text, '"') % 2 != 0)
-        return fail(ErrorCode::InvalidInput, u"the CSV text has a double quote that is never closed"_s);
+        return fail(ErrorCode::InvalidInput, userText("testData.unclosedQuote", u"the CSV text has a double quote that is never closed"_s));
     CsvTable table{takeFilledCsvRow(text, separator), {}, {}};
     for (CsvCells row; !(row = takeFilledCsvRow(text, separator)).empty();) {
         if (row.size() > table.header.size())
             return fail(ErrorCode::InvalidInput,
-                        u"CSV row %1 has %2 cells: expected at most %3, as the first row has"_s.arg(table.rows.size() + 2)
-                            .arg(row.size())
-                            .arg(table.header.size()));
+                        userText("testData.tooManyCells", u"CSV row %1 has %2 cells: expected at most %3, as in the first row"_s,
+                                 table.rows.size() + 2, row.size(), table.header.size()));
         table.rows.push_back(std::move(row));
         if (table.rows.size() > maxCsvRows)
-            return fail(ErrorCode::TooLarge, u"The CSV text has more than %1 rows"_s.arg(maxCsvRows));
+            return fail(ErrorCode::TooLarge, userText("testData.tooManyRows", u"The CSV text has more than %1 rows"_s, maxCsvRows));
     }
     const auto hasSecondCell = [](const CsvCells &row) { return row.size() > 1 && !row[1].empty(); };
     const bool namesOnlyFirst =

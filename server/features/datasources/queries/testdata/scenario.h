@@ -1,7 +1,7 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
-#include "features/queries/testdata/random.h"
+#include "features/datasources/queries/datasourcequery.h"
+#include "features/datasources/queries/testdata/random.h"
 
 namespace mdash {
 

@@ -1,7 +1,7 @@
 #include "base/utf8.h"
-#include "features/queries/resultmemory.h"
-#include "features/queries/testdata/csvframe.h"
-#include "features/queries/testdata/scenario.h"
+#include "features/datasources/queries/resultmemory.h"
+#include "features/datasources/queries/testdata/csvframe.h"
+#include "features/datasources/queries/testdata/scenario.h"
 
 #include <charconv>
 #include <cmath>
@@ -20,7 +20,7 @@ std::optional<double> parseNumber(std::string_view text)
     return number;
 }
 
-QueryResult failed(ErrorCode code, QString text)
+QueryResult failed(ErrorCode code, UserText text)
 {
     QueryResult result;
     result.error = Error{code, std::move(text), {}, {}};
@@ -42,7 +42,9 @@ Result<Column> parseValues(std::string_view text)
         else if (const auto number = parseNumber(item))
             values.append(*number);
         else
-            return fail(ErrorCode::InvalidInput, u"\"%1\" is not a number: expected numbers and null, separated by commas"_s.arg(fromUtf8(item)));
+            return fail(
+                ErrorCode::InvalidInput,
+                userText("testData.invalidNumber", u"\"%1\" is not a number: expected numbers and null, separated by commas"_s, item));
         text.remove_prefix(more ? comma + 1 : text.size());
     }
     return values;
@@ -85,7 +87,7 @@ Result<Frame> cycle(const ScenarioInput &input, std::int64_t index, double stepS
 {
     const auto step = static_cast<std::int64_t>(std::clamp(stepSeconds, 0.0, 1e9) * 1000);
     if (step < 1 || length < 1)
-        return fail(ErrorCode::InvalidInput, u"timeStep and the number of values must be above 0"_s);
+        return fail(ErrorCode::InvalidInput, userText("testData.invalidTimeStep", u"timeStep and the number of values must be above 0"_s));
     std::vector<std::int64_t> times;
     Column values(FieldType::Number);
     std::int64_t time = input.from() - input.from() % step;

@@ -1,8 +1,8 @@
 #include "api/framejson.h"
 #include "base/asciitext.h"
 #include "base/utf8.h"
-#include "features/queries/testdata/csvframe.h"
-#include "features/queries/testdata/scenario.h"
+#include "features/datasources/queries/testdata/csvframe.h"
+#include "features/datasources/queries/testdata/scenario.h"
 
 #include <array>
 #include <cmath>

@@ -1,10 +1,10 @@
-#include "features/queries/testdata/testdatabackend.h"
+#include "features/datasources/queries/testdata/testdatabackend.h"
 
+#include "base/csvrow.h"
 #include "base/duration.h"
 #include "base/utf8.h"
-#include "features/queries/csvrow.h"
-#include "features/queries/resultmemory.h"
-#include "features/queries/testdata/scenario.h"
+#include "features/datasources/queries/resultmemory.h"
+#include "features/datasources/queries/testdata/scenario.h"
 
 #include <algorithm>
 #include <array>
@@ -25,19 +25,21 @@ struct Scenario
 };
 
 constexpr std::array scenarios{
-    Scenario{"random_walk", "Random Walk", "", "Series that wander", randomWalk},
-    Scenario{"slow_query", "Slow Query", "5s", "A random walk that comes late", randomWalk},
-    Scenario{"random_walk_with_error", "Random Walk (with error)", "", "A random walk and an error beside it", randomWalkWithError},
+    Scenario{"random_walk", "Random Walk", "", "Series of random values", randomWalk},
+    Scenario{"slow_query", "Slow Query", "5s", "A random walk, returned after a delay", randomWalk},
+    Scenario{"random_walk_with_error", "Random Walk (with error)", "", "A random walk together with an error", randomWalkWithError},
     Scenario{"random_walk_table", "Random Walk Table", "", "A random walk as a table", randomWalkTable},
-    Scenario{"exponential_heatmap_bucket_data", "Exponential heatmap bucket data", "", "Buckets that double", exponentialHeatmap},
+    Scenario{"exponential_heatmap_bucket_data", "Exponential heatmap bucket data", "", "Buckets with exponential bounds",
+             exponentialHeatmap},
     Scenario{"linear_heatmap_bucket_data", "Linear heatmap bucket data", "", "Buckets of equal width", linearHeatmap},
     Scenario{"no_data_points", "No Data Points", "", "Nothing", noDataPoints},
     Scenario{"datapoints_outside_range", "Datapoints Outside Range", "", "One point an hour before the range", datapointsOutsideRange},
-    Scenario{"csv_metric_values", "CSV Metric Values", "1,20,90,30,5,0", "Given values, spread over the range", csvMetricValues},
-    Scenario{"predictable_pulse", "Predictable Pulse", "", "Two values in turns, the same at every query", predictablePulse},
-    Scenario{"predictable_csv_wave", "Predictable CSV Wave", "", "Given values in turns, the same at every query", predictableCsvWave},
+    Scenario{"csv_metric_values", "CSV Metric Values", "1,20,90,30,5,0", "Given values, spread over the time range", csvMetricValues},
+    Scenario{"predictable_pulse", "Predictable Pulse", "", "Two alternating values, the same for every query", predictablePulse},
+    Scenario{"predictable_csv_wave", "Predictable CSV Wave", "", "A repeating sequence of values, the same for every query",
+             predictableCsvWave},
     Scenario{"table_static", "Table Static", "", "A small table", tableStatic},
-    Scenario{"server_error_500", "Server Error (500)", "", "An error of the server", serverError},
+    Scenario{"server_error_500", "Server Error (500)", "", "A server error", serverError},
     Scenario{"logs", "Logs", "", "Log lines", logLines},
     Scenario{"node_graph", "Node Graph", "", "Services and the calls between them", nodeGraph},
     Scenario{"csv_content", "CSV Content", "", "A frame from CSV text", csvContent},
@@ -82,7 +84,7 @@ QueryResult answer(const DataQuery &query, std::uint64_t seed)
 bool isWanted(const std::string &name, std::string_view wanted)
 {
     std::string_view rest = trimmed(wanted, "{}");
-    const std::vector<std::string> choices = takeCsvRow(rest);
+    const std::vector<std::string> choices = takeCsvRow(rest).cells;
     return std::any_of(choices.begin(), choices.end(), [&name](const std::string &one) {
         return one.ends_with('*') ? name.starts_with(one.substr(0, one.size() - 1)) : name == one;
     });
@@ -159,9 +161,9 @@ QFuture<QueryResults> TestDataBackend::query(const DataSourceSettings &, std::ve
     return future;
 }
 
-QFuture<Result<std::string>> TestDataBackend::checkHealth(const DataSourceSettings &)
+QFuture<Result<UserText>> TestDataBackend::checkHealth(const DataSourceSettings &)
 {
-    return readyFuture(Result<std::string>("Data source is working"));
+    return readyFuture(Result<UserText>(userText("datasources.healthy", u"Data source is working"_s)));
 }
 
 QFuture<Result<std::vector<std::string>>> TestDataBackend::variableValues(const DataSourceSettings &, std::string query, TimeRange)

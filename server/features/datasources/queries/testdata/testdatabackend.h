@@ -1,6 +1,6 @@
 #pragma once
 
-#include "features/queries/datasourcequery.h"
+#include "features/datasources/queries/datasourcequery.h"
 #include "platform/work/executor.h"
 
 #include <atomic>
@@ -18,7 +18,7 @@ public:
     TestDataBackend(Delay delay, Executor executor, std::uint64_t seed);
 
     QFuture<QueryResults> query(const DataSourceSettings &source, std::vector<DataQuery> queries) override;
-    QFuture<Result<std::string>> checkHealth(const DataSourceSettings &source) override;
+    QFuture<Result<UserText>> checkHealth(const DataSourceSettings &source) override;
     QFuture<Result<std::vector<std::string>>> variableValues(const DataSourceSettings &source, std::string query,
                                                              TimeRange range) override;
 
