@@ -1,9 +1,9 @@
-# The desktop console. Each layer sees the ones above it in this file.
+# The desktop console. Each layer may depend on the layers defined above it in this file.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Svg DBus Network WebSockets)
 find_package(Qt6Keychain REQUIRED)
 
-# mdash_add_console_library(<name> <folder> LINKS …): of all sources in the folder. Nearly every class here has signals, so CMake makes
-# the batches, and each source includes what moc made of its header.
+# mdash_add_console_library(<name> <folder> LINKS …) builds a library from all sources in the folder. Nearly every class here has signals,
+# so CMake creates the unity batches, and each source includes the moc output of its header.
 function(mdash_add_console_library name folder)
     file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
     if(folder MATCHES "^pages/")
@@ -16,8 +16,8 @@ function(mdash_add_console_library name folder)
 endfunction()
 
 mdash_add_console_library(mdash_console_client client
-    LINKS mdash_viewreader Qt6::Network
-    PRIVATE_LINKS mdash_nodesentences qt6keychain Qt6::WebSockets)
+    LINKS mdash_viewreader mdash_servertexts Qt6::Network
+    PRIVATE_LINKS qt6keychain Qt6::WebSockets)
 mdash_add_console_library(mdash_console_models models LINKS mdash_console_client mdash_panels)
 mdash_add_console_library(mdash_console_widgets widgets
     LINKS mdash_console_models mdash_drawing Qt6::Widgets
@@ -27,7 +27,7 @@ qt_add_resources(mdash_console_widgets mdash_console_logo PREFIX / BASE ${PROJEC
     FILES ${PROJECT_SOURCE_DIR}/resources/packaging/metrics-dashboard-console.svg)
 mdash_add_console_library(mdash_console_shell shell LINKS mdash_console_widgets mdash_languages Qt6::DBus)
 
-# Each page is a library of its own: none sees another.
+# Each page is a separate library, so that no page can depend on another.
 file(GLOB pages RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/pages CONFIGURE_DEPENDS pages/*)
 foreach(page IN LISTS pages)
     mdash_add_console_library(mdash_console_page_${page} pages/${page} LINKS mdash_console_widgets)
@@ -35,9 +35,9 @@ endforeach()
 target_link_libraries(mdash_console_page_settings PUBLIC mdash_console_shell)
 list(TRANSFORM pages PREPEND mdash_console_page_)
 
-mdash_add_console_library(mdash_console_desk ${CMAKE_CURRENT_SOURCE_DIR} LINKS ${pages} mdash_console_shell)
+mdash_add_console_library(mdash_console_windows ${CMAKE_CURRENT_SOURCE_DIR} LINKS ${pages} mdash_console_shell)
 
 add_executable(metrics-dashboard-console main.cpp commandline.cpp)
-target_link_libraries(metrics-dashboard-console PRIVATE mdash_console_desk)
+target_link_libraries(metrics-dashboard-console PRIVATE mdash_console_windows)
 target_compile_definitions(metrics-dashboard-console PRIVATE MDASH_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(metrics-dashboard-console REUSE_FROM mdash_base)

@@ -1,34 +1,34 @@
 #pragma once
 
 #include "base/error.h"
-#include "client/pageaddress.h"
+#include "client/pageurl.h"
 #include "client/signin.h"
 
 #include <QSize>
 
 namespace mdash::console {
 
-/// What the program was started with.
+/// The parsed command line.
 struct Command
 {
     enum class Kind { Open, Help, Version };
     Kind kind = Kind::Open;
-    QString profile; // name; may be empty
+    QString profile; // profile name; may be empty
     QUrl node; // may be empty
     bool isReadOnly = false, startsInTray = false;
     Credentials credentials;
-    QString page; // id; empty: the first
-    QString picture; // file; empty: none
+    QString page; // page id; empty for the first page
+    QString screenshot; // output file; empty for no screenshot
     QSize size;
-    QString look; // a choice of that preference; empty: as it was chosen
-    std::optional<PageAddress> address; // then there is no profile, node or page
+    QString theme; // overrides the theme preference; empty to use the saved one
+    std::optional<PageUrl> url; // if set, `profile`, `node` and `page` are empty
     QString helpText;
 };
 
-/// The value of `--language`, so that what is said of the other arguments can be in it; empty if there is none.
-[[nodiscard]] QString askedLanguage(const QStringList &arguments);
+/// Returns the value of `--language`, or an empty string. It is read first, so that errors about the other arguments can be translated.
+[[nodiscard]] QString requestedLanguage(const QStringList &arguments);
 
-/// Reads the arguments without the program's name, and the files that hold secrets. Fails with a sentence that names the argument.
+/// Parses @p arguments, which exclude the program name, and reads the secret files that they name. An error names the invalid argument.
 [[nodiscard]] Result<Command> parseCommandLine(const QStringList &arguments, const QStringList &pages);
 
 } // namespace mdash::console

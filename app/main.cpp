@@ -1,11 +1,11 @@
-// metrics-dashboard-console: parses the command line, opens the windows, waits.
+// Entry point of metrics-dashboard-console: parses the command line, opens the windows and runs the event loop.
 #include "commandline.h"
-#include "desk.h"
 #include "pagelist.h"
-#include "shell/picture.h"
-#include "shell/spokenlanguage.h"
+#include "shell/screenshot.h"
+#include "shell/uilanguage.h"
 #include "widgets/consolestyle.h"
 #include "widgets/icons.h"
+#include "windowmanager.h"
 
 #include <QApplication>
 #include <QStandardPaths>
@@ -28,18 +28,18 @@ int print(const QString &text)
     return 0;
 }
 
-/// Platforms without a screen warn of what no picture misses; whoever makes one waits for a sentence of ours.
+/// Message handler for --screenshot. Headless platforms print irrelevant warnings, which would hide the console's own error message.
 void dropWarnings(QtMsgType type, const QMessageLogContext &, const QString &text)
 {
     if (type == QtCriticalMsg || type == QtFatalMsg)
         QTextStream(stderr) << text << '\n';
 }
 
-/// With an application that needs no screen, since --help needs none; without any, nothing is translated.
+/// Uses a temporary QCoreApplication: translation requires an application object, and --help must work without a display.
 mdash::Result<Command> readCommand(int argc, char *argv[], const QStringList &arguments)
 {
     const QCoreApplication application(argc, argv);
-    const SpokenLanguage language(askedLanguage(arguments));
+    const UiLanguage language(requestedLanguage(arguments));
     return parseCommandLine(arguments, pageIds());
 }
 
@@ -48,17 +48,17 @@ int open(const Command &command)
     QApplication::setStyle(new ConsoleStyle);
     QApplication::setWindowIcon(programIcon());
     QApplication::setDesktopFileName(u"metrics-dashboard-console"_s);
-    Desk desk(command, QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation));
-    const auto first = desk.start();
+    WindowManager windowManager(command, QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation));
+    const auto first = windowManager.start();
     if (!first)
         return reportFatal(first.error());
-    if (OpenCluster *cluster = *first; cluster && !command.picture.isEmpty()) {
-        new Picture(cluster->window(), cluster->client(), *cluster->window().page(cluster->window().address().page), command.picture,
-                    [](const mdash::Result<void> &saved) { QApplication::exit(saved ? 0 : reportFatal(saved.error())); });
+    if (OpenCluster *cluster = *first; cluster && !command.screenshot.isEmpty()) {
+        new Screenshot(cluster->window(), cluster->client(), *cluster->window().page(cluster->window().url().page), command.screenshot,
+                       [](const mdash::Result<void> &saved) { QApplication::exit(saved ? 0 : reportFatal(saved.error())); });
     }
-    const int verdict = QApplication::exec();
-    desk.signOut();
-    return verdict;
+    const int result = QApplication::exec();
+    windowManager.signOut();
+    return result;
 }
 
 } // namespace
@@ -77,9 +77,9 @@ int main(int argc, char *argv[])
         return print(command->helpText);
     if (command->kind == Command::Kind::Version)
         return print(u"Metrics Dashboard Console %1\n"_s.arg(QCoreApplication::applicationVersion()));
-    if (!command->picture.isEmpty())
+    if (!command->screenshot.isEmpty())
         qInstallMessageHandler(dropWarnings);
     const QApplication application(argc, argv);
-    const SpokenLanguage language(askedLanguage(arguments));
+    const UiLanguage language(requestedLanguage(arguments));
     return open(*command);
 }

@@ -13,8 +13,8 @@ namespace {
 WriteGuard::Policy policyOf(const Profile &profile)
 {
     return profile.isReadOnly                               ? WriteGuard::Policy::Never
-           : profile.environment == Environment::Production ? WriteGuard::Policy::Asks
-                                                            : WriteGuard::Policy::Free;
+           : profile.environment == Environment::Production ? WriteGuard::Policy::RequiresReason
+                                                            : WriteGuard::Policy::Unrestricted;
 }
 
 QString draftsFolderOf(const Profile &profile, const Preferences &preferences)
@@ -29,17 +29,17 @@ QString draftsFolderOf(const Profile &profile, const Preferences &preferences)
 OpenCluster::OpenCluster(Profile profile, const std::optional<QSslConfiguration> &tls, ProfileStore &store, Keychain &keychain,
                          Preferences &preferences)
     : m_profile(std::move(profile)), m_store(store), m_keychain(keychain), m_knownNodes(m_profile, preferences.folder()),
-      m_client(store.certificatesFile()), m_guard(m_client, policyOf(m_profile)), m_news(m_client),
-      m_window(m_profile, m_client, m_guard, m_news, m_jobs, preferences,
-               pageSource({m_client, m_news, m_jobs, preferences, keychain, draftsFolderOf(m_profile, preferences)}))
+      m_client(store.certificatesFile()), m_guard(m_client, policyOf(m_profile)), m_statusFeed(m_client),
+      m_window(m_profile, m_client, m_guard, m_statusFeed, m_jobs, preferences,
+               pageSource({m_client, m_statusFeed, m_jobs, preferences, keychain, draftsFolderOf(m_profile, preferences)}))
 {
     m_client.useTls(tls);
     connect(&m_window.connectPanel(), &ConnectPanel::entered, this, &OpenCluster::signIn);
     connect(&m_client, &ClusterClient::signedIn, this, &OpenCluster::remember);
-    connect(&m_news, &ClusterNews::changed, this, [this] { m_knownNodes.keep(m_client.nodes()); });
-    connect(&keychain, &Keychain::failed, this, [this](const QString &id, const QString &sentence) {
+    connect(&m_statusFeed, &ClusterStatusFeed::changed, this, [this] { m_knownNodes.keep(m_client.nodes()); });
+    connect(&keychain, &Keychain::failed, this, [this](const QString &id, const QString &message) {
         if (id == m_profile.id)
-            m_window.notify(sentence);
+            m_window.notify(message);
     });
 }
 
@@ -48,7 +48,7 @@ void OpenCluster::start(const Credentials &given)
     if (!given.secret.isEmpty() || !m_profile.keepsSecret)
         return m_client.open(m_profile.addresses(), given, m_knownNodes.addresses());
     m_keychain.read(m_profile.id, this, [this](const Secret &secret) {
-        if (m_client.state().phase == ConnectionState::Phase::Closed) // else somebody typed meanwhile
+        if (m_client.state().phase == ConnectionState::Phase::Closed) // otherwise the user has signed in meanwhile
             m_client.open(m_profile.addresses(), credentialsOf(m_profile, secret), m_knownNodes.addresses());
     });
 }

@@ -7,7 +7,7 @@
 
 namespace mdash::console {
 
-/// One cluster with its window and pages. Nothing of it serves another cluster.
+/// An open cluster with its client, window and pages. None of these is shared with another cluster.
 class OpenCluster final : public QObject
 {
     Q_OBJECT
@@ -16,18 +16,19 @@ public:
     OpenCluster(Profile profile, const std::optional<QSslConfiguration> &tls, ProfileStore &store, Keychain &keychain,
                 Preferences &preferences);
 
-    /// With a secret from the command line, which is stored nowhere; without one, with that of the keychain, or the window asks.
+    /// Connects with the secret from the command line, which is never stored. Without one, uses the keychain, or the window prompts for it.
     void start(const Credentials &given);
-    /// With a secret that was typed. If the cluster accepts it, the profile remembers who signs in, and the keychain the secret if asked.
+    /// Signs in with credentials that the user entered. On success, saves the user in the profile, and the secret in the keychain if
+    /// requested.
     void signIn(const Credentials &typed);
-    /// Its profile was edited; the window goes on with the old one.
-    void outdate() { m_isOutdated = true; }
+    /// Records that the profile was edited. The window keeps using the old profile.
+    void markOutdated() { m_isOutdated = true; }
 
     [[nodiscard]] bool isOutdated() const { return m_isOutdated; }
     [[nodiscard]] const Profile &profile() const { return m_profile; }
     [[nodiscard]] ClusterClient &client() { return m_client; }
     [[nodiscard]] WriteGuard &guard() { return m_guard; }
-    [[nodiscard]] ClusterNews &news() { return m_news; }
+    [[nodiscard]] ClusterStatusFeed &statusFeed() { return m_statusFeed; }
     [[nodiscard]] Jobs &jobs() { return m_jobs; }
     [[nodiscard]] MainWindow &window() { return m_window; }
 
@@ -38,11 +39,11 @@ private:
     ProfileStore &m_store;
     Keychain &m_keychain;
     KnownNodes m_knownNodes;
-    std::optional<Credentials> m_typed; // until the cluster has accepted them
+    std::optional<Credentials> m_typed; // held until the cluster accepts them
     bool m_isOutdated = false;
     ClusterClient m_client;
     WriteGuard m_guard;
-    ClusterNews m_news;
+    ClusterStatusFeed m_statusFeed;
     Jobs m_jobs;
     MainWindow m_window;
 };

@@ -21,7 +21,7 @@
 #include "pages/overview/overviewpage.h"
 #include "pages/reports/reportspage.h"
 #include "pages/settings/settingspage.h"
-#include "things.h"
+#include "searchproviders.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -30,8 +30,8 @@ namespace mdash::console {
 const std::vector<PageKind> &pageKinds()
 {
     static const std::vector<PageKind> kinds{
-        {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.news, of.jobs); }},
-        {u"nodes"_s, [](const PageNeeds &of) -> Page * { return new NodesPage(of.client, of.news, of.jobs); }},
+        {u"overview"_s, [](const PageNeeds &of) -> Page * { return new OverviewPage(of.client, of.statusFeed, of.jobs); }},
+        {u"nodes"_s, [](const PageNeeds &of) -> Page * { return new NodesPage(of.client, of.statusFeed, of.jobs); }},
         {u"users"_s, [](const PageNeeds &of) -> Page * { return new UsersPage(of.client, of.jobs); }},
         {u"teams"_s, [](const PageNeeds &of) -> Page * { return new TeamsPage(of.client, of.jobs); }},
         {u"sessions"_s, [](const PageNeeds &of) -> Page * { return new SessionsPage(of.client, of.jobs); }},
@@ -45,12 +45,13 @@ const std::vector<PageKind> &pageKinds()
         {u"alerting/silences"_s, [](const PageNeeds &of) -> Page * { return new SilencesPage(of.client, of.jobs); }},
         {u"alerting/contact-points"_s, [](const PageNeeds &of) -> Page * { return new ContactPointsPage(of.client, of.jobs); }},
         {u"alerting/policies"_s, [](const PageNeeds &of) -> Page * { return new PoliciesPage(of.client, of.jobs); }},
-        {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.news, of.jobs); }},
+        {u"alerting/ha"_s, [](const PageNeeds &of) -> Page * { return new HaPage(of.client, of.statusFeed, of.jobs); }},
         {u"licence"_s, [](const PageNeeds &of) -> Page * { return new LicencePage(of.client, of.jobs); }},
         {u"live"_s, [](const PageNeeds &of) -> Page * { return new LivePage(of.client, of.jobs); }},
         {u"audit"_s, [](const PageNeeds &of) -> Page * { return new AuditLogPage(of.client, of.jobs); }},
         {u"database"_s, [](const PageNeeds &of) -> Page * { return new DatabasePage(of.client); }},
-        {u"settings"_s, [](const PageNeeds &of) -> Page * { return new SettingsPage(of.client, of.news, of.preferences, of.keychain); }},
+        {u"settings"_s,
+         [](const PageNeeds &of) -> Page * { return new SettingsPage(of.client, of.statusFeed, of.preferences, of.keychain); }},
     };
     return kinds;
 }
@@ -63,7 +64,7 @@ QStringList pageIds()
     return ids;
 }
 
-/// Pages for server administrators whose routes name no permission stand under cluster:read, which only they have.
+/// Server admin pages whose routes have no named permission are listed under cluster:read, which only server admins have.
 static QHash<QString, QString> pagePermissions()
 {
     return {{u"overview"_s, u"cluster:read"_s},
@@ -87,16 +88,16 @@ static QHash<QString, QString> pagePermissions()
             {u"database"_s, u"cluster:read"_s}};
 }
 
-PageSource pageSource(const PageNeeds &needs)
+PageSource pageSource(const PageNeeds &deps)
 {
-    const auto make = [needs](const QString &id) {
-        PageNeeds own = needs;
-        if (needs.client.hasSwitchedOrganisation() && !own.draftsFolder.isEmpty()) // a uid may be another dashboard there
-            own.draftsFolder += u"-org-%1"_s.arg(needs.client.organisation());
-        return pageKinds().at(static_cast<std::size_t>(pageIds().indexOf(id))).make(own);
+    const auto create = [deps](const QString &id) {
+        PageNeeds own = deps;
+        if (deps.client.hasSwitchedOrganisation() && !own.draftsFolder.isEmpty()) // UIDs are unique only within an organisation
+            own.draftsFolder += u"-org-%1"_s.arg(deps.client.organisation());
+        return pageKinds().at(static_cast<std::size_t>(pageIds().indexOf(id))).create(own);
     };
     const QStringList urgent{u"alerting/rules"_s, u"alerting/contact-points"_s, u"alerting/ha"_s};
-    return {pageIds(), make, thingKinds(needs.client, needs.news), urgent, pagePermissions(), u"dashboards"_s};
+    return {pageIds(), create, searchProviders(deps.client, deps.statusFeed), urgent, pagePermissions(), u"dashboards"_s};
 }
 
 } // namespace mdash::console

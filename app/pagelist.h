@@ -1,33 +1,33 @@
 #pragma once
 
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 #include "client/keychain.h"
 #include "models/jobs.h"
-#include "shell/pageshelf.h"
+#include "shell/pageregistry.h"
 #include "shell/preferences.h"
 
 namespace mdash::console {
 
-/// What the pages of one cluster share. All of it outlives them.
+/// Dependencies shared by the pages of one cluster. All of them outlive the pages.
 struct PageNeeds
 {
     ClusterClient &client;
-    ClusterNews &news;
+    ClusterStatusFeed &statusFeed;
     Jobs &jobs;
     Preferences &preferences;
     Keychain &keychain;
-    QString draftsFolder = {}; // of this cluster alone
+    QString draftsFolder = {}; // separate for each cluster
 };
 
 struct PageKind
 {
-    QString id; // of --page; that of the page's place()
-    Page *(*make)(const PageNeeds &); // the caller owns it
+    QString id; // value for --page; equals the id in the page's place()
+    Page *(*create)(const PageNeeds &); // the caller takes ownership
 };
 
-/// In the order of the navigation.
+/// Returns all pages in navigation order.
 [[nodiscard]] const std::vector<PageKind> &pageKinds();
 [[nodiscard]] QStringList pageIds();
-[[nodiscard]] PageSource pageSource(const PageNeeds &needs);
+[[nodiscard]] PageSource pageSource(const PageNeeds &deps);
 
 } // namespace mdash::console

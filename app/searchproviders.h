@@ -1,11 +1,11 @@
 #pragma once
 
-#include "client/clusternews.h"
-#include "shell/pageshelf.h"
+#include "client/clusterstatusfeed.h"
+#include "shell/pageregistry.h"
 
 namespace mdash::console {
 
-/// Users, dashboards and nodes, as Ctrl+K finds them.
-[[nodiscard]] std::vector<ThingKind> thingKinds(ClusterClient &client, ClusterNews &news);
+/// Returns the providers for the Ctrl+K search: users, dashboards, nodes and other objects.
+[[nodiscard]] std::vector<SearchProvider> searchProviders(ClusterClient &client, ClusterStatusFeed &statusFeed);
 
 } // namespace mdash::console

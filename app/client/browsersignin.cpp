@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 namespace mdash::console {
 namespace {
 
-constexpr qint64 longestBrowserHead = 64 << 10; // it brings the cookies of all that ever ran on 127.0.0.1
+constexpr qint64 maxBrowserHeadLength = 64 << 10; // the request includes the cookies of every service on 127.0.0.1
 
 QString randomState()
 {
@@ -19,9 +19,9 @@ QString randomState()
     return QString::fromLatin1(QByteArray(reinterpret_cast<const char *>(bits.data()), sizeof bits).toHex());
 }
 
-void answerBrowser(QTcpSocket &browser, const QByteArray &status, const QString &sentence)
+void respondToBrowser(QTcpSocket &browser, const QByteArray &status, const QString &message)
 {
-    const QByteArray body = sentence.toUtf8();
+    const QByteArray body = message.toUtf8();
     browser.write("HTTP/1.1 " + status + "\r\nContent-Type: text/plain; charset=utf-8\r\nCache-Control: no-store\r\n" +
                   "Connection: close\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body);
     browser.disconnectFromHost();
@@ -33,7 +33,8 @@ BrowserSignIn::BrowserSignIn(QObject *parent) : QObject(parent)
 {
     m_limit.setSingleShot(true);
     connect(&m_limit, &QTimer::timeout, this, [this] {
-        end(fail(ErrorCode::Timeout, tr("The browser did not respond. Try again. Nodes of older releases do not support this sign-in.")));
+        end(fail(ErrorCode::Timeout,
+                 tr("The browser did not respond. Try again. Nodes that run an older version do not support this sign-in.")));
     });
     connect(&m_server, &QTcpServer::newConnection, this, &BrowserSignIn::accept);
 }
@@ -69,25 +70,25 @@ void BrowserSignIn::end(const Result<Secret> &code)
 void BrowserSignIn::accept()
 {
     while (QTcpSocket *browser = m_server.nextPendingConnection()) {
-        browser->setReadBufferSize(longestBrowserHead);
+        browser->setReadBufferSize(maxBrowserHeadLength);
         connect(browser, &QTcpSocket::readyRead, this, [this, browser] { read(*browser); });
         connect(browser, &QTcpSocket::disconnected, browser, &QObject::deleteLater);
-        QTimer::singleShot(10s, browser, &QObject::deleteLater); // browsers open connections ahead, and may never use them
+        QTimer::singleShot(10s, browser, &QObject::deleteLater); // browsers preconnect and may never use the connection
     }
 }
 
 void BrowserSignIn::read(QTcpSocket &browser)
 {
-    if (!browser.peek(longestBrowserHead).contains("\r\n\r\n"))
+    if (!browser.peek(maxBrowserHeadLength).contains("\r\n\r\n"))
         return;
     const QString line = QString::fromLatin1(browser.readAll()).section(u'\r', 0, 0);
     const QUrlQuery query(line.section(u' ', 1, 1).section(u'?', 1));
     if (!isWaiting() || !line.startsWith("GET /?"_L1) || query.queryItemValue(u"state"_s) != m_state)
-        return answerBrowser(browser, "400 Bad Request", tr("The console is not waiting for this sign-in. Start again in the console."));
+        return respondToBrowser(browser, "400 Bad Request", tr("The console is not waiting for this sign-in. Start again in the console."));
     const Secret code(query.queryItemValue(u"code"_s).toLatin1());
-    answerBrowser(browser, "200 OK", tr("The console has received your response. You can close this page."));
+    respondToBrowser(browser, "200 OK", tr("The console has received your response. You can close this page."));
     if (code.isEmpty())
-        return end(fail(ErrorCode::Forbidden, tr("Signing in was refused in the browser.")));
+        return end(fail(ErrorCode::Forbidden, tr("The sign-in was denied in the browser.")));
     end(code);
 }
 

@@ -9,7 +9,7 @@
 
 namespace mdash::console {
 
-/// Waits on 127.0.0.1 for the one-time code that a person allows in the browser, on a page of the node.
+/// Listens on 127.0.0.1 for the one-time code that the browser delivers after the user approves the sign-in on the node's page.
 class BrowserSignIn final : public QObject
 {
     Q_OBJECT
@@ -17,13 +17,13 @@ class BrowserSignIn final : public QObject
 public:
     explicit BrowserSignIn(QObject *parent = nullptr);
 
-    /// Returns the page of @p node to open. A wait that is under way ends without a word.
+    /// Starts listening and returns the URL on @p node to open in the browser. Cancels a pending sign-in without emitting a signal.
     [[nodiscard]] Result<QUrl> start(const QUrl &node, std::chrono::milliseconds limit = std::chrono::minutes(5));
     void stop();
     [[nodiscard]] bool isWaiting() const { return m_server.isListening(); }
 
 Q_SIGNALS:
-    /// One of these comes for each start() that is not stopped.
+    /// Exactly one of these signals is emitted for each successful start(), unless it is stopped.
     void allowed(const mdash::Secret &code);
     void failed(const mdash::Error &error);
 
@@ -34,7 +34,7 @@ private:
 
     QTcpServer m_server;
     QTimer m_limit;
-    QString m_state; // any page of the browser may call the port; only the node's knows this
+    QString m_state; // random; any web page can call the port, but only the node's page has this value
 };
 
 } // namespace mdash::console

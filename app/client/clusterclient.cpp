@@ -21,23 +21,23 @@ struct ClusterClient::Pending
     QPointer<QObject> context;
     Done done;
     QElapsedTimer since;
-    QUrl node; // that has it now; empty: it waits
+    QUrl node; // the node handling the call; empty while the call waits
     QPointer<QNetworkReply> reply;
-    int moves = 0; // to another node
-    bool hasSignedInAgain = false, hasSearchedAgain = false; // after a 401 and after a 503, once each
+    int failovers = 0; // number of retries on another node
+    bool hasSignedInAgain = false, hasSearchedAgain = false; // one retry after a 401, and one after a 503
     bool isAtGate = false;
-    RequestNote note; // of the last try
+    RequestInfo requestInfo; // describes the last attempt
 
     [[nodiscard]] std::chrono::milliseconds left() const { return call.deadline - std::chrono::milliseconds(since.elapsed()); }
 };
 
 namespace {
 
-/// Doubles from half a second to 10 s, with jitter, so that many consoles do not come at once.
+/// Exponential backoff from 0.5 s to 10 s, with jitter so that many consoles do not reconnect at once.
 std::chrono::milliseconds pauseAfter(int failures)
 {
-    const int longest = std::min(10'000, 500 << std::min(failures, 5));
-    return std::chrono::milliseconds(longest / 2 + QRandomGenerator::global()->bounded(longest / 2));
+    const int maxLength = std::min(10'000, 500 << std::min(failures, 5));
+    return std::chrono::milliseconds(maxLength / 2 + QRandomGenerator::global()->bounded(maxLength / 2));
 }
 
 } // namespace
@@ -62,11 +62,11 @@ void ClusterClient::set(ConnectionState state)
 
 void ClusterClient::open(const QList<QUrl> &seeds, const Credentials &credentials, const QStringList &known)
 {
-    const auto calls = m_calls; // what was meant for one cluster never reaches another
+    const auto calls = m_calls; // a call for one cluster must never reach another
     for (const PendingCall &pending : calls)
         finish(pending, fail(ErrorCode::Unavailable, tr("Another cluster was opened.")));
     m_nodes = m_seeds = seeds;
-    learn(known);
+    addKnownNodes(known);
     m_pinned.clear();
     m_credentials = credentials;
     m_authorization = {};
@@ -80,29 +80,29 @@ void ClusterClient::signIn(const Credentials &credentials)
     m_credentials = credentials;
     m_authorization = {};
     if (m_state.node.isEmpty())
-        tryNow();
+        retryNow();
     else
         startSession();
 }
 
 void ClusterClient::signOut(QObject *context, std::function<void()> done)
 {
-    m_credentials = {}; // else a call under way would sign in again
+    m_credentials = {}; // otherwise a call in flight would sign in again
     if (!std::exchange(m_hasSession, false) || m_authorization.isEmpty() || m_state.phase != Phase::Online) {
         QMetaObject::invokeMethod(context, std::move(done), Qt::QueuedConnection);
         return;
     }
-    endSession(m_line, m_state.node, m_authorization, context, std::move(done));
+    endSession(m_http, m_state.node, m_authorization, context, std::move(done));
 }
 
 Result<void> ClusterClient::acceptCertificate()
 {
     auto kept = m_state.certificate ? m_trusted.accept(*m_state.certificate) : Result<void>();
-    tryNow();
+    retryNow();
     return kept;
 }
 
-void ClusterClient::tryNow()
+void ClusterClient::retryNow()
 {
     m_failedSearches = 0;
     search();
@@ -111,32 +111,32 @@ void ClusterClient::tryNow()
 void ClusterClient::pin(const QUrl &node)
 {
     m_pinned = node;
-    tryNow();
+    retryNow();
 }
 
 void ClusterClient::setInBackground(bool isInBackground)
 {
     m_isInBackground = isInBackground;
-    paceWatch();
+    updatePollInterval();
 }
 
-void ClusterClient::paceWatch()
+void ClusterClient::updatePollInterval()
 {
     const std::chrono::milliseconds pause = m_isInBackground && m_calls.empty() ? 10s : 1s;
-    if (m_watch.intervalAsDuration() != pause) // setting it begins the pause anew
+    if (m_watch.intervalAsDuration() != pause) // setInterval() restarts the timer
         m_watch.setInterval(pause);
 }
 
-void ClusterClient::learn(const QStringList &addresses)
+void ClusterClient::addKnownNodes(const QStringList &addresses)
 {
     const QUrl seed = m_seeds.value(0);
     QList<QUrl> nodes = m_seeds;
     for (const QString &address : addresses) {
         const auto node = parseNodeAddress(address, seed.scheme());
-        if (node && isAsPrivateAs(*node, seed) && !nodes.contains(*node) && node->host() != "0.0.0.0"_L1 && node->host() != "::"_L1)
+        if (node && isAtLeastAsSecureAs(*node, seed) && !nodes.contains(*node) && node->host() != "0.0.0.0"_L1 && node->host() != "::"_L1)
             nodes.append(*node);
     }
-    if (nodes.size() > m_seeds.size()) // else what was known before still helps more
+    if (nodes.size() > m_seeds.size()) // otherwise keep the previously known nodes
         m_nodes = nodes;
 }
 
@@ -146,11 +146,11 @@ void ClusterClient::search()
     if (m_search)
         m_search->deleteLater();
     const QUrl preferred = m_state.node.isEmpty() ? m_seeds.value(0) : m_state.phase == Phase::Online ? m_state.node : QUrl();
-    m_search = new NodeSearch(m_looks, m_pinned.isEmpty() ? m_nodes : QList<QUrl>{m_pinned}, this, preferred);
-    connect(m_search, &NodeSearch::ended, this, &ClusterClient::onFound);
+    m_search = new NodeFinder(m_pollTimer, m_pinned.isEmpty() ? m_nodes : QList<QUrl>{m_pinned}, this, preferred);
+    connect(m_search, &NodeFinder::ended, this, &ClusterClient::onFound);
 }
 
-void ClusterClient::onFound(const NodeSearch::Found &found)
+void ClusterClient::onFound(const NodeFinder::Found &found)
 {
     m_search->deleteLater();
     m_search = nullptr;
@@ -183,14 +183,14 @@ void ClusterClient::onFound(const NodeSearch::Found &found)
     set(state);
     m_watch.start();
     if (isOther)
-        Q_EMIT wentOn(before, state.nodeName);
+        Q_EMIT failedOver(before, state.nodeName);
     sendWaiting();
 }
 
 void ClusterClient::startSession()
 {
     ConnectionState state = m_state;
-    if (m_credentials.secret.isEmpty()) { // none yet, or one that served once
+    if (m_credentials.secret.isEmpty()) { // not entered yet, or discarded after a single use
         state.phase = Phase::SignInNeeded;
         state.problem = state.user.isEmpty() ? QString() : tr("The session has ended. Sign in again; your input is kept.");
         set(state);
@@ -198,7 +198,7 @@ void ClusterClient::startSession()
     }
     state.phase = Phase::SigningIn;
     set(state);
-    console::signIn(m_line, m_state.node, m_credentials, this, [this](const Result<SignedIn> &session) {
+    console::signIn(m_http, m_state.node, m_credentials, this, [this](const Result<SignedIn> &session) {
         ConnectionState next = m_state;
         if (session) {
             m_authorization = session->authorization;
@@ -211,11 +211,11 @@ void ClusterClient::startSession()
             set(next);
             m_watch.start();
             Q_EMIT signedIn();
-            Q_EMIT wentOn({}, next.nodeName);
+            Q_EMIT failedOver({}, next.nodeName);
             return sendWaiting();
         }
         next.problem = session.error().detail;
-        if (session.error().code == ErrorCode::Unavailable) { // another node may know better
+        if (session.error().code == ErrorCode::Unavailable) { // another node may be able to verify the credentials
             next.phase = Phase::Searching;
             set(next);
             m_retry.start(pauseAfter(m_failedSearches++));
@@ -228,22 +228,22 @@ void ClusterClient::startSession()
     });
 }
 
-/// One look a second: a node that was killed refuses it, one that is frozen or cut off lets it wait.
+/// Polls the current node. A killed node refuses the connection, and a frozen or unreachable one times out.
 void ClusterClient::watch()
 {
-    paceWatch();
-    if (m_isLooking || m_search)
+    updatePollInterval();
+    if (m_isPolling || m_search)
         return;
-    m_isLooking = true;
-    m_looks.send({.node = m_state.node, .path = u"/readyz"_s, .deadline = 1500ms}, this,
-                 [this, node = m_state.node](const NodeOutcome &outcome) {
-                     m_isLooking = false;
-                     if (node != m_state.node || m_state.phase != Phase::Online)
-                         return;
-                     if (outcome.kind != NodeOutcome::Kind::Answered)
-                         return leave(node, outcome.problem);
-                     onWatched(outcome);
-                 });
+    m_isPolling = true;
+    m_pollTimer.send({.node = m_state.node, .path = u"/readyz"_s, .deadline = 1500ms}, this,
+                     [this, node = m_state.node](const NodeOutcome &outcome) {
+                         m_isPolling = false;
+                         if (node != m_state.node || m_state.phase != Phase::Online)
+                             return;
+                         if (outcome.kind != NodeOutcome::Kind::Responded)
+                             return leave(node, outcome.problem);
+                         onWatched(outcome);
+                     });
 }
 
 void ClusterClient::onWatched(const NodeOutcome &outcome)
@@ -257,10 +257,10 @@ void ClusterClient::onWatched(const NodeOutcome &outcome)
     if (readiness.isReady)
         state.problem.clear();
     set(state);
-    // Nodes notice a database outage up to a second apart. One that still seems ready within that time is no better than this one.
+    // Nodes detect a database outage up to a second apart. A node that still reports ready within that time is no better than this one.
     const bool mayBeOutage = !readiness.databaseFault.isEmpty() && !m_sinceDatabaseFault.hasExpired(1'900);
     if (!readiness.isReady && !mayBeOutage)
-        search(); // quietly: requests go on here until another node is ready
+        search(); // requests keep using this node until another one is ready
 }
 
 void ClusterClient::leave(const QUrl &node, const QString &problem)
@@ -275,7 +275,7 @@ void ClusterClient::leave(const QUrl &node, const QString &problem)
     m_watch.stop();
     set(state);
     search();
-    const auto calls = m_calls; // abort() ends them at once, which changes the list
+    const auto calls = m_calls; // a copy, because abort() finishes calls synchronously and modifies the list
     for (const PendingCall &pending : calls) {
         if (pending->node == node && pending->reply)
             pending->reply->abort();
@@ -291,7 +291,7 @@ void ClusterClient::send(const ApiCall &call, QObject *context, Done done)
     pending->done = std::move(done);
     pending->since.start();
     m_calls.push_back(pending);
-    paceWatch();
+    updatePollInterval();
     if (endIfCancelled(pending))
         return;
     if (m_state.phase == Phase::Online)
@@ -301,10 +301,10 @@ void ClusterClient::send(const ApiCall &call, QObject *context, Done done)
             this, [this, pending] { finish(pending, fail(ErrorCode::Unauthenticated, tr("Sign in first."))); }, Qt::QueuedConnection);
 }
 
-void ClusterClient::askAt(const QString &address, const QString &path, QObject *context, HttpLine::Done done)
+void ClusterClient::fetchFrom(const QString &address, const QString &path, QObject *context, HttpClient::Done done)
 {
     const QUrl node = parseNodeAddress(address, m_seeds.value(0).scheme()).value_or(QUrl());
-    m_line.send({.node = node,
+    m_http.send({.node = node,
                  .path = path,
                  .authorization = m_nodes.contains(node) ? m_authorization : Secret(),
                  .deadline = 8s,
@@ -312,12 +312,12 @@ void ClusterClient::askAt(const QString &address, const QString &path, QObject *
                 context, std::move(done));
 }
 
-bool ClusterClient::probe(const QString &address, QObject *context, HttpLine::Done done)
+bool ClusterClient::probe(const QString &address, QObject *context, HttpClient::Done done)
 {
     const QUrl node = parseNodeAddress(address, m_seeds.value(0).scheme()).value_or(QUrl());
     if (!m_nodes.contains(node))
         return false;
-    m_looks.send({.node = node, .path = u"/readyz"_s, .deadline = 2500ms}, context, std::move(done));
+    m_pollTimer.send({.node = node, .path = u"/readyz"_s, .deadline = 2500ms}, context, std::move(done));
     return true;
 }
 
@@ -369,7 +369,7 @@ void ClusterClient::cancel(ChangeTicket &ticket)
     Q_EMIT cancelled();
 }
 
-QStringList ClusterClient::heldOrders() const
+QStringList ClusterClient::heldWrites() const
 {
     QStringList titles;
     for (const PendingCall &pending : m_calls) {
@@ -421,13 +421,13 @@ void ClusterClient::transmit(const PendingCall &pending)
 {
     const QUrl node = m_state.node;
     pending->node = node;
-    pending->reply = m_line.send({.method = pending->call.method,
+    pending->reply = m_http.send({.method = pending->call.method,
                                   .node = node,
                                   .path = pending->call.path,
                                   .body = pending->call.body,
                                   .authorization = m_authorization,
                                   .deadline = std::max(pending->left(), 1000ms),
-                                  .isOrder = !pending->call.isRepeatable,
+                                  .isWrite = !pending->call.isRepeatable,
                                   .orgId = pending->call.orgId},
                                  this, [this, pending, node](const NodeOutcome &outcome) { onOutcome(pending, node, outcome); });
 }
@@ -437,36 +437,38 @@ void ClusterClient::onOutcome(const PendingCall &pending, const QUrl &node, cons
     using Kind = NodeOutcome::Kind;
     if (std::find(m_calls.begin(), m_calls.end(), pending) == m_calls.end())
         return;
-    pending->note = {
+    pending->requestInfo = {
         .node = outcome.nodeName.isEmpty() ? shortAddress(node) : outcome.nodeName, .status = outcome.status, .id = requestIdIn(outcome)};
-    const bool isAway = outcome.kind == Kind::NotReached || outcome.kind == Kind::Lost || outcome.kind == Kind::Untrusted;
-    const bool surelyNotDone = outcome.kind == Kind::NotReached || outcome.kind == Kind::Untrusted;
-    if (isAway && (pending->call.isRepeatable || surelyNotDone) && pending->left() > 0ms) {
+    const bool isUnavailable = outcome.kind == Kind::Unreachable || outcome.kind == Kind::ConnectionLost || outcome.kind == Kind::Untrusted;
+    const bool definitelyNotApplied = outcome.kind == Kind::Unreachable || outcome.kind == Kind::Untrusted;
+    if (isUnavailable && (pending->call.isRepeatable || definitelyNotApplied) && pending->left() > 0ms) {
         pending->node.clear();
-        ++pending->moves;
+        ++pending->failovers;
         leave(node, outcome.problem);
-        if (m_state.phase == Phase::Online && pending->moves < 5) // another call noticed first
+        if (m_state.phase == Phase::Online && pending->failovers < 5) // another call has already triggered the failover
             dispatch(pending);
         return;
     }
-    if (outcome.kind != Kind::Answered) {
-        if (isAway)
+    if (outcome.kind != Kind::Responded) {
+        if (isUnavailable)
             leave(node, outcome.problem);
         const QString unknown =
             pending->call.isRepeatable ? QString() : u' ' + tr("The change may have been applied. Check before you retry.");
-        return finish(pending, fail(outcome.kind == Kind::Late ? ErrorCode::Timeout : ErrorCode::Unavailable, outcome.problem + unknown));
+        return finish(pending,
+                      fail(outcome.kind == Kind::TimedOut ? ErrorCode::Timeout : ErrorCode::Unavailable, outcome.problem + unknown));
     }
-    onAnswer(pending, outcome);
+    onResponse(pending, outcome);
 }
 
-void ClusterClient::onAnswer(const PendingCall &pending, const NodeOutcome &outcome)
+void ClusterClient::onResponse(const PendingCall &pending, const NodeOutcome &outcome)
 {
     if (outcome.status == 403 && m_gate && !pending->call.isRepeatable && errorIn(outcome).messageId == "session.readOnly"_L1) {
         pending->node.clear();
-        Q_EMIT writingRefused();
+        Q_EMIT writingRejected();
         return dispatch(pending);
     }
-    if (outcome.status == 401 && !std::exchange(pending->hasSignedInAgain, true)) { // the session ended; the password may still be good
+    // the session ended, but the password may still be valid
+    if (outcome.status == 401 && !std::exchange(pending->hasSignedInAgain, true)) {
         pending->node.clear();
         if (m_state.phase == Phase::Online) {
             m_authorization = {};
@@ -476,28 +478,28 @@ void ClusterClient::onAnswer(const PendingCall &pending, const NodeOutcome &outc
     }
     const bool mayOthersServe = outcome.status == 503 && m_nodes.size() > 1 && !errorIn(outcome).messageId.startsWith("database."_L1);
     if (mayOthersServe && pending->call.isRepeatable && !std::exchange(pending->hasSearchedAgain, true)) {
-        pending->node.clear(); // perhaps it only drains
+        pending->node.clear(); // the node may just be draining
         return search();
     }
     if (outcome.status >= 200 && outcome.status < 300)
-        finish(pending, ApiAnswer{outcome.body, outcome.nodeName, outcome.staleSeconds});
+        finish(pending, ApiResponse{outcome.body, outcome.nodeName, outcome.staleSeconds});
     else
         finish(pending, tl::unexpected(errorIn(outcome)));
 }
 
-void ClusterClient::finish(const PendingCall &pending, Result<ApiAnswer> result)
+void ClusterClient::finish(const PendingCall &pending, Result<ApiResponse> result)
 {
     if (std::erase(m_calls, pending) == 0)
         return;
-    RequestNote &note = pending->note;
-    note.at = QDateTime::currentMSecsSinceEpoch();
-    note.endpoint = endpointOf(pending->call.method, pending->call.path);
+    RequestInfo &requestInfo = pending->requestInfo;
+    requestInfo.at = QDateTime::currentMSecsSinceEpoch();
+    requestInfo.endpoint = endpointOf(pending->call.method, pending->call.path);
     if (result) {
-        result->request = note;
+        result->request = requestInfo;
         if (!pending->call.isRepeatable)
-            Q_EMIT ordered(note);
+            Q_EMIT writeSent(requestInfo);
     } else {
-        result = tl::unexpected(withRequest(result.error(), note));
+        result = tl::unexpected(withRequest(result.error(), requestInfo));
         Q_EMIT failed(result.error());
     }
     if (pending->context)

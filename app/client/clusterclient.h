@@ -1,8 +1,8 @@
 #pragma once
 
 #include "api/describedjson.h"
-#include "client/nodesearch.h"
-#include "client/requestnote.h"
+#include "client/nodefinder.h"
+#include "client/requestinfo.h"
 #include "client/signin.h"
 
 #include <QElapsedTimer>
@@ -13,40 +13,40 @@
 
 namespace mdash::console {
 
-/// Shared by the calls of one change that a person started.
+/// Shared by all calls of one change that the user started.
 struct ChangeTicket
 {
     QString title; // such as `Disable user kim`
     bool isCancelled = false;
 };
 
-/// One question to the cluster, or one order.
+/// A read or write request to the cluster.
 struct ApiCall
 {
-    QString path; // with its query
+    QString path; // including the query string
     QByteArray method = "GET";
     std::string body;
-    bool isRepeatable = true; // another node is asked when one dies over it
+    bool isRepeatable = true; // retry on another node if the node fails during the request
     std::chrono::milliseconds deadline{30'000};
     std::shared_ptr<ChangeTicket> ticket = {};
-    qint64 orgId = 0; // 0: that of the client when it is sent
+    qint64 orgId = 0; // 0 uses the client's organisation at the time of send()
 
-    /// What changes something: never sent twice, so its caller may hear that nobody knows whether it was done.
-    [[nodiscard]] static ApiCall order(QByteArray method, QString path, std::string body = "{}")
+    /// Creates a write request. It is never sent twice, so it can fail with an unknown outcome.
+    [[nodiscard]] static ApiCall submit(QByteArray method, QString path, std::string body = "{}")
     {
         return {.path = std::move(path), .method = std::move(method), .body = std::move(body), .isRepeatable = false};
     }
 };
 
-struct ApiAnswer
+struct ApiResponse
 {
     QByteArray body;
     QString nodeName;
-    std::optional<int> staleSeconds; // the database is away, and this is as old
-    RequestNote request = {};
+    std::optional<int> staleSeconds; // age of the cached response, if the database is unavailable
+    RequestInfo request = {};
 };
 
-/// How it stands with the cluster; all that the window says of it.
+/// State of the connection to the cluster, as shown in the window.
 struct ConnectionState
 {
     enum class Phase { Closed, Searching, CertificateNeeded, SigningIn, SignInNeeded, Online };
@@ -54,98 +54,100 @@ struct ConnectionState
     QUrl node;
     QString nodeName;
     QString user;
-    QString problem; // a sentence: why it is not online, or what is wrong although it is
-    std::optional<CertificateQuestion> certificate;
+    QString problem; // message: why the client is offline, or a warning while it is online
+    std::optional<CertificatePrompt> certificate;
     std::optional<int> latencyMs;
-    QString databaseFault; // a sentence, while this node reports its database as failing
+    QString databaseFault; // message, set while this node reports a database failure
     friend bool operator==(const ConnectionState &, const ConnectionState &) = default;
 };
 
-/// One cluster, whichever of its nodes answers. It looks at its node each second, and goes on at another one when that dies or falls
-/// silent; questions under way are asked again there. Lives on one thread and never blocks it.
+/// Client for one cluster. It polls its current node every second, and fails over to another node if that one stops or does not respond.
+/// Read requests in flight are retried on the new node. Used on one thread, which it never blocks.
 class ClusterClient final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// @p certificates: file that keeps which ones a person accepted; empty: they are forgotten with the program.
+    /// @p certificates is the file that stores the certificates accepted by the user. If it is empty, they are kept in memory only.
     explicit ClusterClient(const QString &certificates = {}, QObject *parent = nullptr);
     ~ClusterClient() override;
 
-    /// @p seeds: at least one. @p known: what an earlier run has learned about the cluster's other nodes.
+    /// @p seeds must not be empty. @p known lists the other node addresses discovered in an earlier run.
     void open(const QList<QUrl> &seeds, const Credentials &credentials, const QStringList &known = {});
     void open(const QUrl &seed, const Credentials &credentials) { open(QList<QUrl>{seed}, credentials); }
-    /// Before open(): the cluster's own authorities, and the client certificate.
+    /// Sets the cluster's CA certificates and the client certificate. Call it before open().
     void useTls(const std::optional<QSslConfiguration> &tls) { m_trusted.use(tls); }
-    /// Anew, after a refusal or when the session has ended.
+    /// Signs in again after the credentials were rejected or the session ended.
     void signIn(const Credentials &credentials);
-    /// Ends the session on all nodes, if there is one, and calls @p done at most a second later, unless @p context is gone.
+    /// Ends the session on all nodes if the client is online; otherwise the session expires later. Calls @p done within one second, unless
+    /// @p context has been destroyed.
     void signOut(QObject *context, std::function<void()> done);
-    /// Trusts the certificate that the state asks about. Fails if that cannot be kept for the next start.
+    /// Trusts the certificate in state(). Fails if the decision cannot be saved for the next start.
     Result<void> acceptCertificate();
-    /// Looks for a node now instead of after the next pause.
-    void tryNow();
-    /// Stays at @p node, also when it is in trouble; an empty one: any.
+    /// Searches for a node immediately, without waiting for the backoff delay.
+    void retryNow();
+    /// Uses only @p node, even if it is unhealthy. An empty URL allows any node.
     void pin(const QUrl &node);
-    /// While nobody looks at what it answers, it looks at its node each 10 s, unless a call waits.
+    /// In the background, the node is polled only every 10 s, unless a call is pending.
     void setInBackground(bool isInBackground);
 
     [[nodiscard]] const ConnectionState &state() const { return m_state; }
-    /// Not with a token.
+    /// False when signed in with a token.
     [[nodiscard]] bool hasSession() const { return m_hasSession; }
-    /// The addresses that were typed, then the others.
+    /// The configured addresses, followed by the discovered ones.
     [[nodiscard]] const QList<QUrl> &nodes() const { return m_nodes; }
-    /// Addresses that the cluster itself names.
-    void learn(const QStringList &addresses);
+    /// Sets the node addresses discovered from the cluster.
+    void addKnownNodes(const QStringList &addresses);
 
-    /// Every call from now on names this organisation; 0: none.
+    /// Sends all further calls to this organisation. With 0, calls name no organisation.
     void setOrganisation(qint64 orgId);
     [[nodiscard]] qint64 organisation() const { return m_orgId; }
-    /// Whether it is another one than the first that was set.
+    /// Whether the organisation differs from the first one that was set.
     [[nodiscard]] bool hasSwitchedOrganisation() const { return m_orgId != 0 && m_orgId != m_firstOrgId; }
 
-    /// Message id of the error with which a call ends that was cancelled or not let through.
+    /// Message id of the error for a call that was cancelled or blocked by the gate.
     static constexpr QLatin1StringView notSent{"console.notWritten"};
-    /// No call with @p ticket leaves any more. One that a node already has still gets its answer.
+    /// Stops sending calls with @p ticket. A call that has already been sent still gets its response.
     void cancel(ChangeTicket &ticket);
-    /// The title of each order at the gate; empty for one without a ticket.
-    [[nodiscard]] QStringList heldOrders() const;
+    /// The titles of the writes waiting at the gate. The title of a write without a ticket is empty.
+    [[nodiscard]] QStringList heldWrites() const;
 
     using Permit = std::function<void(const Result<void> &)>;
-    /// Is asked before each order leaves, and answers once, now or later. The order's deadline begins then.
+    /// @p gate is called before each write is sent. It must call the permit once, immediately or later. The write's deadline starts then.
     void setGate(std::function<void(const Permit &)> gate) { m_gate = std::move(gate); }
 
-    using Done = std::function<void(const Result<ApiAnswer> &)>;
-    /// Waits for a node if none answers, up to the call's deadline. Calls @p done once, later, and never after @p context is gone.
+    using Done = std::function<void(const Result<ApiResponse> &)>;
+    /// If no node is available, waits for one until the call's deadline. Calls @p done once, asynchronously, unless @p context has been
+    /// destroyed.
     void send(const ApiCall &call, QObject *context, Done done);
-    /// The same with the answer read as an API type, away from this thread.
+    /// Like send(), but parses the response as @p Type on a worker thread.
     template<class Type>
-    void ask(const ApiCall &call, QObject *context, std::function<void(const Result<Type> &)> done);
+    void fetch(const ApiCall &call, QObject *context, std::function<void(const Result<Type> &)> done);
 
-    /// Asks the node at @p address, as the cluster names it, and no other. Signed only if that is one of nodes().
-    void askAt(const QString &address, const QString &path, QObject *context, HttpLine::Done done);
-    /// Requests /readyz of the node at @p address, unsigned and never behind other requests. False, and no call of @p done, unless that
-    /// is one of nodes().
-    bool probe(const QString &address, QObject *context, HttpLine::Done done);
-    /// For a WebSocket to the present node: signed, and with the cluster's authorities and client certificate.
+    /// Sends a request only to the node at @p address, as reported by the cluster. Includes credentials only if the address is in nodes().
+    void fetchFrom(const QString &address, const QString &path, QObject *context, HttpClient::Done done);
+    /// Requests /readyz from the node at @p address, without credentials and without queueing behind other requests. If the address is not
+    /// in nodes(), returns false and does not call @p done.
+    bool probe(const QString &address, QObject *context, HttpClient::Done done);
+    /// Builds a WebSocket request to the current node, with the credentials and the cluster's TLS configuration.
     [[nodiscard]] QNetworkRequest socketRequest(const QString &path) const;
-    /// Whether a person accepted it.
+    /// Whether the user has accepted @p certificate for @p node.
     [[nodiscard]] bool trusts(const QUrl &node, const QSslCertificate &certificate) { return m_trusted.accepts(node, certificate); }
 
 Q_SIGNALS:
     void stateChanged();
-    /// With a new session or token, before any call that waited for it leaves.
+    /// Emitted for a new session or token, before any waiting call is sent.
     void signedIn();
-    /// A node refused an order, since writing is not open for the session. The order goes back to the gate.
-    void writingRefused();
-    /// An order may have left the gate without its permit.
+    /// A node rejected a write because write access is not enabled for the session. The write returns to the gate.
+    void writingRejected();
+    /// Emitted by cancel(). A write may have been removed from the gate before its permit was called.
     void cancelled();
-    /// Another node answers now; @p from is empty at the first one.
-    void wentOn(const QString &from, const QString &to);
-    /// Of any call; see requestOf().
+    /// The client has switched to another node. @p from is empty after signing in.
+    void failedOver(const QString &from, const QString &to);
+    /// Emitted for every failed call. See requestOf().
     void failed(const mdash::Error &error);
-    /// A node has done an order.
-    void ordered(const mdash::console::RequestNote &request);
+    /// A write has succeeded.
+    void writeSent(const mdash::console::RequestInfo &request);
 
 private:
     struct Pending;
@@ -153,11 +155,11 @@ private:
 
     void set(ConnectionState state);
     void search();
-    void onFound(const NodeSearch::Found &found);
+    void onFound(const NodeFinder::Found &found);
     void startSession();
     void watch();
     void onWatched(const NodeOutcome &outcome);
-    void paceWatch();
+    void updatePollInterval();
     void leave(const QUrl &node, const QString &problem);
     void sendWaiting();
     void failWaiting(const Error &error, bool onlyLate);
@@ -166,12 +168,12 @@ private:
     void onPermit(const PendingCall &pending, const Result<void> &permit);
     void transmit(const PendingCall &pending);
     void onOutcome(const PendingCall &pending, const QUrl &node, const NodeOutcome &outcome);
-    void onAnswer(const PendingCall &pending, const NodeOutcome &outcome);
-    void finish(const PendingCall &pending, Result<ApiAnswer> result);
+    void onResponse(const PendingCall &pending, const NodeOutcome &outcome);
+    void finish(const PendingCall &pending, Result<ApiResponse> result);
 
     TrustedCertificates m_trusted;
-    HttpLine m_line{m_trusted};
-    HttpLine m_looks{m_trusted}; // connections of its own: a look never waits behind long answers
+    HttpClient m_http{m_trusted};
+    HttpClient m_pollTimer{m_trusted}; // separate connections, so that polls never queue behind slow responses
     ConnectionState m_state;
     QList<QUrl> m_seeds, m_nodes;
     std::function<void(const Permit &)> m_gate;
@@ -180,22 +182,22 @@ private:
     Secret m_authorization;
     bool m_hasSession = false;
     qint64 m_orgId = 0, m_firstOrgId = 0;
-    NodeSearch *m_search = nullptr;
+    NodeFinder *m_search = nullptr;
     QTimer m_retry, m_watch;
     QElapsedTimer m_sinceDatabaseFault;
     int m_failedSearches = 0;
-    bool m_isLooking = false, m_isInBackground = false;
+    bool m_isPolling = false, m_isInBackground = false;
     std::vector<PendingCall> m_calls;
 };
 
 template<class Type>
-void ClusterClient::ask(const ApiCall &call, QObject *context, std::function<void(const Result<Type> &)> done)
+void ClusterClient::fetch(const ApiCall &call, QObject *context, std::function<void(const Result<Type> &)> done)
 {
-    send(call, context, [guard = QPointer<QObject>(context), done = std::move(done)](const Result<ApiAnswer> &answer) {
-        if (!answer)
-            return done(tl::unexpected(answer.error()));
-        QThreadPool::globalInstance()->start([guard, done, body = answer->body, request = answer->request] {
-            auto value = readAnswer<Type>(std::string_view(body.constData(), static_cast<std::size_t>(body.size())));
+    send(call, context, [guard = QPointer<QObject>(context), done = std::move(done)](const Result<ApiResponse> &response) {
+        if (!response)
+            return done(tl::unexpected(response.error()));
+        QThreadPool::globalInstance()->start([guard, done, body = response->body, request = response->request] {
+            auto value = readResponse<Type>(std::string_view(body.constData(), static_cast<std::size_t>(body.size())));
             if (!value)
                 value = tl::unexpected(withRequest(value.error(), request));
             QMetaObject::invokeMethod(

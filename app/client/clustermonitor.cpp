@@ -1,4 +1,4 @@
-#include "client/lookout.h"
+#include "client/clustermonitor.h"
 
 #include "api/deliverystatus.h"
 #include "base/json.h"
@@ -11,136 +11,138 @@ using namespace std::chrono_literals;
 namespace mdash::console {
 namespace {
 
-/// Empty unless a notification has failed or has waited for five minutes.
-QString undeliveredSentence(const DeliveryStatus &status)
+/// Returns an empty string unless a notification has failed or has been pending for more than five minutes.
+QString undeliveredMessage(const DeliveryStatus &status)
 {
-    const bool isLate = std::chrono::seconds(status.oldestPendingSeconds) > 5min;
+    const bool isTimedOut = std::chrono::seconds(status.oldestPendingSeconds) > 5min;
     QStringList names;
     for (const ReceiverDeliveryStatus &receiver : status.receivers) {
-        if (receiver.failed > 0 || (isLate && receiver.overdue > 0))
+        if (receiver.failed > 0 || (isTimedOut && receiver.overdue > 0))
             names.append(receiver.name);
     }
     if (names.isEmpty())
         return {};
-    return Lookout::tr("Notifications to %1: %2 overdue, %3 failed.")
+    return ClusterMonitor::tr("Notifications to %1: %2 overdue, %3 failed.")
         .arg(names.join(u", "_s), QString::number(status.overdue), QString::number(status.failed));
 }
 
 } // namespace
 
-struct Lookout::Post : QObject
+struct ClusterMonitor::Target : QObject
 {
-    Post(Profile watched, const QString &certificatesFile) : profile(std::move(watched)), trusted(certificatesFile) {}
+    Target(Profile watched, const QString &certificatesFile) : profile(std::move(watched)), trusted(certificatesFile) {}
 
     Profile profile;
     TrustedCertificates trusted;
-    HttpLine line{trusted};
-    QString lateMessage; // a sentence, as of the last answer
+    HttpClient http{trusted};
+    QString lateMessage; // message based on the last response
     bool seesMessages = false;
 };
 
-Lookout::Lookout(QString certificatesFile, ClientOf clientOf, QObject *parent)
+ClusterMonitor::ClusterMonitor(QString certificatesFile, ClientOf clientOf, QObject *parent)
     : QObject(parent), m_certificatesFile(std::move(certificatesFile)), m_clientOf(std::move(clientOf))
 {
     m_next.setSingleShot(true);
-    connect(&m_next, &QTimer::timeout, this, &Lookout::look);
+    connect(&m_next, &QTimer::timeout, this, &ClusterMonitor::poll);
 }
 
-Lookout::~Lookout() = default;
+ClusterMonitor::~ClusterMonitor() = default;
 
-void Lookout::watch(const std::vector<Profile> &profiles)
+void ClusterMonitor::watch(const std::vector<Profile> &profiles)
 {
     m_round.reset();
-    auto before = std::exchange(m_posts, {});
+    auto before = std::exchange(m_targets, {});
     for (const Profile &profile : profiles) {
         if (!profile.isWatched)
             continue;
         const auto same = std::ranges::find_if(before, [&](const auto &post) { return post && post->profile == profile; });
-        m_posts.push_back(same == before.end() ? std::make_unique<Post>(profile, m_certificatesFile) : std::move(*same));
+        m_targets.push_back(same == before.end() ? std::make_unique<Target>(profile, m_certificatesFile) : std::move(*same));
     }
-    look();
+    poll();
 }
 
-void Lookout::look()
+void ClusterMonitor::poll()
 {
     m_next.stop();
     m_round = std::make_unique<QObject>();
-    m_sightings.clear();
-    for (const auto &post : m_posts)
-        lookAt(*post);
-    if (m_posts.empty())
-        Q_EMIT looked({});
+    m_probes.clear();
+    for (const auto &target : m_targets)
+        probe(*target);
+    if (m_targets.empty())
+        Q_EMIT polled({});
 }
 
-void Lookout::lookAt(Post &post)
+void ClusterMonitor::probe(Target &target)
 {
-    const auto tls = tlsOf(post.profile, m_passphraseOf ? m_passphraseOf(post.profile) : Secret()); // each time: files are renewed
+    // reloaded for each poll, because certificates get renewed
+    const auto tls = tlsOf(target.profile, m_passphraseOf ? m_passphraseOf(target.profile) : Secret());
     if (!tls)
-        return report(post, Trouble::Untrusted, tls.error().detail);
-    post.trusted.use(*tls);
-    askForDeliveryStatus(post);
+        return report(target, HealthProblem::Untrusted, tls.error().detail);
+    target.trusted.use(*tls);
+    fetchDeliveryStatus(target);
     const QList<QUrl> nodes =
-        post.profile.addresses() + QUrl::fromStringList(m_knownNodesOf ? m_knownNodesOf(post.profile) : QStringList());
-    const auto *search = new NodeSearch(post.line, nodes, m_round.get());
-    connect(search, &NodeSearch::ended, this, [this, &post](const NodeSearch::Found &found) {
+        target.profile.addresses() + QUrl::fromStringList(m_knownNodesOf ? m_knownNodesOf(target.profile) : QStringList());
+    const auto *search = new NodeFinder(target.http, nodes, m_round.get());
+    connect(search, &NodeFinder::ended, this, [this, &target](const NodeFinder::Found &found) {
         if (found.isReady)
-            report(post, post.lateMessage.isEmpty() ? Trouble::None : Trouble::LateMessage, post.lateMessage, found.roundTripMs);
+            report(target, target.lateMessage.isEmpty() ? HealthProblem::None : HealthProblem::LateMessage, target.lateMessage,
+                   found.roundTripMs);
         else if (!found.node.isEmpty())
-            report(post, found.isDatabaseAway ? Trouble::NoDatabase : Trouble::NotReady, {}, found.roundTripMs);
+            report(target, found.isDatabaseUnavailable ? HealthProblem::NoDatabase : HealthProblem::NotReady, {}, found.roundTripMs);
         else
-            report(post, found.certificate ? Trouble::Untrusted : Trouble::NoNode, found.problem);
+            report(target, found.certificate ? HealthProblem::Untrusted : HealthProblem::NoNode, found.problem);
     });
 }
 
-void Lookout::askForDeliveryStatus(Post &post)
+void ClusterMonitor::fetchDeliveryStatus(Target &target)
 {
-    ClusterClient *client = m_clientOf(post.profile.id);
+    ClusterClient *client = m_clientOf(target.profile.id);
     if (!client)
-        post.lateMessage.clear();
+        target.lateMessage.clear();
     if (!client || client->state().phase != ConnectionState::Phase::Online) {
-        post.seesMessages = false;
+        target.seesMessages = false;
         return;
     }
     const ApiCall call{.path = u"/api/alerting/delivery-status?brief=true"_s, .deadline = 5s};
-    client->ask<DeliveryStatus>(call, &post, [this, &post](const Result<DeliveryStatus> &status) {
+    client->fetch<DeliveryStatus>(call, &target, [this, &target](const Result<DeliveryStatus> &status) {
         if (!status && status.error().code == ErrorCode::NotFound)
-            return askForLateMessage(post, {u"queued"_s, u"claimed"_s, u"sending"_s});
-        post.seesMessages = status.has_value();
+            return fetchLateMessage(target, {u"queued"_s, u"claimed"_s, u"sending"_s});
+        target.seesMessages = status.has_value();
         if (status)
-            post.lateMessage = undeliveredSentence(*status);
+            target.lateMessage = undeliveredMessage(*status);
     });
 }
 
-/// For older nodes, which have no totals.
-void Lookout::askForLateMessage(Post &post, QStringList states)
+/// Fallback for older nodes, which have no delivery-status route.
+void ClusterMonitor::fetchLateMessage(Target &target, QStringList states)
 {
-    ClusterClient *client = m_clientOf(post.profile.id);
+    ClusterClient *client = m_clientOf(target.profile.id);
     if (!client || states.isEmpty())
-        return post.lateMessage.clear();
+        return target.lateMessage.clear();
     const ApiCall call{.path = u"/api/alerting/notifications?limit=1&to=now-5m&state="_s + states.takeFirst(), .deadline = 5s};
-    client->send(call, &post, [this, &post, states](const Result<ApiAnswer> &answer) {
-        const auto document = JsonDocument::parse(answer ? answer->body.toStdString() : std::string());
-        post.seesMessages = document.has_value();
+    client->send(call, &target, [this, &target, states](const Result<ApiResponse> &response) {
+        const auto document = JsonDocument::parse(response ? response->body.toStdString() : std::string());
+        target.seesMessages = document.has_value();
         if (!document)
             return;
         const auto late = document->root()["notifications"].elements();
         if (late.empty())
-            return askForLateMessage(post, states);
-        post.lateMessage =
-            tr("\"%1\" has not reached %2 for more than 5 minutes.").arg(late.front()["title"].text(), late.front()["receiver"].text());
+            return fetchLateMessage(target, states);
+        target.lateMessage = tr("Notification for \"%1\" to %2 has been undelivered for more than 5 minutes.")
+                                 .arg(late.front()["title"].text(), late.front()["receiver"].text());
     });
 }
 
-void Lookout::report(const Post &post, Trouble trouble, const QString &detail, std::optional<int> roundTripMs)
+void ClusterMonitor::report(const Target &target, HealthProblem problem, const QString &detail, std::optional<int> roundTripMs)
 {
-    m_sightings.push_back({post.profile.id, post.profile.name, trouble, detail, post.seesMessages, roundTripMs});
-    if (m_sightings.size() < m_posts.size())
+    m_probes.push_back({target.profile.id, target.profile.name, problem, detail, target.seesMessages, roundTripMs});
+    if (m_probes.size() < m_targets.size())
         return;
-    const bool isCalm = std::ranges::all_of(m_sightings, [](const Sighting &each) { return each.trouble == Trouble::None; });
+    const bool isCalm = std::ranges::all_of(m_probes, [](const ProbeResult &each) { return each.problem == HealthProblem::None; });
     m_next.start(isCalm ? 10s : 5s);
-    Q_EMIT looked(m_sightings);
+    Q_EMIT polled(m_probes);
 }
 
 } // namespace mdash::console
 
-#include "moc_lookout.cpp"
+#include "moc_clustermonitor.cpp"

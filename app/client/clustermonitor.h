@@ -7,57 +7,57 @@
 
 namespace mdash::console {
 
-enum class Trouble { None, NoNode, NoDatabase, NotReady, Untrusted, LateMessage };
+enum class HealthProblem { None, NoNode, NoDatabase, NotReady, Untrusted, LateMessage };
 
-/// What one look at a cluster found.
-struct Sighting
+/// The result of one probe of a cluster.
+struct ProbeResult
 {
-    QString id, name; // of the profile
-    Trouble trouble = Trouble::None;
-    QString detail; // a sentence; may be empty
+    QString id, name; // profile id and name
+    HealthProblem problem = HealthProblem::None;
+    QString detail; // message; may be empty
     bool seesMessages = false;
     std::optional<int> roundTripMs = {};
 };
 
-/// Looks at all watched clusters at once, from outside: each 10 s, each 5 s while one is in trouble. It signs in nowhere; messages are
-/// looked at where a window has.
-class Lookout final : public QObject
+/// Polls all monitored clusters in parallel, every 10 s, or every 5 s while any of them has a problem. It never signs in, so notification
+/// delivery is checked only for clusters whose window is signed in.
+class ClusterMonitor final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// The client of the profile with that id, or null.
+    /// Returns the client of the profile with the given id, or null.
     using ClientOf = std::function<ClusterClient *(const QString &)>;
-    Lookout(QString certificatesFile, ClientOf clientOf, QObject *parent = nullptr);
-    ~Lookout() override;
+    ClusterMonitor(QString certificatesFile, ClientOf clientOf, QObject *parent = nullptr);
+    ~ClusterMonitor() override;
 
-    /// Where it gets the passphrase of a profile's key.
+    /// Sets the function that provides the passphrase of a profile's private key.
     void usePassphrases(std::function<Secret(const Profile &)> passphraseOf) { m_passphraseOf = std::move(passphraseOf); }
-    /// Where it gets the learned addresses of a profile's other nodes.
+    /// Sets the function that provides the discovered addresses of a profile's other nodes.
     void useKnownNodes(std::function<QStringList(const Profile &)> knownNodesOf) { m_knownNodesOf = std::move(knownNodesOf); }
-    /// Those of @p profiles that are to be watched, from now on.
+    /// Replaces the monitored clusters with those of @p profiles that have monitoring enabled.
     void watch(const std::vector<Profile> &profiles);
-    void look();
-    [[nodiscard]] bool isWatching() const { return !m_posts.empty(); }
+    void poll();
+    [[nodiscard]] bool isWatching() const { return !m_targets.empty(); }
 
 Q_SIGNALS:
-    void looked(const std::vector<mdash::console::Sighting> &sightings);
+    void polled(const std::vector<mdash::console::ProbeResult> &probes);
 
 private:
-    struct Post;
+    struct Target;
 
-    void lookAt(Post &post);
-    void askForDeliveryStatus(Post &post);
-    void askForLateMessage(Post &post, QStringList states);
-    void report(const Post &post, Trouble trouble, const QString &detail, std::optional<int> roundTripMs = {});
+    void probe(Target &target);
+    void fetchDeliveryStatus(Target &target);
+    void fetchLateMessage(Target &target, QStringList states);
+    void report(const Target &target, HealthProblem problem, const QString &detail, std::optional<int> roundTripMs = {});
 
     QString m_certificatesFile;
     ClientOf m_clientOf;
     std::function<Secret(const Profile &)> m_passphraseOf;
     std::function<QStringList(const Profile &)> m_knownNodesOf;
-    std::vector<std::unique_ptr<Post>> m_posts;
-    std::vector<Sighting> m_sightings;
-    std::unique_ptr<QObject> m_round; // owns the searches of one look
+    std::vector<std::unique_ptr<Target>> m_targets;
+    std::vector<ProbeResult> m_probes;
+    std::unique_ptr<QObject> m_round; // owns the NodeFinders of the current poll
     QTimer m_next;
 };
 

@@ -1,4 +1,4 @@
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 
 #include <QDateTime>
 
@@ -7,30 +7,30 @@ using namespace std::chrono_literals;
 
 namespace mdash::console {
 
-QString otherVersionSentence(const QString &node, const QString &version)
+QString otherVersionMessage(const QString &node, const QString &version)
 {
     const QString own = QCoreApplication::applicationVersion();
     if (version.section(u'.', 0, 1) == own.section(u'.', 0, 1))
         return {};
-    return ClusterNews::tr("%1 runs %2, and this console is %3. Features that only one of them supports are not shown.")
+    return ClusterStatusFeed::tr("%1 runs %2, and this console is %3. Features that only one of them supports are not shown.")
         .arg(node, version, own);
 }
 
-ClusterNews::ClusterNews(ClusterClient &client, QObject *parent) : QObject(parent), m_client(client), m_watch(client)
+ClusterStatusFeed::ClusterStatusFeed(ClusterClient &client, QObject *parent) : QObject(parent), m_client(client), m_watch(client)
 {
-    connect(&client, &ClusterClient::wentOn, this, &ClusterNews::refresh);
-    connect(&client, &ClusterClient::stateChanged, this, &ClusterNews::followConnection);
-    connect(&m_watch, &NodeWatch::changed, this, [this] { update(); });
-    connect(&m_outagePoll, &QTimer::timeout, this, &ClusterNews::checkDatabase);
+    connect(&client, &ClusterClient::failedOver, this, &ClusterStatusFeed::refresh);
+    connect(&client, &ClusterClient::stateChanged, this, &ClusterStatusFeed::followConnection);
+    connect(&m_watch, &NodePoller::changed, this, [this] { update(); });
+    connect(&m_outagePoll, &QTimer::timeout, this, &ClusterStatusFeed::checkDatabase);
     followConnection();
 }
 
-bool ClusterNews::isCurrent() const
+bool ClusterStatusFeed::isCurrent() const
 {
     return m_reported && !m_error && !m_isOutdated && m_isOnline && m_databaseFault.isEmpty();
 }
 
-const MemberReport *ClusterNews::answeringNode() const
+const MemberReport *ClusterStatusFeed::respondingNode() const
 {
     if (!m_cluster)
         return nullptr;
@@ -38,25 +38,25 @@ const MemberReport *ClusterNews::answeringNode() const
     return found == m_cluster->nodes.end() ? nullptr : &*found;
 }
 
-void ClusterNews::refresh()
+void ClusterStatusFeed::refresh()
 {
     m_watch.poll();
-    if (std::exchange(m_isAsking, true))
+    if (std::exchange(m_isFetching, true))
         return;
-    m_client.ask<ClusterReport>({.path = u"/api/cluster"_s}, this, [this](const Result<ClusterReport> &report) {
-        m_isAsking = false;
+    m_client.fetch<ClusterReport>({.path = u"/api/cluster"_s}, this, [this](const Result<ClusterReport> &report) {
+        m_isFetching = false;
         if (report)
-            take(*report);
+            apply(*report);
         else
             m_error = report.error();
         update(true);
     });
 }
 
-void ClusterNews::take(const ClusterReport &report)
+void ClusterStatusFeed::apply(const ClusterReport &report)
 {
     m_reported = report;
-    m_answeredAt = QDateTime::currentMSecsSinceEpoch();
+    m_respondedAt = QDateTime::currentMSecsSinceEpoch();
     m_isOutdated = false;
     m_error.reset();
     QStringList addresses;
@@ -64,17 +64,17 @@ void ClusterNews::take(const ClusterReport &report)
         if (node.state != "gone"_L1)
             addresses.append(node.url.isEmpty() ? node.address : node.url);
     }
-    m_client.learn(addresses);
+    m_client.addKnownNodes(addresses);
     m_watch.setCluster(report);
 }
 
-void ClusterNews::markOutdated()
+void ClusterStatusFeed::markOutdated()
 {
     if (!std::exchange(m_isOutdated, true))
         update();
 }
 
-void ClusterNews::followConnection()
+void ClusterStatusFeed::followConnection()
 {
     const ConnectionState &state = m_client.state();
     if (state.databaseFault.isEmpty()) {
@@ -82,7 +82,7 @@ void ClusterNews::followConnection()
     } else if (!m_outagePoll.isActive()) {
         m_watch.forgetResponses();
         m_watch.poll();
-        m_outagePoll.start(300ms); // time for the other nodes to say whether only this one is affected
+        m_outagePoll.start(300ms); // time for the other nodes to report whether they are affected too
     }
     const bool hasReturned = state.databaseFault.isEmpty() && !std::exchange(m_databaseFault, {}).isEmpty();
     const bool wasOnline = std::exchange(m_isOnline, state.phase == ConnectionState::Phase::Online);
@@ -91,35 +91,35 @@ void ClusterNews::followConnection()
     m_isOutdated = true;
     m_watch.forgetResponses();
     if (wasOnline && state.phase == ConnectionState::Phase::Searching)
-        m_watch.noteSilent(state.nodeName);
+        m_watch.recordSilent(state.nodeName);
     update(true);
     if (hasReturned)
         Q_EMIT databaseReturned();
 }
 
-void ClusterNews::checkDatabase()
+void ClusterStatusFeed::checkDatabase()
 {
     const bool worksElsewhere =
-        std::ranges::any_of(m_watch.sightings(), [](const NodeSighting &each) { return each.readiness && each.readiness->isReady; });
+        std::ranges::any_of(m_watch.probes(), [](const NodeProbeResult &each) { return each.readiness && each.readiness->isReady; });
     m_databaseFault = worksElsewhere ? QString() : m_client.state().databaseFault;
     if (!worksElsewhere && !m_error)
         m_error = Error{ErrorCode::Unavailable, m_databaseFault, u"database.unavailable"_s, {}};
     if (m_client.state().phase == ConnectionState::Phase::SignInNeeded)
-        m_client.tryNow(); // without a session the client does not watch its node
+        m_client.retryNow(); // without a session, the client does not poll its node
     m_watch.poll();
     m_outagePoll.start(worksElsewhere ? 300ms : 2s);
     update(!worksElsewhere);
 }
 
-void ClusterNews::update(bool isForced)
+void ClusterStatusFeed::update(bool isForced)
 {
     const auto before = m_cluster;
     if (m_reported)
-        m_cluster = correctedReport(*m_reported, m_watch.sightings(), isCurrent(), m_databaseFault);
+        m_cluster = correctedReport(*m_reported, m_watch.probes(), isCurrent(), m_databaseFault);
     if ((m_cluster || m_error) && (isForced || m_cluster != before))
         Q_EMIT changed();
 }
 
 } // namespace mdash::console
 
-#include "moc_clusternews.cpp"
+#include "moc_clusterstatusfeed.cpp"

@@ -1,57 +1,57 @@
 #pragma once
 
-#include "client/nodewatch.h"
+#include "client/nodepoller.h"
 
 namespace mdash::console {
 
-/// What to say of a node that runs @p version; empty if that is this program's release.
-[[nodiscard]] QString otherVersionSentence(const QString &node, const QString &version);
+/// Returns a warning for a node that runs @p version, or an empty string if its major and minor version match the console's.
+[[nodiscard]] QString otherVersionMessage(const QString &node, const QString &version);
 
-/// The status of the cluster, for everything that shows it: the cluster's own report, corrected by what the console sees of each node.
-/// Also passes the addresses of the nodes to the client.
-class ClusterNews final : public QObject
+/// Provides the cluster status to all views: the cluster's own report, corrected by the console's probes of each node. Also passes the node
+/// addresses to the client.
+class ClusterStatusFeed final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit ClusterNews(ClusterClient &client, QObject *parent = nullptr);
+    explicit ClusterStatusFeed(ClusterClient &client, QObject *parent = nullptr);
 
     void refresh();
-    /// Refreshing is paused, or a response is overdue. Lasts until the next response.
+    /// Call this when refreshing is paused or a response is overdue. The next response clears the mark.
     void markOutdated();
 
-    /// Absent before the first response. See correctedReport() for its further states.
+    /// Empty before the first response. See correctedReport() for the additional states.
     [[nodiscard]] const std::optional<ClusterReport> &cluster() const { return m_cluster; }
-    /// Whether cluster() was measured just now.
+    /// Whether cluster() is up to date.
     [[nodiscard]] bool isCurrent() const;
-    /// When the last report came, epoch ms; 0: never.
-    [[nodiscard]] qint64 answeredAt() const { return m_answeredAt; }
-    /// A sentence that names the cause while no node has a working database; otherwise empty.
+    /// Time of the last report in epoch ms, or 0 if there is none.
+    [[nodiscard]] qint64 respondedAt() const { return m_respondedAt; }
+    /// A message with the cause while no node has a working database. Otherwise empty.
     [[nodiscard]] const QString &databaseFault() const { return m_databaseFault; }
-    /// The node that gave the report; null if there is none. Valid until the next change.
-    [[nodiscard]] const MemberReport *answeringNode() const;
-    /// Why there is no current report; what cluster() holds is then older.
+    /// The node that sent the report, or null. The pointer is valid until the next change.
+    [[nodiscard]] const MemberReport *respondingNode() const;
+    /// Why there is no current report. If it is set, cluster() holds an older report.
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
 
 Q_SIGNALS:
-    /// There is a cluster() or an error().
+    /// Emitted only when cluster() or error() has a value.
     void changed();
     void databaseReturned();
 
 private:
-    void take(const ClusterReport &report);
+    void apply(const ClusterReport &report);
     void followConnection();
     void checkDatabase();
     void update(bool isForced = false);
 
     ClusterClient &m_client;
-    NodeWatch m_watch;
+    NodePoller m_watch;
     std::optional<ClusterReport> m_reported, m_cluster;
     std::optional<Error> m_error;
     QString m_databaseFault;
-    qint64 m_answeredAt = 0;
+    qint64 m_respondedAt = 0;
     QTimer m_outagePoll; // runs while the client's node reports a failing database
-    bool m_isAsking = false, m_isOutdated = false, m_isOnline = false;
+    bool m_isFetching = false, m_isOutdated = false, m_isOnline = false;
 };
 
 } // namespace mdash::console

@@ -12,15 +12,15 @@ namespace mdash::console {
 
 struct TestStep
 {
-    enum class Verdict { Good, Doubtful, Bad };
+    enum class Outcome { Passed, Warning, Failed };
     QString node, name;
-    Verdict verdict = Verdict::Good;
-    QString text; // what was found, and what to do about it
+    Outcome result = Outcome::Passed;
+    QString text; // the result, and what to do about it
     qint64 ms = 0;
 };
 
-/// Tries a profile step by step: name, connection, TLS and readiness of each node; then, at the first that answers, signing in, version
-/// and role. Changes nothing, and leaves no session behind.
+/// Tests a profile step by step. Checks name resolution, connection, TLS and readiness for each node, then sign-in, version and role on the
+/// first node that responds. Changes nothing and leaves no session open.
 class ConnectionTest final : public QObject
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ class ConnectionTest final : public QObject
 public:
     ConnectionTest(Profile profile, Credentials credentials, const QString &certificatesFile, QObject *parent = nullptr);
 
-    /// @p passphrase is that of the profile's key.
+    /// @p passphrase unlocks the profile's private key.
     void start(const Secret &passphrase = {});
     [[nodiscard]] const std::vector<TestStep> &steps() const { return m_steps; }
 
@@ -37,21 +37,21 @@ Q_SIGNALS:
     void ended();
 
 private:
-    void note(const QString &name, TestStep::Verdict verdict, const QString &text);
+    void record(const QString &name, TestStep::Outcome result, const QString &text);
     void nextNode();
-    void reach();
-    void hearReadiness(const NodeOutcome &outcome);
+    void connectToNode();
+    void handleReadiness(const NodeOutcome &outcome);
     void signIn();
-    void hearVersion(const NodeOutcome &outcome);
-    void hearRole(const NodeOutcome &outcome);
-    void ask(const QString &path, void (ConnectionTest::*hear)(const NodeOutcome &));
+    void handleVersion(const NodeOutcome &outcome);
+    void handleRole(const NodeOutcome &outcome);
+    void fetch(const QString &path, void (ConnectionTest::*handler)(const NodeOutcome &));
 
     Profile m_profile;
     Credentials m_credentials;
     TrustedCertificates m_trusted;
-    HttpLine m_line{m_trusted};
+    HttpClient m_http{m_trusted};
     QList<QUrl> m_untried;
-    QUrl m_node, m_answering;
+    QUrl m_node, m_responding;
     SignedIn m_session;
     QElapsedTimer m_since;
     std::vector<TestStep> m_steps;

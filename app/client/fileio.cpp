@@ -1,4 +1,4 @@
-#include "client/wholefile.h"
+#include "client/fileio.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -15,7 +15,7 @@ struct WholeFile
 
 } // namespace
 
-Result<void> writeWhole(const QString &path, std::string_view bytes)
+Result<void> writeAtomically(const QString &path, std::string_view bytes)
 {
     QDir().mkpath(QFileInfo(path).path());
     QSaveFile file(path);
@@ -25,15 +25,15 @@ Result<void> writeWhole(const QString &path, std::string_view bytes)
     return {};
 }
 
-Result<QByteArray> readSmall(const QString &path)
+Result<QByteArray> readSmallFile(const QString &path)
 {
-    constexpr qint64 mostBytes = 1 << 20;
+    constexpr qint64 maxBytes = 1 << 20;
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return fail(ErrorCode::InvalidInput, WholeFile::tr("%1 cannot be read: %2").arg(path, file.errorString()));
-    QByteArray bytes = file.read(mostBytes + 1);
-    if (bytes.size() > mostBytes)
-        return fail(ErrorCode::TooLarge, WholeFile::tr("%1 is too long, expected at most 1 MiB.").arg(path));
+    QByteArray bytes = file.read(maxBytes + 1);
+    if (bytes.size() > maxBytes)
+        return fail(ErrorCode::TooLarge, WholeFile::tr("%1 is too large, expected at most 1 MiB.").arg(path));
     return bytes;
 }
 

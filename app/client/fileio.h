@@ -6,10 +6,10 @@
 
 namespace mdash::console {
 
-/// Writes all of @p bytes or leaves the file as it was; makes its folder. Fails with a sentence that names @p path.
-[[nodiscard]] Result<void> writeWhole(const QString &path, std::string_view bytes);
+/// Writes all of @p bytes, or leaves the file unchanged. Creates its directory if needed. An error names @p path.
+[[nodiscard]] Result<void> writeAtomically(const QString &path, std::string_view bytes);
 
-/// The bytes of a file of at most 1 MiB. Fails with a sentence that names @p path.
-[[nodiscard]] Result<QByteArray> readSmall(const QString &path);
+/// Reads a file of at most 1 MiB. An error names @p path.
+[[nodiscard]] Result<QByteArray> readSmallFile(const QString &path);
 
 } // namespace mdash::console

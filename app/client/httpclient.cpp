@@ -1,4 +1,4 @@
-#include "client/httpline.h"
+#include "client/httpclient.h"
 
 #include "client/nodeaddress.h"
 
@@ -14,30 +14,30 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// What is learnt of a request before it ends.
-struct Notes
+/// State collected while a request is in flight.
+struct RequestState
 {
     QElapsedTimer since;
-    bool isLate = false;
-    std::optional<CertificateQuestion> certificate;
+    bool isTimedOut = false;
+    std::optional<CertificatePrompt> certificate;
 };
 
-/// A body that can be read once. Qt sends a request again by itself when its connection breaks; without a body to repeat it cannot.
-class OnceBody final : public QIODevice
+/// A request body that can be read only once. This stops Qt from automatically resending the request when its connection breaks.
+class SingleUseBody final : public QIODevice
 {
 public:
-    explicit OnceBody(QByteArray bytes) : m_bytes(std::move(bytes)) { open(ReadOnly | Unbuffered); }
+    explicit SingleUseBody(QByteArray bytes) : m_bytes(std::move(bytes)) { open(ReadOnly | Unbuffered); }
 
     [[nodiscard]] bool isSequential() const override { return true; }
     [[nodiscard]] qint64 bytesAvailable() const override { return m_bytes.size() - m_read; }
 
 protected:
-    qint64 readData(char *into, qint64 most) override
+    qint64 readData(char *into, qint64 limit) override
     {
-        const qint64 count = std::min<qint64>(most, m_bytes.size() - m_read);
+        const qint64 count = std::min<qint64>(limit, m_bytes.size() - m_read);
         std::copy_n(m_bytes.constData() + m_read, count, into);
         m_read += count;
-        return count == 0 && most > 0 ? -1 : count;
+        return count == 0 && limit > 0 ? -1 : count;
     }
     qint64 writeData(const char *, qint64) override { return -1; }
 
@@ -68,32 +68,32 @@ QNetworkRequest headOf(const NodeRequest &request)
     return head;
 }
 
-QString problemOf(const QNetworkReply &reply, const NodeRequest &request, const Notes &notes)
+QString problemOf(const QNetworkReply &reply, const NodeRequest &request, const RequestState &notes)
 {
     const QString node = shortAddress(request.node);
-    if (notes.isLate)
-        return HttpLine::tr("%1 did not respond within %L2 s.").arg(node).arg(static_cast<double>(request.deadline.count()) / 1000);
+    if (notes.isTimedOut)
+        return HttpClient::tr("%1 did not respond within %L2 s.").arg(node).arg(static_cast<double>(request.deadline.count()) / 1000);
     switch (reply.error()) {
-    case QNetworkReply::ConnectionRefusedError: return HttpLine::tr("Nothing listens at %1.").arg(node);
-    case QNetworkReply::HostNotFoundError: return HttpLine::tr("The host name %1 could not be resolved.").arg(request.node.host());
-    case QNetworkReply::RemoteHostClosedError: return HttpLine::tr("%1 closed the connection.").arg(node);
+    case QNetworkReply::ConnectionRefusedError: return HttpClient::tr("Connection refused by %1.").arg(node);
+    case QNetworkReply::HostNotFoundError: return HttpClient::tr("The host name %1 could not be resolved.").arg(request.node.host());
+    case QNetworkReply::RemoteHostClosedError: return HttpClient::tr("%1 closed the connection.").arg(node);
     case QNetworkReply::SslHandshakeFailedError:
-        return notes.certificate ? HttpLine::tr("The certificate of %1 is not trusted.").arg(node)
-                                 : HttpLine::tr("TLS handshake with %1 failed.").arg(node);
+        return notes.certificate ? HttpClient::tr("The certificate of %1 is not trusted.").arg(node)
+                                 : HttpClient::tr("TLS handshake with %1 failed.").arg(node);
     default: return u"%1: %2"_s.arg(node, reply.errorString());
     }
 }
 
-NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const Notes &notes)
+NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const RequestState &notes)
 {
     NodeOutcome outcome;
     outcome.took = std::chrono::milliseconds(notes.since.elapsed());
     outcome.status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
     const auto error = reply.error();
-    const bool isWhole =
-        error == QNetworkReply::NoError || error >= QNetworkReply::ContentAccessDenied; // from there on it is the node's own answer
-    if (outcome.status > 0 && isWhole) {
-        outcome.kind = NodeOutcome::Kind::Answered;
+    const bool isComplete =
+        error == QNetworkReply::NoError || error >= QNetworkReply::ContentAccessDenied; // codes from here on are HTTP errors
+    if (outcome.status > 0 && isComplete) {
+        outcome.kind = NodeOutcome::Kind::Responded;
         outcome.body = reply.readAll();
         outcome.nodeName = QString::fromUtf8(reply.rawHeader("X-Mdash-Node"));
         if (reply.hasRawHeader("X-MD-Stale"))
@@ -104,46 +104,46 @@ NodeOutcome outcomeOf(QNetworkReply &reply, const NodeRequest &request, const No
     outcome.certificate = notes.certificate;
     if (notes.certificate)
         outcome.kind = NodeOutcome::Kind::Untrusted;
-    else if (notes.isLate)
-        outcome.kind = NodeOutcome::Kind::Late;
+    else if (notes.isTimedOut)
+        outcome.kind = NodeOutcome::Kind::TimedOut;
     else if (error == QNetworkReply::ConnectionRefusedError || error == QNetworkReply::HostNotFoundError ||
              error == QNetworkReply::SslHandshakeFailedError)
-        outcome.kind = NodeOutcome::Kind::NotReached;
+        outcome.kind = NodeOutcome::Kind::Unreachable;
     return outcome;
 }
 
 } // namespace
 
-HttpLine::~HttpLine()
+HttpClient::~HttpClient()
 {
-    // A reply says "finished" while it is destroyed, and by then its context may be half gone.
-    for (QNetworkReply *reply : m_network.findChildren<QNetworkReply *>() + m_orders.findChildren<QNetworkReply *>())
+    // A reply emits finished() during destruction, when its context may already be partly destroyed.
+    for (QNetworkReply *reply : m_network.findChildren<QNetworkReply *>() + m_writeNetwork.findChildren<QNetworkReply *>())
         reply->disconnect();
 }
 
-QNetworkReply *HttpLine::start(const NodeRequest &request)
+QNetworkReply *HttpClient::start(const NodeRequest &request)
 {
     QNetworkRequest head = headOf(request);
     if (m_trusted.tls())
         head.setSslConfiguration(*m_trusted.tls());
     const QByteArray body = QByteArray::fromStdString(request.body);
-    if (!request.isOrder)
+    if (!request.isWrite)
         return m_network.sendCustomRequest(head, request.method, body);
-    // An idle connection may be closed by now, and then nobody could tell what was done. Clearing a shared network's connections would
-    // strand the orders that are under way.
-    auto *network = new QNetworkAccessManager(&m_orders);
+    // Each write gets a new connection. An idle one may have been closed, which would leave the outcome unknown. Clearing the connection
+    // cache of a shared manager would leave other writes in flight hanging.
+    auto *network = new QNetworkAccessManager(&m_writeNetwork);
     QObject::connect(network, &QNetworkAccessManager::finished, network, &QObject::deleteLater);
     head.setHeader(QNetworkRequest::ContentLengthHeader, body.size());
     head.setAttribute(QNetworkRequest::DoNotBufferUploadDataAttribute, true);
-    auto *once = new OnceBody(body);
+    auto *once = new SingleUseBody(body);
     QNetworkReply *reply = network->sendCustomRequest(head, request.method, once);
     once->setParent(reply);
     return reply;
 }
 
-QPointer<QNetworkReply> HttpLine::send(const NodeRequest &request, QObject *context, Done done)
+QPointer<QNetworkReply> HttpClient::send(const NodeRequest &request, QObject *context, Done done)
 {
-    const auto notes = std::make_shared<Notes>();
+    const auto notes = std::make_shared<RequestState>();
     notes->since.start();
     QNetworkReply *reply = start(request);
     QObject::connect(reply, &QNetworkReply::sslErrors, reply, [this, reply, notes, node = request.node](const QList<QSslError> &errors) {
@@ -153,10 +153,10 @@ QPointer<QNetworkReply> HttpLine::send(const NodeRequest &request, QObject *cont
         QStringList problems;
         for (const QSslError &error : errors)
             problems.append(error.errorString());
-        notes->certificate = m_trusted.question(node, own, problems.join(u"; "_s));
+        notes->certificate = m_trusted.prompt(node, own, problems.join(u"; "_s));
     });
     QTimer::singleShot(request.deadline, reply, [reply, notes] {
-        notes->isLate = true;
+        notes->isTimedOut = true;
         reply->abort();
     });
     QObject::connect(reply, &QNetworkReply::finished, context,

@@ -21,12 +21,12 @@ struct NodeRequest
 {
     QByteArray method = "GET";
     QUrl node;
-    QString path; // with its query, such as `/api/users?query=ana`
+    QString path; // including the query string, such as `/api/users?query=ana`
     std::string body; // JSON
-    Secret authorization; // value of the header; empty: none
+    Secret authorization; // value of the Authorization header; empty for none
     std::chrono::milliseconds deadline{30'000};
-    bool isOrder = false; // changes something: goes out once, on a connection of its own
-    qint64 orgId = 0; // 0: the node uses the one that the user chose last
+    bool isWrite = false; // a write is sent only once, on its own connection
+    qint64 orgId = 0; // with 0, the node uses the user's last selected organisation
 };
 
 inline constexpr const char *organisationHeader = "X-Grafana-Org-Id";
@@ -34,33 +34,34 @@ inline constexpr const char *organisationHeader = "X-Grafana-Org-Id";
 struct NodeOutcome
 {
     enum class Kind {
-        Answered,
-        NotReached, // the node did nothing
-        Lost, // the line broke: the node may have done it
-        Late, // no answer within the deadline: the node may have done it
-        Untrusted, // nothing was sent: `certificate` is to be accepted first
+        Responded,
+        Unreachable, // the node did not process the request
+        ConnectionLost, // the node may have processed the request
+        TimedOut, // no response within the deadline; the node may have processed the request
+        Untrusted, // nothing was sent; `certificate` must be accepted first
     };
-    Kind kind = Kind::Lost;
+    Kind kind = Kind::ConnectionLost;
     int status = 0;
     QByteArray body;
-    QString nodeName; // as the node calls itself; a balancer may have chosen it
-    QString problem; // a sentence, unless it answered
-    std::optional<int> staleSeconds; // the database is away, and this is as old
-    std::optional<CertificateQuestion> certificate;
+    QString nodeName; // as reported by the node, which a load balancer may have selected
+    QString problem; // error message, if there was no response
+    std::optional<int> staleSeconds; // age of the cached response, if the database is unavailable
+    std::optional<CertificatePrompt> certificate;
     std::chrono::milliseconds took{0};
 };
 
-/// Speaks HTTP with nodes: no cookies, no redirects, and only certificates that are trusted. Lives on the thread of its parent.
-class HttpLine
+/// HTTP client for nodes. It uses no cookies, follows no redirects and accepts only trusted certificates. Used on its owner's thread.
+class HttpClient
 {
-    Q_DECLARE_TR_FUNCTIONS(HttpLine)
+    Q_DECLARE_TR_FUNCTIONS(HttpClient)
 
 public:
-    explicit HttpLine(TrustedCertificates &trusted) : m_trusted(trusted) {}
-    ~HttpLine();
+    explicit HttpClient(TrustedCertificates &trusted) : m_trusted(trusted) {}
+    ~HttpClient();
 
     using Done = std::function<void(const NodeOutcome &)>;
-    /// Calls @p done once, later, on this thread, and never after @p context is gone. abort() of what is returned makes it Lost.
+    /// Calls @p done once, asynchronously, on this thread, unless @p context has been destroyed. Aborting the returned reply gives the
+    /// outcome ConnectionLost.
     QPointer<QNetworkReply> send(const NodeRequest &request, QObject *context, Done done);
 
 private:
@@ -68,7 +69,7 @@ private:
 
     TrustedCertificates &m_trusted;
     QNetworkAccessManager m_network;
-    QObject m_orders; // owns a network for each order under way
+    QObject m_writeNetwork; // parent of one QNetworkAccessManager per write in flight
 };
 
 } // namespace mdash::console

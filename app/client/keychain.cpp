@@ -7,7 +7,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// It deletes itself when it has ended.
+/// The job deletes itself when it finishes.
 template<class Job>
 Job *keychainJob(const QString &id)
 {
@@ -17,26 +17,26 @@ Job *keychainJob(const QString &id)
     return job;
 }
 
-/// QtKeychain 0.13 reports a missing keychain as OtherError, so no error but this one is harmless.
+/// QtKeychain 0.13 reports a missing keychain as OtherError, so only EntryNotFound is harmless.
 bool hasFailed(const QKeychain::Job &job)
 {
     return job.error() != QKeychain::NoError && job.error() != QKeychain::EntryNotFound;
 }
 
-QString noKeychainSentence()
+QString noKeychainMessage()
 {
-    return Keychain::tr("No keychain found, or it is locked. The password is kept until you close the program. "
-                        "The packages gnome-keyring and kwalletmanager each bring a keychain.");
+    return Keychain::tr(
+        "The keychain is missing or locked, so the password is kept only until you quit the console. To get a keychain, install gnome-keyring or kwalletmanager.");
 }
 
 } // namespace
 
-void Keychain::hear(const QString &id, bool answers)
+void Keychain::recordAvailability(const QString &id, bool isAvailable)
 {
-    m_answers = answers;
-    Q_EMIT asked();
-    if (!answers)
-        Q_EMIT failed(id, noKeychainSentence());
+    m_isAvailable = isAvailable;
+    Q_EMIT availabilityChecked();
+    if (!isAvailable)
+        Q_EMIT failed(id, noKeychainMessage());
 }
 
 void Keychain::check()
@@ -52,7 +52,7 @@ void Keychain::read(const QString &id, QObject *context, std::function<void(cons
         return;
     }
     auto *job = keychainJob<QKeychain::ReadPasswordJob>(id);
-    connect(job, &QKeychain::Job::finished, this, [this, job, id] { hear(id, !hasFailed(*job)); });
+    connect(job, &QKeychain::Job::finished, this, [this, job, id] { recordAvailability(id, !hasFailed(*job)); });
     connect(job, &QKeychain::Job::finished, context, [job, done = std::move(done)] { done(Secret(job->textData().toUtf8())); });
     job->start();
 }
@@ -62,7 +62,7 @@ void Keychain::write(const QString &id, const Secret &secret)
     m_known.insert(id, secret);
     auto *job = keychainJob<QKeychain::WritePasswordJob>(id);
     job->setTextData(QString::fromUtf8(secret.reveal()));
-    connect(job, &QKeychain::Job::finished, this, [this, job, id] { hear(id, !hasFailed(*job)); });
+    connect(job, &QKeychain::Job::finished, this, [this, job, id] { recordAvailability(id, !hasFailed(*job)); });
     job->start();
 }
 
@@ -72,7 +72,8 @@ void Keychain::forget(const QString &id)
     auto *job = keychainJob<QKeychain::DeletePasswordJob>(id);
     connect(job, &QKeychain::Job::finished, this, [this, job, id] {
         if (hasFailed(*job))
-            Q_EMIT failed(id, tr("The keychain did not confirm that the password is removed. If it has one, remove it there."));
+            Q_EMIT failed(
+                id, tr("The keychain did not confirm that the password was removed. Check the keychain, and remove the password there."));
     });
     job->start();
 }

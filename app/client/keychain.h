@@ -10,8 +10,8 @@
 
 namespace mdash::console {
 
-/// Passwords, tokens and passphrases by the id of their profile, in the desktop's keychain. Where none works they are kept until the
-/// program ends, and never in a file.
+/// Stores passwords, tokens and passphrases in the desktop keychain, by profile id. Without a working keychain, they are kept in memory
+/// until the program exits, and are never written to a file.
 class Keychain final : public QObject
 {
     Q_OBJECT
@@ -19,30 +19,31 @@ class Keychain final : public QObject
 public:
     using QObject::QObject;
 
-    /// Calls @p done later, with an empty secret if there is none, unless @p context is gone. A locked keychain may take any time.
+    /// Calls @p done asynchronously, unless @p context has been destroyed. The secret is empty if there is no entry. A locked keychain can
+    /// delay the call indefinitely.
     void read(const QString &id, QObject *context, std::function<void(const Secret &)> done);
     void write(const QString &id, const Secret &secret);
     void forget(const QString &id);
-    /// Until the program ends, and not in the keychain.
-    void hold(const QString &id, const Secret &secret) { m_known.insert(id, secret); }
-    /// What was held or written in this run; empty if nothing was.
-    [[nodiscard]] Secret held(const QString &id) const { return m_known.value(id); }
-    /// Asks for an entry that there is not, to learn whether a keychain answers.
+    /// Keeps @p secret in memory until the program exits, without writing it to the keychain.
+    void cache(const QString &id, const Secret &secret) { m_known.insert(id, secret); }
+    /// Returns the secret that was cached or written in this run, or an empty one.
+    [[nodiscard]] Secret cached(const QString &id) const { return m_known.value(id); }
+    /// Reads a nonexistent entry to check whether a keychain is available.
     void check();
 
-    /// Whether it did the last time; nothing before it was asked.
-    [[nodiscard]] std::optional<bool> answers() const { return m_answers; }
+    /// Whether the keychain responded to the last read or write. Empty before the first one.
+    [[nodiscard]] std::optional<bool> isAvailable() const { return m_isAvailable; }
 
 Q_SIGNALS:
-    void asked();
-    /// The keychain did not do what it was asked for the profile @p id.
-    void failed(const QString &id, const QString &sentence);
+    void availabilityChecked();
+    /// A keychain operation for the profile @p id failed.
+    void failed(const QString &id, const QString &message);
 
 private:
-    void hear(const QString &id, bool answers);
+    void recordAvailability(const QString &id, bool isAvailable);
 
     QHash<QString, Secret> m_known;
-    std::optional<bool> m_answers;
+    std::optional<bool> m_isAvailable;
 };
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
 #include "client/knownnodes.h"
 
-#include "client/wholefile.h"
+#include "client/fileio.h"
 
 #include <QCryptographicHash>
 #include <QThreadPool>
@@ -14,7 +14,7 @@ KnownNodes::KnownNodes(const Profile &profile, const QString &folder) : m_typed(
     const QString key = profile.id + u' ' + profile.nodes.join(u' ');
     m_file =
         folder + "/nodes/"_L1 + QString::fromLatin1(QCryptographicHash::hash(key.toUtf8(), QCryptographicHash::Sha256).toHex().left(16));
-    m_addresses = QString::fromUtf8(readSmall(m_file).value_or(QByteArray())).split(u'\n', Qt::SkipEmptyParts);
+    m_addresses = QString::fromUtf8(readSmallFile(m_file).value_or(QByteArray())).split(u'\n', Qt::SkipEmptyParts);
 }
 
 void KnownNodes::keep(const QList<QUrl> &nodes)
@@ -27,7 +27,7 @@ void KnownNodes::keep(const QList<QUrl> &nodes)
     if (learned.isEmpty() || std::exchange(m_addresses, learned) == learned)
         return;
     QThreadPool::globalInstance()->start(
-        [file = m_file, text = learned.join(u'\n').toStdString()] { std::ignore = writeWhole(file, text); });
+        [file = m_file, text = learned.join(u'\n').toStdString()] { std::ignore = writeAtomically(file, text); });
 }
 
 } // namespace mdash::console

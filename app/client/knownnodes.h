@@ -4,16 +4,16 @@
 
 namespace mdash::console {
 
-/// The node addresses that were learned for a profile, kept for the next start. They belong to the profile's id and its typed addresses
-/// together: a profile that is pointed at another cluster does not send its password to the old nodes.
+/// Stores the node addresses discovered for a profile, for the next start. They are keyed by the profile's id and its configured addresses,
+/// so a profile that is changed to another cluster does not send its password to the old nodes.
 class KnownNodes
 {
 public:
-    /// @p folder holds the settings.
+    /// @p folder is the settings directory.
     KnownNodes(const Profile &profile, const QString &folder);
 
     [[nodiscard]] const QStringList &addresses() const { return m_addresses; }
-    /// Writes the file on another thread, if @p nodes have changed. A failure only costs the addresses at the next start.
+    /// Writes the file on another thread if @p nodes have changed. If that fails, the addresses are just missing at the next start.
     void keep(const QList<QUrl> &nodes);
 
 private:

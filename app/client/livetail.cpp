@@ -9,7 +9,7 @@ using namespace std::chrono_literals;
 namespace mdash::console {
 namespace {
 
-constexpr qint64 firstSubscriptionId = 2; // 1 is that of `connect`
+constexpr qint64 firstSubscriptionId = 2; // the `connect` command uses id 1
 
 } // namespace
 
@@ -21,7 +21,7 @@ LiveTail::LiveTail(ClusterClient &client, QStringList channels, QObject *parent)
     connect(&m_pause, &QTimer::timeout, this, &LiveTail::follow);
     connect(&m_silence, &QTimer::timeout, this, [this] { retry(tr("The node is not responding.")); });
     connect(&client, &ClusterClient::stateChanged, this, &LiveTail::follow);
-    connect(&client, &ClusterClient::wentOn, this, [this] {
+    connect(&client, &ClusterClient::failedOver, this, [this] {
         m_pause.stop();
         follow();
     });
@@ -30,10 +30,10 @@ LiveTail::LiveTail(ClusterClient &client, QStringList channels, QObject *parent)
 LiveTail::~LiveTail()
 {
     if (m_socket)
-        m_socket->disconnect(this); // it says "disconnected" while it is destroyed
+        m_socket->disconnect(this); // the socket emits disconnected() during destruction
 }
 
-void LiveTail::setWanted(bool isWanted)
+void LiveTail::setRequested(bool isWanted)
 {
     m_isWanted = isWanted;
     m_pause.stop();
@@ -45,12 +45,12 @@ void LiveTail::follow()
     const auto shouldListen = [this] { return m_isWanted && m_client.state().phase == ConnectionState::Phase::Online; };
     if (!shouldListen() || m_node != m_client.state().node)
         close();
-    if (!shouldListen() || m_socket || m_pause.isActive() || std::exchange(m_isAsking, true))
+    if (!shouldListen() || m_socket || m_pause.isActive() || std::exchange(m_isFetching, true))
         return;
-    // Also renews a session that has ended, which a refused socket would not.
-    m_client.send({.path = u"/api/org"_s}, this, [this, shouldListen](const Result<ApiAnswer> &answer) {
-        m_isAsking = false;
-        const auto document = answer.and_then([](const ApiAnswer &one) { return JsonDocument::parse(one.body.toStdString()); });
+    // This request also renews an expired session, which a rejected WebSocket handshake would not do.
+    m_client.send({.path = u"/api/org"_s}, this, [this, shouldListen](const Result<ApiResponse> &response) {
+        m_isFetching = false;
+        const auto document = response.and_then([](const ApiResponse &one) { return JsonDocument::parse(one.body.toStdString()); });
         if (!document)
             retry(document.error().detail);
         else if (shouldListen())
@@ -70,10 +70,10 @@ void LiveTail::open(qint64 orgId)
     });
     connect(m_socket, &QWebSocket::connected, this, [this, orgId] { subscribe(orgId); });
     connect(m_socket, &QWebSocket::textMessageReceived, this, [this](const QString &text) {
-        m_silence.start(60s); // nodes ping each 25 s
+        m_silence.start(60s); // nodes ping every 25 s
         for (const QString &line : text.split(u'\n', Qt::SkipEmptyParts)) {
             if (const auto document = JsonDocument::parse(line.toStdString()); document && m_socket)
-                take(document->root());
+                handleMessage(document->root());
         }
     });
     const auto onEnd = [this] {
@@ -93,38 +93,38 @@ void LiveTail::subscribe(qint64 orgId)
     QStringList commands{uR"({"id":1,"connect":{"name":"console"}})"_s};
     for (qint64 id = firstSubscriptionId; const QString &channel : m_channels)
         commands.append(uR"({"id":%1,"subscribe":{"channel":"%2/%3"}})"_s.arg(id++).arg(orgId).arg(channel));
-    m_unanswered = m_channels.size();
+    m_pending = m_channels.size();
     m_socket->sendTextMessage(commands.join(u'\n'));
 }
 
-void LiveTail::take(const JsonValue &message)
+void LiveTail::handleMessage(const JsonValue &message)
 {
     const JsonValue push = message["push"];
     if (message.size() == 0) {
         m_socket->sendTextMessage(u"{}"_s);
     } else if (push["pub"].exists()) {
-        Q_EMIT heard(push["channel"].text().section(u'/', 1), push["pub"]["data"]);
+        Q_EMIT messageReceived(push["channel"].text().section(u'/', 1), push["pub"]["data"]);
     } else if (message["connect"].exists()) {
         m_nodeName = message["connect"]["node"].text(m_client.state().nodeName);
     } else if (const qint64 id = message["id"].integer(); id >= firstSubscriptionId) {
         if (message["error"]["temporary"].boolean())
             return retry(message["error"]["message"].text());
         if (message["error"].exists())
-            Q_EMIT refused(m_channels.value(id - firstSubscriptionId));
-        if (--m_unanswered > 0)
+            Q_EMIT rejected(m_channels.value(id - firstSubscriptionId));
+        if (--m_pending > 0)
             return;
         m_failures = 0;
-        m_hasBegun = true;
-        Q_EMIT began(m_nodeName);
+        m_hasStarted = true;
+        Q_EMIT started(m_nodeName);
     }
 }
 
 void LiveTail::retry(const QString &problem)
 {
-    const bool hadBegun = m_hasBegun;
+    const bool hadStarted = m_hasStarted;
     close();
     m_pause.start(std::min(10'000, 500 << std::min(m_failures++, 5)));
-    if (!hadBegun)
+    if (!hadStarted)
         Q_EMIT failed(problem);
 }
 
@@ -135,7 +135,7 @@ void LiveTail::close()
         socket->disconnect(this);
         socket->deleteLater();
     }
-    if (std::exchange(m_hasBegun, false))
+    if (std::exchange(m_hasStarted, false))
         Q_EMIT ended();
 }
 

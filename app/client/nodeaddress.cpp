@@ -22,7 +22,8 @@ Result<QUrl> parseNodeAddress(const QString &text, const QString &scheme)
     const bool isWeb = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
     if (typed.isEmpty() || !url.isValid() || !isWeb || url.host().isEmpty())
         return fail(ErrorCode::InvalidInput,
-                    QCoreApplication::translate("NodeAddress", "The address is \"%1\", expected one like https://node-a:3000").arg(typed));
+                    QCoreApplication::translate("NodeAddress", "\"%1\" is not a valid node URL. Expected one such as https://node-a:3000")
+                        .arg(typed));
     url.setUserInfo({});
     url.setQuery(QString());
     url.setFragment({});
@@ -33,7 +34,7 @@ Result<QUrl> parseNodeAddress(const QString &text, const QString &scheme)
     return url;
 }
 
-bool isAsPrivateAs(const QUrl &other, const QUrl &first)
+bool isAtLeastAsSecureAs(const QUrl &other, const QUrl &first)
 {
     return first.scheme() != "https"_L1 || other.scheme() == "https"_L1 || isThisMachine(other.host());
 }

@@ -6,14 +6,14 @@
 
 namespace mdash::console {
 
-/// The base URL of a node from what a person or a node wrote, such as `node-a:3000` or `https://node-a/metrics`; without a scheme
-/// it gets @p scheme. Fails with InvalidInput that says what was expected.
+/// Parses an address such as `node-a:3000` or `https://node-a/metrics` into a node's base URL. @p scheme is the default scheme. Fails with
+/// InvalidInput, stating the expected format.
 [[nodiscard]] Result<QUrl> parseNodeAddress(const QString &text, const QString &scheme = QStringLiteral("http"));
 
-/// Whether what was typed for @p first may be sent to @p other, too: not if it would leave an encrypted line for a plain one.
-[[nodiscard]] bool isAsPrivateAs(const QUrl &other, const QUrl &first);
+/// Whether credentials entered for @p first may also be sent to @p other. False if that would downgrade from HTTPS to plain HTTP.
+[[nodiscard]] bool isAtLeastAsSecureAs(const QUrl &other, const QUrl &first);
 
-/// `node-a:3000`, for people.
+/// Formats the address for display, such as `node-a:3000`.
 [[nodiscard]] QString shortAddress(const QUrl &node);
 
 } // namespace mdash::console

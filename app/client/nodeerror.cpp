@@ -1,7 +1,9 @@
 #include "client/nodeerror.h"
 
+#include "base/commontexts.h"
+#include "base/usertextjson.h"
 #include "client/clusterclient.h"
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -11,8 +13,9 @@ Error errorIn(const NodeOutcome &outcome)
 {
     const auto document = JsonDocument::parse(std::string_view(outcome.body.constData(), static_cast<std::size_t>(outcome.body.size())));
     const JsonValue body = document ? document->root() : JsonValue();
-    const QString message = body["message"].text(), reason = body["error"].text();
-    const QString text = message.isEmpty() || reason.isEmpty() ? message : message + u": "_s + reason;
+    const QString message = serverText(withTranslation(body["message"].text(), body["translation"]));
+    const QString reason = serverText(readUserText(body, "error"));
+    const QString text = message.isEmpty() || reason.isEmpty() ? message : serverText(withLabel(message, reason));
     const ErrorCode code = [&] {
         switch (outcome.status) {
         case 400: return ErrorCode::InvalidInput;
@@ -31,7 +34,7 @@ Error errorIn(const NodeOutcome &outcome)
         }
     }();
     return {code,
-            text.isEmpty() ? ClusterClient::tr("%1 responded with status %2.").arg(outcome.nodeName).arg(outcome.status) : serverText(text),
+            text.isEmpty() ? ClusterClient::tr("%1 responded with status %2.").arg(outcome.nodeName).arg(outcome.status) : text,
             body["messageId"].text(),
             {}};
 }

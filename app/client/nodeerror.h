@@ -1,13 +1,13 @@
 #pragma once
 
 #include "base/error.h"
-#include "client/httpline.h"
+#include "client/httpclient.h"
 
 namespace mdash::console {
 
-/// How a node explains an answer that is no success: {"message", "messageId"}, and the reason in "error" where clients compare the message.
+/// Parses a node's error response: {"message", "messageId"}. Where clients compare the message text, the reason is in "error".
 [[nodiscard]] Error errorIn(const NodeOutcome &outcome);
-/// Under which its logs have that request; empty if it does not say.
+/// Returns the id of the request in the node's logs, or an empty string if the response has none.
 [[nodiscard]] QString requestIdIn(const NodeOutcome &outcome);
 
 } // namespace mdash::console

@@ -1,4 +1,4 @@
-#include "client/nodesearch.h"
+#include "client/nodefinder.h"
 
 #include "client/nodeaddress.h"
 #include "client/readiness.h"
@@ -10,26 +10,26 @@ using namespace std::chrono_literals;
 
 namespace mdash::console {
 
-NodeSearch::NodeSearch(HttpLine &line, const QList<QUrl> &nodes, QObject *parent, const QUrl &preferred)
+NodeFinder::NodeFinder(HttpClient &http, const QList<QUrl> &nodes, QObject *parent, const QUrl &preferred)
     : QObject(parent), m_awaited(nodes.contains(preferred) ? preferred : QUrl()), m_open(nodes.size())
 {
     for (const QUrl &node : nodes) {
         const bool isFirst = node == nodes.first();
-        line.send({.node = node, .path = u"/readyz"_s, .deadline = 3s}, this,
-                  [this, node, isFirst](const NodeOutcome &outcome) { hear(node, isFirst, outcome); });
+        http.send({.node = node, .path = u"/readyz"_s, .deadline = 3s}, this,
+                  [this, node, isFirst](const NodeOutcome &outcome) { handleResponse(node, isFirst, outcome); });
     }
 }
 
-void NodeSearch::hear(const QUrl &node, bool isFirst, const NodeOutcome &outcome)
+void NodeFinder::handleResponse(const QUrl &node, bool isFirst, const NodeOutcome &outcome)
 {
     if (m_isOver)
         return;
-    const bool answers = outcome.kind == NodeOutcome::Kind::Answered;
+    const bool isAvailable = outcome.kind == NodeOutcome::Kind::Responded;
     const bool isPreferred = node == m_awaited;
     if (isPreferred)
         m_awaited.clear();
     if (const auto readiness = readinessIn(outcome)) {
-        m_found.isDatabaseAway = m_found.isDatabaseAway || readiness->isDatabaseFailing;
+        m_found.isDatabaseUnavailable = m_found.isDatabaseUnavailable || readiness->isDatabaseFailing;
         const bool isBetter = readiness->isReady == m_found.isReady ? isPreferred : readiness->isReady;
         if (isBetter || m_found.node.isEmpty()) {
             m_found.isReady = readiness->isReady;
@@ -39,7 +39,7 @@ void NodeSearch::hear(const QUrl &node, bool isFirst, const NodeOutcome &outcome
             m_found.roundTripMs = static_cast<int>(outcome.took.count());
         }
     } else if (isFirst || m_found.problem.isEmpty()) {
-        m_found.problem = !answers ? outcome.problem
+        m_found.problem = !isAvailable ? outcome.problem
                           : outcome.status >= 300 && outcome.status < 400
                               ? tr("%1 redirects to another URL. Use its public URL.").arg(shortAddress(node))
                               : tr("The server at %1 is not a Metrics Dashboard node.").arg(shortAddress(node));
@@ -49,10 +49,10 @@ void NodeSearch::hear(const QUrl &node, bool isFirst, const NodeOutcome &outcome
     if (--m_open == 0 || (m_found.isReady && m_awaited.isEmpty()))
         end();
     else if (m_found.isReady)
-        QTimer::singleShot(300ms, this, &NodeSearch::end);
+        QTimer::singleShot(300ms, this, &NodeFinder::end);
 }
 
-void NodeSearch::end()
+void NodeFinder::end()
 {
     if (!std::exchange(m_isOver, true))
         Q_EMIT ended(m_found);
@@ -60,4 +60,4 @@ void NodeSearch::end()
 
 } // namespace mdash::console
 
-#include "moc_nodesearch.cpp"
+#include "moc_nodefinder.cpp"

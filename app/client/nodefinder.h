@@ -1,37 +1,37 @@
 #pragma once
 
-#include "client/httpline.h"
+#include "client/httpclient.h"
 
 #include <QObject>
 
 namespace mdash::console {
 
-/// Asks all nodes at once whether they are ready, and takes the first one that is; if none is, one that answers at all.
-class NodeSearch final : public QObject
+/// Checks the readiness of all nodes in parallel and selects the first ready one. If none is ready, selects any node that responds.
+class NodeFinder final : public QObject
 {
     Q_OBJECT
 
 public:
     struct Found
     {
-        QUrl node; // empty: none answers
+        QUrl node; // empty if no node responds
         QString nodeName;
         bool isReady = false;
-        std::optional<int> roundTripMs; // to that node
-        bool isDatabaseAway = false; // says a node that is not ready
-        QString databaseFault; // as that node reports it
-        QString problem; // why the first of them cannot be used
-        std::optional<CertificateQuestion> certificate;
+        std::optional<int> roundTripMs; // to the selected node
+        bool isDatabaseUnavailable = false; // reported by a node that is not ready
+        QString databaseFault; // as reported by that node
+        QString problem; // why the first node in the list cannot be used
+        std::optional<CertificatePrompt> certificate;
     };
 
-    /// @p preferred wins if it is ready, also when another node responds a moment sooner.
-    NodeSearch(HttpLine &line, const QList<QUrl> &nodes, QObject *parent, const QUrl &preferred = {});
+    /// @p preferred is selected if it is ready, even if another node responds slightly sooner.
+    NodeFinder(HttpClient &http, const QList<QUrl> &nodes, QObject *parent, const QUrl &preferred = {});
 
 Q_SIGNALS:
-    void ended(const mdash::console::NodeSearch::Found &found);
+    void ended(const mdash::console::NodeFinder::Found &found);
 
 private:
-    void hear(const QUrl &node, bool isFirst, const NodeOutcome &outcome);
+    void handleResponse(const QUrl &node, bool isFirst, const NodeOutcome &outcome);
     void end();
 
     Found m_found;

@@ -1,4 +1,4 @@
-#include "client/nodewatch.h"
+#include "client/nodepoller.h"
 
 #include <QDateTime>
 
@@ -7,101 +7,102 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-void correctNode(MemberReport &node, const NodeSighting &sighting, bool isCurrent, bool isOutage)
+void correctNode(MemberReport &node, const NodeProbeResult &probe, bool isCurrent, bool isOutage)
 {
-    const bool lacksDatabase = sighting.readiness && !sighting.readiness->databaseFault.isEmpty();
-    if (lacksDatabase || (isOutage && sighting.readiness && !sighting.readiness->isReady)) {
+    const bool lacksDatabase = probe.readiness && !probe.readiness->databaseFault.isEmpty();
+    if (lacksDatabase || (isOutage && probe.readiness && !probe.readiness->isReady)) {
         node.state = u"unready"_s;
-        node.waitsFor = sighting.readiness->reason;
+        node.waitsFor = probe.readiness->reason;
     } else if (!isCurrent) {
         node.state = u"unknown"_s;
-    } else if (node.state != "gone"_L1 && sighting.silentSince > 0 && node.heartbeatAt <= sighting.silentSince) {
+    } else if (node.state != "gone"_L1 && probe.silentSince > 0 && node.heartbeatAt <= probe.silentSince) {
         node.state = u"silent"_s;
     }
 }
 
 } // namespace
 
-ClusterReport correctedReport(ClusterReport report, const NodeSightings &sightings, bool isCurrent, const QString &databaseFault)
+ClusterReport correctedReport(ClusterReport report, const NodeProbeResults &probes, bool isCurrent, const QString &databaseFault)
 {
     QStringList lost;
     for (MemberReport &node : report.nodes) {
         const bool wasReady = node.state == "ready"_L1;
-        correctNode(node, sightings.value(node.id), isCurrent, !databaseFault.isEmpty());
+        correctNode(node, probes.value(node.id), isCurrent, !databaseFault.isEmpty());
         if (wasReady && node.state != "ready"_L1)
             lost.append(node.name);
     }
     if (!databaseFault.isEmpty()) {
         report.health = u"down"_s;
-        report.sentence = {{}, databaseFault, {}};
+        report.message = {{}, databaseFault, {}};
     } else if (!isCurrent) {
         report.health = u"unknown"_s;
-        report.sentence = {{}, NodeWatch::tr("The current status is unknown."), {}};
+        report.message = {{}, NodePoller::tr("The current status is unknown."), {}};
     } else if (!lost.isEmpty()) {
         report.health = u"degraded"_s;
-        report.sentence = {{}, NodeWatch::tr("Not ready or not responding: %1.").arg(lost.join(u", "_s)), {}};
+        report.message = {{}, NodePoller::tr("Not ready or not responding: %1.").arg(lost.join(u", "_s)), {}};
     }
     return report;
 }
 
-void NodeWatch::setCluster(const ClusterReport &report)
+void NodePoller::setCluster(const ClusterReport &report)
 {
     m_nodes = report.nodes;
     m_databaseLeadMs = report.now - QDateTime::currentMSecsSinceEpoch();
-    m_sightings.removeIf(
-        [this](const NodeSightings::iterator &each) { return std::ranges::count(m_nodes, each.key(), &MemberReport::id) == 0; });
+    m_probes.removeIf(
+        [this](const NodeProbeResults::iterator &each) { return std::ranges::count(m_nodes, each.key(), &MemberReport::id) == 0; });
     for (const MemberReport &node : m_nodes) {
-        if (!m_sightings.contains(node.id))
+        if (!m_probes.contains(node.id))
             poll(node);
     }
 }
 
-void NodeWatch::poll()
+void NodePoller::poll()
 {
     for (const MemberReport &node : m_nodes)
         poll(node);
 }
 
-void NodeWatch::poll(const MemberReport &node)
+void NodePoller::poll(const MemberReport &node)
 {
     const auto take = [this, id = node.id, name = node.name](const NodeOutcome &outcome) {
         m_polling.remove(id);
-        note(id, outcome.nodeName == name ? readinessIn(outcome) : std::nullopt); // from here, the address may lead to another node
+        // from this machine, the address may lead to another node
+        record(id, outcome.nodeName == name ? readinessIn(outcome) : std::nullopt);
     };
     if (m_polling.contains(node.id))
         return;
     if (m_client.probe(node.url.isEmpty() ? node.address : node.url, this, take))
         m_polling.insert(node.id);
-    else if (m_sightings.contains(node.id))
-        m_sightings[node.id].readiness.reset();
+    else if (m_probes.contains(node.id))
+        m_probes[node.id].readiness.reset();
 }
 
-void NodeWatch::noteSilent(const QString &name)
+void NodePoller::recordSilent(const QString &name)
 {
     if (const auto node = std::ranges::find(m_nodes, name, &MemberReport::name); node != m_nodes.end())
-        note(node->id, std::nullopt);
+        record(node->id, std::nullopt);
 }
 
-void NodeWatch::forgetResponses()
+void NodePoller::forgetResponses()
 {
-    for (NodeSighting &sighting : m_sightings)
-        sighting.readiness.reset();
+    for (NodeProbeResult &probe : m_probes)
+        probe.readiness.reset();
 }
 
-void NodeWatch::note(const QString &id, const std::optional<Readiness> &readiness)
+void NodePoller::record(const QString &id, const std::optional<Readiness> &readiness)
 {
-    NodeSighting &sighting = m_sightings[id];
-    const NodeSighting before = sighting;
-    sighting.readiness = readiness;
-    sighting.wasReached = sighting.wasReached || readiness;
+    NodeProbeResult &probe = m_probes[id];
+    const NodeProbeResult before = probe;
+    probe.readiness = readiness;
+    probe.wasReached = probe.wasReached || readiness;
     if (readiness)
-        sighting.silentSince = 0;
-    else if (sighting.wasReached && sighting.silentSince == 0)
-        sighting.silentSince = QDateTime::currentMSecsSinceEpoch() + m_databaseLeadMs;
-    if (sighting.readiness != before.readiness || sighting.silentSince != before.silentSince)
+        probe.silentSince = 0;
+    else if (probe.wasReached && probe.silentSince == 0)
+        probe.silentSince = QDateTime::currentMSecsSinceEpoch() + m_databaseLeadMs;
+    if (probe.readiness != before.readiness || probe.silentSince != before.silentSince)
         Q_EMIT changed();
 }
 
 } // namespace mdash::console
 
-#include "moc_nodewatch.cpp"
+#include "moc_nodepoller.cpp"

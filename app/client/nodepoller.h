@@ -8,50 +8,49 @@
 
 namespace mdash::console {
 
-/// What the console has seen of one node at the node's own address.
-struct NodeSighting
+/// Result of probing one node directly at its own address.
+struct NodeProbeResult
 {
-    std::optional<Readiness> readiness; // the newest response; absent if the newest request failed
-    bool wasReached = false; // ever: many consoles reach only the load balancer
-    qint64 silentSince = 0; // ms of the database's clock, when a node that was reached stopped responding; otherwise 0
+    std::optional<Readiness> readiness; // the latest response; empty if the latest request failed
+    bool wasReached = false; // at least once; many consoles can reach only the load balancer
+    qint64 silentSince = 0; // when a previously reached node stopped responding, in ms of the database clock; otherwise 0
 };
-using NodeSightings = QHash<QString, NodeSighting>; // by node id
+using NodeProbeResults = QHash<QString, NodeProbeResult>; // by node id
 
-/// @p report with what the console has seen since. Adds the node states `silent` (it stopped responding, and has sent no heartbeat
-/// since), `unready` and `unknown`, and the health `unknown`. Nothing is ready unless @p isCurrent. @p databaseFault is a sentence, or
-/// empty.
-[[nodiscard]] ClusterReport correctedReport(ClusterReport report, const NodeSightings &sightings, bool isCurrent,
+/// Returns @p report, corrected by the console's own probes. Adds the node states `silent` (stopped responding, with no heartbeat since),
+/// `unready` and `unknown`, and the health `unknown`. No node is ready unless @p isCurrent. @p databaseFault is a message, or empty.
+[[nodiscard]] ClusterReport correctedReport(ClusterReport report, const NodeProbeResults &probes, bool isCurrent,
                                             const QString &databaseFault);
 
-/// Polls /readyz of each node. That needs no database, and notices a dead node long before its heartbeat is missed.
-class NodeWatch final : public QObject
+/// Polls /readyz on each node. This needs no database, and detects a failed node long before its heartbeat expires.
+class NodePoller final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit NodeWatch(ClusterClient &client) : m_client(client) {}
+    explicit NodePoller(ClusterClient &client) : m_client(client) {}
 
-    /// The nodes to poll from now on. Polls those that are new.
+    /// Sets the nodes to poll, and polls the new ones immediately.
     void setCluster(const ClusterReport &report);
-    /// At most one request per node is under way.
+    /// At most one request per node is in flight.
     void poll();
-    /// The client has lost its connection to the node with that name.
-    void noteSilent(const QString &name);
-    /// Earlier responses no longer say how the nodes are.
+    /// Records that the client has lost its connection to the node @p name.
+    void recordSilent(const QString &name);
+    /// Discards earlier responses, which no longer reflect the state of the nodes.
     void forgetResponses();
-    [[nodiscard]] const NodeSightings &sightings() const { return m_sightings; }
+    [[nodiscard]] const NodeProbeResults &probes() const { return m_probes; }
 
 Q_SIGNALS:
     void changed();
 
 private:
     void poll(const MemberReport &node);
-    void note(const QString &id, const std::optional<Readiness> &readiness);
+    void record(const QString &id, const std::optional<Readiness> &readiness);
 
     ClusterClient &m_client;
     std::vector<MemberReport> m_nodes;
-    qint64 m_databaseLeadMs = 0; // of the database's clock over this machine's
-    NodeSightings m_sightings;
+    qint64 m_databaseLeadMs = 0; // database clock minus local clock
+    NodeProbeResults m_probes;
     QSet<QString> m_polling; // node ids
 };
 

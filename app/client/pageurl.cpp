@@ -1,4 +1,4 @@
-#include "client/pageaddress.h"
+#include "client/pageurl.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -9,9 +9,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-struct PageAddresses
+struct PageUrlTexts
 {
-    Q_DECLARE_TR_FUNCTIONS(PageAddresses)
+    Q_DECLARE_TR_FUNCTIONS(PageUrlTexts)
 };
 
 QString encodedPart(const QString &text)
@@ -26,7 +26,7 @@ QString decodedPart(const QString &text)
 
 } // namespace
 
-QString PageAddress::text() const
+QString PageUrl::text() const
 {
     QStringList query;
     if (!object.isEmpty())
@@ -36,34 +36,34 @@ QString PageAddress::text() const
     return u"mdash://%1/%2%3"_s.arg(encodedPart(profile), page, query.isEmpty() ? QString() : u'?' + query.join(u'&'));
 }
 
-bool isPageAddress(const QString &text)
+bool isPageUrl(const QString &text)
 {
     return text.trimmed().startsWith("mdash:"_L1, Qt::CaseInsensitive);
 }
 
-Result<PageAddress> parsePageAddress(const QString &text, const QStringList &pages)
+Result<PageUrl> parsePageUrl(const QString &text, const QStringList &pages)
 {
-    constexpr qsizetype longest = 4'000;
-    // Not by QUrl: the name of a profile is no name of a host.
+    constexpr qsizetype maxLength = 4'000;
+    // QUrl is not used, because a profile name need not be a valid host name.
     static const QRegularExpression form(uR"(^mdash://([^/?#]+)/?([^?#]*?)/?(?:\?([^#]*))?(?:#.*)?$)"_s,
                                          QRegularExpression::CaseInsensitiveOption);
-    const QRegularExpressionMatch parts = form.match(text.size() > longest ? QString() : text.trimmed());
+    const QRegularExpressionMatch parts = form.match(text.size() > maxLength ? QString() : text.trimmed());
     if (!parts.hasMatch())
         return fail(ErrorCode::InvalidInput,
-                    PageAddresses::tr("The address is \"%1\", expected one like mdash://lab/users?object=ana.").arg(text.left(100)));
-    PageAddress address{.profile = decodedPart(parts.captured(1)), .page = decodedPart(parts.captured(2))};
-    if (!address.page.isEmpty() && !pages.contains(address.page))
+                    PageUrlTexts::tr("\"%1\" is not a valid link. Expected one such as mdash://lab/users?object=ana.").arg(text.left(100)));
+    PageUrl url{.profile = decodedPart(parts.captured(1)), .page = decodedPart(parts.captured(2))};
+    if (!url.page.isEmpty() && !pages.contains(url.page))
         return fail(
             ErrorCode::InvalidInput,
-            PageAddresses::tr("The page of the address is \"%1\", expected one of %2.").arg(address.page.left(100), pages.join(u", "_s)));
+            PageUrlTexts::tr("The link has the unknown page \"%1\". Expected one of %2.").arg(url.page.left(100), pages.join(u", "_s)));
     for (const QString &parameter : parts.captured(3).split(u'&')) {
         const QString name = parameter.section(u'=', 0, 0), value = decodedPart(parameter.section(u'=', 1));
         if (name == "object"_L1)
-            address.object = value;
+            url.object = value;
         else if (name == "filter"_L1)
-            address.filter = value;
+            url.filter = value;
     }
-    return address;
+    return url;
 }
 
 } // namespace mdash::console

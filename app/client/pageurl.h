@@ -4,19 +4,19 @@
 
 namespace mdash::console {
 
-/// A place in the console: `mdash://<profile>/<page>?object=…&filter=…`. It names no host, and does nothing but show.
-struct PageAddress
+/// A link to a console page: `mdash://<profile>/<page>?object=…&filter=…`. It contains no host and only navigates.
+struct PageUrl
 {
     QString profile = {}; // name
-    QString page = {}; // id; empty: the first
+    QString page = {}; // page id; empty for the first page
     QString object = {}, filter = {};
 
     [[nodiscard]] QString text() const;
-    friend bool operator==(const PageAddress &, const PageAddress &) = default;
+    friend bool operator==(const PageUrl &, const PageUrl &) = default;
 };
 
-[[nodiscard]] bool isPageAddress(const QString &text);
-/// Fails with InvalidInput that says what was expected. Unknown parameters are ignored.
-[[nodiscard]] Result<PageAddress> parsePageAddress(const QString &text, const QStringList &pages);
+[[nodiscard]] bool isPageUrl(const QString &text);
+/// Fails with InvalidInput, stating the expected format. Unknown parameters are ignored.
+[[nodiscard]] Result<PageUrl> parsePageUrl(const QString &text, const QStringList &pages);
 
 } // namespace mdash::console

@@ -1,7 +1,8 @@
 #include "client/profile.h"
 
+#include "base/try.h"
+#include "client/fileio.h"
 #include "client/nodeaddress.h"
-#include "client/wholefile.h"
 
 #include <QCoreApplication>
 #include <QSslKey>
@@ -23,48 +24,46 @@ Result<QStringList> checkedNodes(const QStringList &typed)
     QStringList nodes;
     for (const QString &each : typed) {
         const QUrl first(nodes.value(0));
-        const auto node = parseNodeAddress(each, nodes.isEmpty() ? u"http"_s : first.scheme());
-        if (!node)
-            return tl::unexpected(node.error());
-        if (!nodes.isEmpty() && (!isAsPrivateAs(*node, first) || !isAsPrivateAs(first, *node)))
-            return fail(ErrorCode::InvalidInput,
-                        ProfileTexts::tr("The nodes are %1 and %2, expected https for all or for none: each gets the password.")
-                            .arg(first.toString(), node->toString()));
-        nodes.append(node->toString());
+        const auto node = TRY(parseNodeAddress(each, nodes.isEmpty() ? u"http"_s : first.scheme()));
+        if (!nodes.isEmpty() && (!isAtLeastAsSecureAs(node, first) || !isAtLeastAsSecureAs(first, node)))
+            return fail(
+                ErrorCode::InvalidInput,
+                ProfileTexts::tr(
+                    "The nodes %1 and %2 mix http and https. Use the same scheme for all nodes, because each one receives the password.")
+                    .arg(first.toString(), node.toString()));
+        nodes.append(node.toString());
     }
     if (nodes.isEmpty())
-        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("There is no node, expected at least one like https://node-a:3000"));
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("Enter at least one node URL, such as https://node-a:3000"));
     nodes.removeDuplicates();
     return nodes;
 }
 
 Result<QList<QSslCertificate>> certificatesIn(const QString &file)
 {
-    const auto text = readSmall(file);
-    if (!text)
-        return tl::unexpected(text.error());
-    const auto certificates = QSslCertificate::fromData(*text);
+    const auto text = TRY(readSmallFile(file));
+    const auto certificates = QSslCertificate::fromData(text);
     if (certificates.isEmpty())
-        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("%1 contains no certificate, expected one as PEM.").arg(file));
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("%1 contains no certificate in PEM format.").arg(file));
     return certificates;
 }
 
 Result<QSslKey> privateKeyIn(const QString &file, const Secret &passphrase)
 {
-    const auto text = readSmall(file);
-    if (!text)
-        return tl::unexpected(text.error());
-    const bool isLocked = text->contains("BEGIN ENCRYPTED PRIVATE KEY") || text->contains("Proc-Type: 4,ENCRYPTED");
+    const auto text = TRY(readSmallFile(file));
+    const bool isLocked = text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED");
     if (isLocked && passphrase.isEmpty())
-        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("The key in %1 has a passphrase. Type it in the list of clusters.").arg(file),
-                    lockedKey);
+        return fail(ErrorCode::InvalidInput,
+                    ProfileTexts::tr("The key in %1 is encrypted. Enter its passphrase in the Clusters window.").arg(file), lockedKey);
     for (const QSsl::KeyAlgorithm algorithm : {QSsl::Rsa, QSsl::Ec}) {
-        if (const QSslKey key(*text, algorithm, QSsl::Pem, QSsl::PrivateKey, passphrase.reveal()); !key.isNull())
+        if (const QSslKey key(text, algorithm, QSsl::Pem, QSsl::PrivateKey, passphrase.reveal()); !key.isNull())
             return key;
     }
     if (isLocked)
-        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("The passphrase does not open an RSA or EC key in %1.").arg(file), lockedKey);
-    return fail(ErrorCode::InvalidInput, ProfileTexts::tr("%1 contains no private key, expected an RSA or EC key as PEM.").arg(file));
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("Could not decrypt an RSA or EC key in %1. Check the passphrase.").arg(file),
+                    lockedKey);
+    return fail(ErrorCode::InvalidInput,
+                ProfileTexts::tr("%1 contains no private key. Expected an RSA or EC key in PEM format.").arg(file));
 }
 
 } // namespace
@@ -92,9 +91,7 @@ Credentials credentialsOf(const Profile &profile, const Secret &secret)
 Result<Profile> checked(Profile profile)
 {
     profile.name = profile.name.simplified();
-    const auto nodes = checkedNodes(profile.nodes);
-    if (!nodes)
-        return tl::unexpected(nodes.error());
+    const auto nodes = TRY(checkedNodes(profile.nodes));
     if (profile.name.isEmpty() || profile.name.size() > 80)
         return fail(ErrorCode::InvalidInput,
                     ProfileTexts::tr("The name is \"%1\", expected 1 to 80 characters.").arg(profile.name.left(100)));
@@ -103,8 +100,8 @@ Result<Profile> checked(Profile profile)
             ErrorCode::InvalidInput,
             ProfileTexts::tr("The colour is \"%1\", expected one of %2.").arg(profile.colour.left(100), profileColours().join(u", "_s)));
     if (profile.certificateFile.isEmpty() && !profile.keyFile.isEmpty())
-        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("The key is %1, expected its client certificate, too.").arg(profile.keyFile));
-    profile.nodes = *nodes;
+        return fail(ErrorCode::InvalidInput, ProfileTexts::tr("The private key %1 needs a client certificate.").arg(profile.keyFile));
+    profile.nodes = nodes;
     return profile;
 }
 
@@ -120,24 +117,18 @@ QString passphraseId(const Profile &profile)
 
 Result<std::optional<QSslConfiguration>> tlsOf(const Profile &profile, const Secret &passphrase)
 {
-    if (profile.authorityFile.isEmpty() && profile.certificateFile.isEmpty())
+    if (profile.caFile.isEmpty() && profile.certificateFile.isEmpty())
         return std::nullopt;
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
-    if (!profile.authorityFile.isEmpty()) {
-        const auto authorities = certificatesIn(profile.authorityFile);
-        if (!authorities)
-            return tl::unexpected(authorities.error());
-        tls.setCaCertificates(*authorities);
+    if (!profile.caFile.isEmpty()) {
+        const auto authorities = TRY(certificatesIn(profile.caFile));
+        tls.setCaCertificates(authorities);
     }
     if (!profile.certificateFile.isEmpty()) {
-        const auto chain = certificatesIn(profile.certificateFile);
-        if (!chain)
-            return tl::unexpected(chain.error());
-        const auto key = privateKeyIn(profile.keyFile.isEmpty() ? profile.certificateFile : profile.keyFile, passphrase);
-        if (!key)
-            return tl::unexpected(key.error());
-        tls.setLocalCertificateChain(*chain);
-        tls.setPrivateKey(*key);
+        const auto chain = TRY(certificatesIn(profile.certificateFile));
+        const auto key = TRY(privateKeyIn(profile.keyFile.isEmpty() ? profile.certificateFile : profile.keyFile, passphrase));
+        tls.setLocalCertificateChain(chain);
+        tls.setPrivateKey(key);
     }
     return tls;
 }

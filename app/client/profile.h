@@ -12,18 +12,18 @@ namespace mdash::console {
 
 enum class Environment { None, Test, Production };
 
-/// How a cluster is reached and treated. Holds no secret.
+/// Connection settings and options for one cluster. Contains no secrets.
 struct Profile
 {
-    QString id; // names its secret in the keychain; empty: it is not stored
+    QString id; // also the keychain key; empty if the profile is not saved
     QString name;
     Environment environment = Environment::None;
     QString colour; // one of profileColours(), or empty
     QStringList nodes;
-    bool usesToken = false; // else user and password
+    bool usesToken = false; // otherwise user name and password
     QString user;
-    bool keepsSecret = false; // in the keychain
-    QString authorityFile, certificateFile, keyFile; // PEM; may be empty
+    bool keepsSecret = false; // the secret is stored in the keychain
+    QString caFile, certificateFile, keyFile; // PEM; may be empty
     bool isReadOnly = false;
     bool isWatched = false;
 
@@ -33,19 +33,19 @@ struct Profile
 
 [[nodiscard]] QStringList profileColours();
 
-/// The profile of a cluster of which only @p node is known.
+/// Creates a profile from a single node address.
 [[nodiscard]] Profile profileAt(const QUrl &node);
 
-/// @p profile with its addresses in full and without passwords in them. Fails with InvalidInput that names the field.
+/// Validates @p profile and returns it with normalised addresses that contain no passwords. Fails with InvalidInput, naming the field.
 [[nodiscard]] Result<Profile> checked(Profile profile);
 
 [[nodiscard]] Credentials credentialsOf(const Profile &profile, const Secret &secret);
 
-/// What the profile's files say; nothing if it names none. Fails with InvalidInput that names the file.
+/// Loads the TLS configuration from the profile's files. Empty if the profile names none. Fails with InvalidInput, naming the file.
 [[nodiscard]] Result<std::optional<QSslConfiguration>> tlsOf(const Profile &profile, const Secret &passphrase = {});
-/// Whether tlsOf() failed since the key's passphrase is missing or wrong.
+/// Whether tlsOf() failed because the key's passphrase is missing or wrong.
 [[nodiscard]] bool lacksPassphrase(const Error &error);
-/// Under which the keychain has it.
+/// The keychain key for the passphrase of the profile's private key.
 [[nodiscard]] QString passphraseId(const Profile &profile);
 
 } // namespace mdash::console

@@ -1,8 +1,9 @@
 #include "client/profilestore.h"
 
 #include "api/describedjson.h"
+#include "base/try.h"
+#include "client/fileio.h"
 #include "client/trustedcertificates.h"
-#include "client/wholefile.h"
 
 #include <QDir>
 #include <QUuid>
@@ -26,7 +27,7 @@ inline constexpr auto members<console::Profile> = std::tuple{sparse("id", &conso
                                                              sparse("usesToken", &console::Profile::usesToken),
                                                              sparse("user", &console::Profile::user),
                                                              sparse("keepsSecret", &console::Profile::keepsSecret),
-                                                             sparse("authorityFile", &console::Profile::authorityFile),
+                                                             sparse("authorityFile", &console::Profile::caFile),
                                                              sparse("certificateFile", &console::Profile::certificateFile),
                                                              sparse("keyFile", &console::Profile::keyFile),
                                                              sparse("isReadOnly", &console::Profile::isReadOnly),
@@ -42,32 +43,30 @@ namespace {
 
 Result<ProfileFile> profilesIn(const QString &path)
 {
-    const auto refused = [&path](const QString &why) {
-        return fail(ErrorCode::InvalidInput, ProfileStore::tr("%1 is not a valid profiles file: %2").arg(path, why));
+    const auto rejected = [&path](const QString &reason) {
+        return fail(ErrorCode::InvalidInput, ProfileStore::tr("%1 is not a valid profiles file: %2").arg(path, reason));
     };
-    const auto text = readSmall(path);
-    if (!text)
-        return tl::unexpected(text.error());
-    const auto document = JsonDocument::parse(text->toStdString());
+    const auto text = TRY(readSmallFile(path));
+    const auto document = JsonDocument::parse(text.toStdString());
     if (!document)
-        return refused(document.error().detail);
+        return rejected(document.error().detail);
     ProfileFile content;
-    DescribedReader reader(DescribedReader::Nul::Refused);
+    DescribedReader reader(DescribedReader::Nul::Rejected);
     reader.read(document->root(), {}, content);
     if (!reader.problem().isEmpty())
-        return refused(reader.problem());
+        return rejected(reader.problem());
     for (Profile &profile : content.profiles) {
         const auto good = checked(profile);
         if (!good)
-            return refused(good.error().detail);
+            return rejected(good.error().detail);
         profile = *good;
-        if (profile.id.isEmpty()) // written by a person
+        if (profile.id.isEmpty()) // the file was written by hand
             profile.id = profile.name;
     }
     return content;
 }
 
-/// Without what belongs to one person's machine.
+/// Removes the settings that are specific to one user's machine.
 Profile portable(Profile profile)
 {
     profile.id.clear();
@@ -116,16 +115,12 @@ Result<ProfileFile> ProfileStore::read() const
 
 Result<void> ProfileStore::change(const std::function<Result<void>(ProfileFile &)> &edit)
 {
-    auto content = read();
-    if (!content)
-        return tl::unexpected(content.error());
-    if (const auto edited = edit(*content); !edited)
-        return edited;
-    if (const auto written = writeWhole(file(), jsonOf(*content) + '\n'); !written)
-        return written;
+    auto content = TRY(read());
+    TRY(edit(content));
+    TRY(writeAtomically(file(), jsonOf(content) + '\n'));
     m_problem.clear();
-    const bool isOther = content->profiles != m_content.profiles;
-    m_content = *content;
+    const bool isOther = content.profiles != m_content.profiles;
+    m_content = content;
     if (isOther)
         Q_EMIT changed();
     return {};
@@ -147,8 +142,9 @@ Result<Profile> ProfileStore::named(const QString &name) const
             return profile;
         known.append(profile.name);
     }
-    return fail(ErrorCode::NotFound, known.isEmpty() ? tr("The profile is \"%1\", but there are none yet.").arg(name)
-                                                     : tr("The profile is \"%1\", expected one of %2.").arg(name, known.join(u", "_s)));
+    return fail(ErrorCode::NotFound, known.isEmpty()
+                                         ? tr("The profile \"%1\" does not exist. There are no profiles yet.").arg(name)
+                                         : tr("The profile \"%1\" does not exist. Expected one of %2.").arg(name, known.join(u", "_s)));
 }
 
 std::optional<Profile> ProfileStore::having(const QUrl &node) const
@@ -174,14 +170,14 @@ Result<Profile> ProfileStore::put(const Profile &profile)
         return good;
     if (good->id.isEmpty())
         good->id = newProfileId();
-    const auto stored = change([&good](ProfileFile &content) -> Result<void> {
+    TRY(change([&good](ProfileFile &content) -> Result<void> {
         std::erase_if(content.profiles, [&good](const Profile &each) { return each.id == good->id; });
         if (std::ranges::count(content.profiles, good->name, &Profile::name) > 0)
-            return fail(ErrorCode::Conflict, tr("The name is \"%1\", expected one that no other profile has.").arg(good->name));
+            return fail(ErrorCode::Conflict, tr("A profile named \"%1\" already exists. Choose another name.").arg(good->name));
         content.profiles.insert(std::ranges::upper_bound(content.profiles, good->name, std::less<>(), &Profile::name), *good);
         return {};
-    });
-    return stored ? good : tl::unexpected(stored.error());
+    }));
+    return good;
 }
 
 Result<void> ProfileStore::remove(const QString &id)
@@ -192,7 +188,7 @@ Result<void> ProfileStore::remove(const QString &id)
     });
 }
 
-Result<void> ProfileStore::noteOpened(const QString &id)
+Result<void> ProfileStore::recordOpened(const QString &id)
 {
     return change([&id](ProfileFile &content) {
         content.lastOpened = id;
@@ -202,21 +198,17 @@ Result<void> ProfileStore::noteOpened(const QString &id)
 
 Result<ProfileStore::Imported> ProfileStore::importFrom(const QString &path)
 {
-    const auto foreign = profilesIn(path);
-    if (!foreign)
-        return tl::unexpected(foreign.error());
+    const auto foreign = TRY(profilesIn(path));
     Imported imported;
-    const auto stored = change([&](ProfileFile &content) {
-        for (const Profile &each : foreign->profiles) {
-            const bool isThere = std::ranges::count(content.profiles, each.name, &Profile::name) > 0;
-            (isThere ? imported.leftOut : imported.added).append(each.name);
-            if (!isThere)
+    TRY(change([&](ProfileFile &content) {
+        for (const Profile &each : foreign.profiles) {
+            const bool exists = std::ranges::count(content.profiles, each.name, &Profile::name) > 0;
+            (exists ? imported.skipped : imported.added).append(each.name);
+            if (!exists)
                 content.profiles.emplace_back(portable(each)).id = newProfileId();
         }
         return Result<void>();
-    });
-    if (!stored)
-        return tl::unexpected(stored.error());
+    }));
     return imported;
 }
 
@@ -225,7 +217,7 @@ Result<void> ProfileStore::exportTo(const QString &path) const
     ProfileFile content;
     for (const Profile &profile : all())
         content.profiles.push_back(portable(profile));
-    return writeWhole(path, jsonOf(content) + '\n');
+    return writeAtomically(path, jsonOf(content) + '\n');
 }
 
 } // namespace mdash::console

@@ -15,8 +15,8 @@ struct ProfileFile
     QString lastOpened; // id
 };
 
-/// The profiles in a folder of settings. Each change reads the file first, since another console may run; a file that cannot be read is
-/// never replaced. As long as there is none, each node whose certificate was accepted is a profile.
+/// Stores the profiles in the settings directory. Each change reloads the file first, because another console may be running. An unreadable
+/// file is never overwritten. Until the file exists, each node with an accepted certificate counts as a profile.
 class ProfileStore final : public QObject
 {
     Q_OBJECT
@@ -25,29 +25,29 @@ public:
     explicit ProfileStore(QString folder, QObject *parent = nullptr);
 
     [[nodiscard]] const std::vector<Profile> &all() const { return m_content.profiles; }
-    /// Why the file could not be read; empty if it could.
+    /// Why the file could not be read. Empty on success.
     [[nodiscard]] const QString &problem() const { return m_problem; }
-    /// Where accepted certificates are kept.
+    /// Path of the file with the accepted certificates.
     [[nodiscard]] QString certificatesFile() const;
 
     [[nodiscard]] std::optional<Profile> withId(const QString &id) const;
-    /// Fails with NotFound that lists the names.
+    /// Fails with NotFound, listing the existing names.
     [[nodiscard]] Result<Profile> named(const QString &name) const;
-    /// The one that has @p node; of several, one of production.
+    /// Returns the profile that contains @p node. If several do, a production profile is preferred.
     [[nodiscard]] std::optional<Profile> having(const QUrl &node) const;
-    /// The one that was opened last, unless it is production.
+    /// Returns the last opened profile, unless it is production.
     [[nodiscard]] std::optional<Profile> toOpenAtStart() const;
 
-    /// Adds one without an id, else replaces it. Returns it as it is stored.
+    /// Adds @p profile if it has no id, and otherwise replaces the stored one. Returns the profile as stored.
     Result<Profile> put(const Profile &profile);
     Result<void> remove(const QString &id);
-    Result<void> noteOpened(const QString &id);
+    Result<void> recordOpened(const QString &id);
 
     struct Imported
     {
-        QStringList added, leftOut; // names; left out are those that were there
+        QStringList added, skipped; // profile names; existing profiles are skipped
     };
-    /// All or none. What is imported gets new ids, so no file can lead a kept secret to other nodes.
+    /// Imports atomically. Imported profiles get new ids, so a file cannot redirect a stored secret to other nodes.
     Result<Imported> importFrom(const QString &path);
     [[nodiscard]] Result<void> exportTo(const QString &path) const;
 

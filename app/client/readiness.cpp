@@ -21,9 +21,9 @@ QString databaseFaultText(const QString &category)
     if (category == "database-stalled"_L1)
         return ReadinessTexts::tr("The database does not confirm commits.");
     if (category == "database-full"_L1)
-        return ReadinessTexts::tr("The disk of the database is full.");
+        return ReadinessTexts::tr("The database disk is full.");
     if (category == "database-emptied"_L1)
-        return ReadinessTexts::tr("The tables of the database are missing.");
+        return ReadinessTexts::tr("The database tables are missing.");
     return ReadinessTexts::tr("The database is unavailable."); // older nodes report no category
 }
 
@@ -31,7 +31,7 @@ QString databaseFaultText(const QString &category)
 
 std::optional<Readiness> readinessIn(const NodeOutcome &outcome)
 {
-    if (outcome.kind != NodeOutcome::Kind::Answered || (outcome.status != 200 && outcome.status != 503))
+    if (outcome.kind != NodeOutcome::Kind::Responded || (outcome.status != 200 && outcome.status != 503))
         return std::nullopt;
     const auto document = JsonDocument::parse(outcome.body.toStdString());
     const JsonValue body = document ? document->root() : JsonValue();

@@ -1,4 +1,4 @@
-#include "client/requestnote.h"
+#include "client/requestinfo.h"
 
 #include "base/json.h"
 
@@ -22,7 +22,7 @@ QString withoutSecrets(QString text)
     return text.replace(secret, u"…"_s);
 }
 
-Error withRequest(Error error, const RequestNote &request)
+Error withRequest(Error error, const RequestInfo &request)
 {
     std::string note;
     JsonWriter json(note);
@@ -32,13 +32,13 @@ Error withRequest(Error error, const RequestNote &request)
     return error;
 }
 
-std::optional<RequestNote> requestOf(const Error &error)
+std::optional<RequestInfo> requestOf(const Error &error)
 {
     const auto document = JsonDocument::parse('{' + error.extra + '}');
     const JsonValue note = document ? document->root()["request"] : JsonValue();
     if (!note.exists())
         return std::nullopt;
-    return RequestNote{note["at"].integer(), note["node"].text(), note["endpoint"].text(), static_cast<int>(note["status"].integer()),
+    return RequestInfo{note["at"].integer(), note["node"].text(), note["endpoint"].text(), static_cast<int>(note["status"].integer()),
                        note["id"].text()};
 }
 

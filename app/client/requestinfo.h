@@ -6,25 +6,25 @@
 
 namespace mdash::console {
 
-/// Where and when something was asked. Holds no secret, so it may be shown, copied and saved.
-struct RequestNote
+/// Metadata of a request. Contains no secrets, so it can be shown, copied and saved.
+struct RequestInfo
 {
-    qint64 at = 0; // when it ended, epoch ms
-    QString node; // empty: none had it
-    QString endpoint; // `GET /api/users`
-    int status = 0; // 0: no answer
-    QString id; // under which the node's logs have it; may be empty
+    qint64 at = 0; // end time, epoch ms
+    QString node; // empty if the request was not sent to any node
+    QString endpoint; // such as `GET /api/users`
+    int status = 0; // 0 if there was no response
+    QString id; // request id in the node's logs; may be empty
 };
 
-/// @p path without its query, and without the codes that open something to whoever knows them.
+/// Returns the method and @p path, without the query string and without codes in the path that grant access.
 [[nodiscard]] QString endpointOf(const QByteArray &method, const QString &path);
 
-/// @p text without passwords in addresses and without tokens.
+/// Returns @p text without URL passwords and tokens.
 [[nodiscard]] QString withoutSecrets(QString text);
 
-/// @p error, which carries @p request from now on wherever it is handed.
-[[nodiscard]] Error withRequest(Error error, const RequestNote &request);
-/// Nothing for an error that no request had.
-[[nodiscard]] std::optional<RequestNote> requestOf(const Error &error);
+/// Returns @p error with @p request attached. See requestOf().
+[[nodiscard]] Error withRequest(Error error, const RequestInfo &request);
+/// Returns the request attached to @p error, if any.
+[[nodiscard]] std::optional<RequestInfo> requestOf(const Error &error);
 
 } // namespace mdash::console

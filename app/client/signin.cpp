@@ -15,10 +15,10 @@ struct SignInTexts
     Q_DECLARE_TR_FUNCTIONS(SignIn)
 };
 
-/// Why @p outcome is no sign-in.
-tl::unexpected<Error> refusal(const NodeOutcome &outcome, const Credentials &credentials)
+/// Returns the error for a failed sign-in.
+tl::unexpected<Error> rejection(const NodeOutcome &outcome, const Credentials &credentials)
 {
-    if (outcome.kind != Kind::Answered)
+    if (outcome.kind != Kind::Responded)
         return fail(ErrorCode::Unavailable, outcome.problem);
     if (outcome.status == 429)
         return fail(ErrorCode::TooManyRequests, SignInTexts::tr("Too many failed attempts. Wait a few minutes, then sign in again."));
@@ -26,22 +26,23 @@ tl::unexpected<Error> refusal(const NodeOutcome &outcome, const Credentials &cre
         return fail(ErrorCode::Unavailable,
                     SignInTexts::tr("%1 cannot verify your credentials at the moment. Retrying.").arg(outcome.nodeName));
     switch (credentials.kind) {
-    case Credentials::Kind::Password: return fail(ErrorCode::Unauthenticated, SignInTexts::tr("User or password is wrong."));
+    case Credentials::Kind::Password: return fail(ErrorCode::Unauthenticated, SignInTexts::tr("Incorrect user name or password."));
     case Credentials::Kind::Token: return fail(ErrorCode::Unauthenticated, SignInTexts::tr("The token is unknown or has expired."));
     case Credentials::Kind::Code: break;
     }
     return fail(ErrorCode::Unauthenticated, SignInTexts::tr("The code has been used or has expired. Create a new one."));
 }
 
-/// Sees whether requests that are signed with @p authorization are taken; `path` is one that everybody who is signed in may ask.
-void tryOut(HttpLine &line, const QUrl &node, const Credentials &credentials, Secret authorization, QObject *context, Done done)
+/// Checks whether the node accepts @p authorization, using a route that every signed-in user may call.
+void verifyCredentials(HttpClient &http, const QUrl &node, const Credentials &credentials, Secret authorization, QObject *context,
+                       Done done)
 {
-    line.send({.node = node, .path = u"/api/login/ping"_s, .authorization = authorization, .deadline = std::chrono::seconds(10)}, context,
+    http.send({.node = node, .path = u"/api/login/ping"_s, .authorization = authorization, .deadline = std::chrono::seconds(10)}, context,
               [credentials, authorization, done = std::move(done)](const NodeOutcome &outcome) {
-                  if (outcome.kind == Kind::Answered && outcome.status == 200)
+                  if (outcome.kind == Kind::Responded && outcome.status == 200)
                       done(SignedIn{authorization, credentials.user});
                   else
-                      done(refusal(outcome, credentials));
+                      done(rejection(outcome, credentials));
               });
 }
 
@@ -59,7 +60,7 @@ std::string bodyOf(const Credentials &credentials)
     return body;
 }
 
-/// The session in an answer of POST /api/login/console.
+/// Parses the session from a response of POST /api/login/console.
 Result<SignedIn> sessionIn(const NodeOutcome &outcome, const Credentials &credentials)
 {
     const auto document = JsonDocument::parse(std::string_view(outcome.body.constData(), static_cast<std::size_t>(outcome.body.size())));
@@ -72,31 +73,31 @@ Result<SignedIn> sessionIn(const NodeOutcome &outcome, const Credentials &creden
 
 } // namespace
 
-void signIn(HttpLine &line, const QUrl &node, const Credentials &credentials, QObject *context, Done done)
+void signIn(HttpClient &http, const QUrl &node, const Credentials &credentials, QObject *context, Done done)
 {
     if (credentials.kind == Credentials::Kind::Token)
-        return tryOut(line, node, credentials, Secret("Bearer " + credentials.secret.reveal()), context, std::move(done));
-    line.send({.method = "POST",
+        return verifyCredentials(http, node, credentials, Secret("Bearer " + credentials.secret.reveal()), context, std::move(done));
+    http.send({.method = "POST",
                .node = node,
                .path = u"/api/login/console"_s,
                .body = bodyOf(credentials),
                .deadline = std::chrono::seconds(10)},
-              context, [&line, node, credentials, context, done = std::move(done)](const NodeOutcome &outcome) {
-                  const bool isAnswered = outcome.kind == Kind::Answered;
-                  if (isAnswered && outcome.status == 200)
+              context, [&http, node, credentials, context, done = std::move(done)](const NodeOutcome &outcome) {
+                  const bool isComplete = outcome.kind == Kind::Responded;
+                  if (isComplete && outcome.status == 200)
                       return done(sessionIn(outcome, credentials));
                   const bool isUnknownRoute =
-                      isAnswered && (outcome.status == 404 || outcome.body.contains("\"messageId\":\"unauthorized\""));
+                      isComplete && (outcome.status == 404 || outcome.body.contains("\"messageId\":\"unauthorized\""));
                   if (!isUnknownRoute || credentials.kind == Credentials::Kind::Code)
-                      return done(refusal(outcome, credentials));
+                      return done(rejection(outcome, credentials));
                   const QByteArray pair = credentials.user.toUtf8() + ':' + credentials.secret.reveal();
-                  tryOut(line, node, credentials, Secret("Basic " + pair.toBase64()), context, done);
+                  verifyCredentials(http, node, credentials, Secret("Basic " + pair.toBase64()), context, done);
               });
 }
 
-void endSession(HttpLine &line, const QUrl &node, const Secret &authorization, QObject *context, std::function<void()> done)
+void endSession(HttpClient &http, const QUrl &node, const Secret &authorization, QObject *context, std::function<void()> done)
 {
-    line.send({.method = "POST",
+    http.send({.method = "POST",
                .node = node,
                .path = u"/api/login/console/end"_s,
                .body = "{}",

@@ -1,34 +1,34 @@
 #pragma once
 
 #include "base/error.h"
-#include "client/httpline.h"
+#include "client/httpclient.h"
 
 namespace mdash::console {
 
-/// What a person or a file says to prove who asks.
+/// Sign-in credentials, entered by the user or read from a file.
 struct Credentials
 {
     enum class Kind { Password, Token, Code };
     Kind kind = Kind::Password;
-    QString user; // of a password
+    QString user; // only for Kind::Password
     Secret secret;
-    bool signsInAgain = true; // when the session has ended; else a person is asked
+    bool signsInAgain = true; // automatically, when the session ends; otherwise the user is prompted
 };
 
-/// What signs every request, at any node of the cluster.
+/// Authenticates requests to any node of the cluster.
 struct SignedIn
 {
-    Secret authorization; // value of the header
-    QString user; // login; empty for a token that is nobody's
-    bool isSession = false; // that ends by signing out
+    Secret authorization; // value of the Authorization header
+    QString user; // login; empty for a token without a user
+    bool isSession = false; // a session must be ended by signing out
 };
 
-/// Asks @p node for a session; one that has no sessions for consoles yet gets the password with each request. Calls @p done once,
-/// unless @p context is gone. Fails with Unauthenticated if the credentials are wrong.
-void signIn(HttpLine &line, const QUrl &node, const Credentials &credentials, QObject *context,
+/// Requests a session from @p node. Falls back to basic authentication if the node does not support console sessions. Calls @p done once,
+/// unless @p context has been destroyed. Fails with Unauthenticated if the credentials are wrong.
+void signIn(HttpClient &http, const QUrl &node, const Credentials &credentials, QObject *context,
             std::function<void(const Result<SignedIn> &)> done);
 
-/// Ends a session on all nodes. Calls @p done at most a second later, unless @p context is gone.
-void endSession(HttpLine &line, const QUrl &node, const Secret &authorization, QObject *context, std::function<void()> done);
+/// Ends a session on all nodes. Calls @p done within one second, unless @p context has been destroyed.
+void endSession(HttpClient &http, const QUrl &node, const Secret &authorization, QObject *context, std::function<void()> done);
 
 } // namespace mdash::console

@@ -1,7 +1,7 @@
 #include "client/trustedcertificates.h"
 
 #include "base/json.h"
-#include "client/wholefile.h"
+#include "client/fileio.h"
 
 #include <QCryptographicHash>
 #include <QSslKey>
@@ -26,7 +26,7 @@ QString nameOf(const QStringList &common, const QStringList &organisation)
     return (common + organisation).join(u", "_s);
 }
 
-CertificateFacts factsOf(const QSslCertificate &certificate)
+CertificateInfo factsOf(const QSslCertificate &certificate)
 {
     return {.fingerprint = fingerprintOf(certificate.toDer()),
             .owner = nameOf(certificate.subjectInfo(QSslCertificate::CommonName), certificate.subjectInfo(QSslCertificate::Organization)),
@@ -35,7 +35,7 @@ CertificateFacts factsOf(const QSslCertificate &certificate)
             .key = certificate.publicKey().isNull() ? QString() : fingerprintOf(certificate.publicKey().toDer())};
 }
 
-CertificateFacts factsIn(const JsonValue &stored)
+CertificateInfo factsIn(const JsonValue &stored)
 {
     if (stored.isString())
         return {.fingerprint = stored.text()};
@@ -54,9 +54,9 @@ void TrustedCertificates::load()
 {
     if (m_file.isEmpty())
         return;
-    const auto document = JsonDocument::parse(readSmall(m_file).value_or(QByteArray()).toStdString());
+    const auto document = JsonDocument::parse(readSmallFile(m_file).value_or(QByteArray()).toStdString());
     if (!document)
-        return; // they are asked for again
+        return; // the user is prompted again
     for (const auto &[place, stored] : document->root().members())
         m_accepted.insert(QString::fromUtf8(place.data(), static_cast<qsizetype>(place.size())), factsIn(stored));
 }
@@ -67,25 +67,25 @@ bool TrustedCertificates::accepts(const QUrl &node, const QSslCertificate &certi
         return false;
     const QString fingerprint = fingerprintOf(certificate.toDer());
     if (!m_seen.contains(fingerprint))
-        load(); // it may have been accepted in another window
+        load(); // the certificate may have been accepted in another window
     if (m_accepted.value(placeOf(node)).fingerprint == fingerprint)
         m_seen.insert(fingerprint);
     return m_seen.contains(fingerprint);
 }
 
-CertificateQuestion TrustedCertificates::question(const QUrl &node, const QSslCertificate &certificate, const QString &problem) const
+CertificatePrompt TrustedCertificates::prompt(const QUrl &node, const QSslCertificate &certificate, const QString &problem) const
 {
     const auto before = m_accepted.constFind(placeOf(node));
     return {node, factsOf(certificate), before == m_accepted.cend() ? std::nullopt : std::optional(*before), problem};
 }
 
-Result<void> TrustedCertificates::accept(const CertificateQuestion &answered)
+Result<void> TrustedCertificates::accept(const CertificatePrompt &responded)
 {
     load();
-    if (answered.before)
-        m_seen.remove(answered.before->fingerprint);
-    m_seen.insert(answered.shown.fingerprint);
-    m_accepted.insert(placeOf(answered.node), answered.shown);
+    if (responded.before)
+        m_seen.remove(responded.before->fingerprint);
+    m_seen.insert(responded.shown.fingerprint);
+    m_accepted.insert(placeOf(responded.node), responded.shown);
     if (m_file.isEmpty())
         return {};
     std::string text;
@@ -96,7 +96,7 @@ Result<void> TrustedCertificates::accept(const CertificateQuestion &answered)
         json.member("issuer", it->issuer).member("validUntil", it->validUntil).member("key", it->key).endObject();
     }
     json.endObject();
-    return writeWhole(m_file, text);
+    return writeAtomically(m_file, text);
 }
 
 QList<QUrl> TrustedCertificates::nodes() const

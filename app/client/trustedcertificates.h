@@ -12,43 +12,44 @@
 
 namespace mdash::console {
 
-/// What a person compares of a certificate. Of one that an older release accepted, only the fingerprint is known.
-struct CertificateFacts
+/// Certificate details for the user to verify. For a certificate accepted in an older release, only the fingerprint is stored.
+struct CertificateInfo
 {
     QString fingerprint; // SHA-256, `AB:CD:…`
     QString owner, issuer;
     QString validUntil; // ISO date
-    QString key; // SHA-256 of its public key
-    friend bool operator==(const CertificateFacts &, const CertificateFacts &) = default;
+    QString key; // SHA-256 of the public key
+    friend bool operator==(const CertificateInfo &, const CertificateInfo &) = default;
 };
 
-/// A certificate that no authority vouches for, as it is shown to a person.
-struct CertificateQuestion
+/// An untrusted certificate that the user is asked to accept.
+struct CertificatePrompt
 {
     QUrl node;
-    CertificateFacts shown;
-    std::optional<CertificateFacts> before; // that was accepted for this node
-    QString problem; // what the library has against it
-    friend bool operator==(const CertificateQuestion &, const CertificateQuestion &) = default;
+    CertificateInfo shown;
+    std::optional<CertificateInfo> before; // the certificate previously accepted for this node
+    QString problem; // verification errors from the TLS library
+    friend bool operator==(const CertificatePrompt &, const CertificatePrompt &) = default;
 };
 
-/// Whom the lines to one cluster trust: its authorities, and the certificates that a person accepted, each for one host and port. Those
-/// are kept in a file that all clusters share. One that the nodes of a cluster share is asked for once.
+/// Trust settings for one cluster: its CA certificates, and the certificates that the user accepted for a host and port. Accepted
+/// certificates are stored in a file shared by all clusters. If the nodes of a cluster share a certificate, the user is prompted once.
 class TrustedCertificates
 {
 public:
-    /// Without a @p file they are forgotten with the program.
+    /// Without a @p file, accepted certificates are kept in memory only.
     explicit TrustedCertificates(QString file = {});
 
-    /// The cluster's own authorities and the client certificate; nothing: the system's, and none.
+    /// Sets the cluster's CA certificates and the client certificate. If @p tls is empty, the system CAs and no client certificate are
+    /// used.
     void use(const std::optional<QSslConfiguration> &tls) { m_tls = tls; }
     [[nodiscard]] const std::optional<QSslConfiguration> &tls() const { return m_tls; }
 
     [[nodiscard]] bool accepts(const QUrl &node, const QSslCertificate &certificate);
-    [[nodiscard]] CertificateQuestion question(const QUrl &node, const QSslCertificate &certificate, const QString &problem) const;
-    /// If the file cannot be written, it is trusted until the program ends.
-    Result<void> accept(const CertificateQuestion &answered);
-    /// For which one was accepted.
+    [[nodiscard]] CertificatePrompt prompt(const QUrl &node, const QSslCertificate &certificate, const QString &problem) const;
+    /// If the file cannot be written, the certificate is still trusted until the program exits.
+    Result<void> accept(const CertificatePrompt &responded);
+    /// The nodes that have an accepted certificate.
     [[nodiscard]] QList<QUrl> nodes() const;
 
 private:
@@ -56,8 +57,8 @@ private:
 
     QString m_file;
     std::optional<QSslConfiguration> m_tls;
-    QMap<QString, CertificateFacts> m_accepted; // by `host:port`
-    QSet<QString> m_seen; // accepted fingerprints that nodes of the open cluster have shown
+    QMap<QString, CertificateInfo> m_accepted; // by `host:port`
+    QSet<QString> m_seen; // accepted fingerprints that nodes of the open cluster have presented
 };
 
 } // namespace mdash::console

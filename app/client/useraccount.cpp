@@ -12,7 +12,7 @@ UserAccount::UserAccount(ClusterClient &client, QObject *parent) : QObject(paren
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &UserAccount::refresh);
     connect(&client, &ClusterClient::signedIn, this, &UserAccount::onSignedIn);
-    connect(&client, &ClusterClient::ordered, this, [this] { m_next.start(500ms); }); // it may have changed a name or a role
+    connect(&client, &ClusterClient::writeSent, this, [this] { m_next.start(500ms); }); // the write may have changed a name or a role
 }
 
 void UserAccount::onSignedIn()
@@ -22,7 +22,7 @@ void UserAccount::onSignedIn()
         m_hasMemberships = false;
         m_permissions.reset();
     }
-    loadMemberships(); // beside the session, so that the name is there with the first page
+    loadMemberships(); // in parallel with the session, so that the name is ready for the first page
     refresh();
 }
 
@@ -31,10 +31,10 @@ void UserAccount::refresh()
     m_next.start(m_client.organisation() == 0 ? 3s : 30s);
     if (m_client.state().phase != ConnectionState::Phase::Online)
         return;
-    const auto take = [this, asked = m_client.organisation()](const Result<FrontendSession> &session) {
-        if (!session || asked != m_client.organisation())
+    const auto take = [this, requested = m_client.organisation()](const Result<FrontendSession> &session) {
+        if (!session || requested != m_client.organisation())
             return;
-        if (asked == 0)
+        if (requested == 0)
             switchTo(session->orgId);
         QStringList permissions;
         for (const std::string &action : session->actions)
@@ -44,17 +44,17 @@ void UserAccount::refresh()
         m_next.start(30s);
         loadMemberships();
     };
-    m_client.ask<FrontendSession>({.path = u"/api/frontend/session"_s}, this, take);
+    m_client.fetch<FrontendSession>({.path = u"/api/frontend/session"_s}, this, take);
 }
 
 void UserAccount::loadMemberships()
 {
     using Memberships = std::vector<MembershipReport>;
-    m_client.ask<Memberships>({.path = u"/api/user/orgs"_s}, this, [this](const Result<Memberships> &memberships) {
+    m_client.fetch<Memberships>({.path = u"/api/user/orgs"_s}, this, [this](const Result<Memberships> &memberships) {
         if (!memberships)
             return;
         m_memberships = *memberships;
-        m_hasMemberships = m_permissions.has_value(); // before that, the organisation is not known
+        m_hasMemberships = m_permissions.has_value(); // until then, the organisation is unknown
         for (const MembershipReport &each : m_memberships)
             m_names.insert(each.orgId, each.name);
         Q_EMIT changed();

@@ -5,8 +5,8 @@
 
 namespace mdash::console {
 
-/// The organisations and permissions of the signed-in user. It fixes the client's organisation at sign-in, so that a switch made
-/// elsewhere, such as in a browser, does not affect this client. Its own switch does not affect the browser either.
+/// The organisations and permissions of the signed-in user. Pins the client's organisation at sign-in, so that a switch made elsewhere,
+/// such as in a browser, does not affect this client. A switch made here does not affect the browser either.
 class UserAccount final : public QObject
 {
     Q_OBJECT
@@ -18,15 +18,15 @@ public:
     void switchTo(qint64 orgId);
 
     [[nodiscard]] const std::vector<MembershipReport> &memberships() const { return m_memberships; }
-    /// Of the client's organisation, as last seen; empty if it was never seen.
+    /// The last known name of the client's organisation, or an empty string.
     [[nodiscard]] QString organisationName() const { return m_names.value(m_client.organisation()); }
-    /// The user was removed from the client's organisation, or it was deleted.
+    /// Whether the user was removed from the client's organisation, or the organisation was deleted.
     [[nodiscard]] bool hasLostAccess() const;
 
 Q_SIGNALS:
     void changed();
     void permissionsChanged(const QStringList &permissions);
-    /// What was loaded before belongs to another organisation.
+    /// The organisation has changed, so previously loaded data is invalid.
     void switched();
 
 private:

@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 namespace mdash::console {
 namespace {
 
-/// Asked like a question, since it may be repeated at another node.
+/// Sent like a read request, because it is safe to retry on another node.
 ApiCall windowCall(QByteArray method, std::string body = {})
 {
     return {.path = u"/api/user/write-window"_s, .method = std::move(method), .body = std::move(body), .deadline = 10s};
@@ -21,22 +21,22 @@ ApiCall windowCall(QByteArray method, std::string body = {})
 WriteGuard::WriteGuard(ClusterClient &client, Policy policy, std::chrono::milliseconds span)
     : m_client(client), m_policy(policy), m_span(span)
 {
-    if (policy == Policy::Free)
+    if (policy == Policy::Unrestricted)
         return;
-    client.setGate([this](const ClusterClient::Permit &permit) { judge(permit); });
+    client.setGate([this](const ClusterClient::Permit &permit) { authorise(permit); });
     m_end.setSingleShot(true);
-    m_end.setTimerType(Qt::PreciseTimer); // a coarse one may be 45 s off
+    m_end.setTimerType(Qt::PreciseTimer); // a coarse timer can be off by 45 s
     m_again.setSingleShot(true);
     connect(&m_end, &QTimer::timeout, this, &WriteGuard::closed);
     connect(&m_again, &QTimer::timeout, this, &WriteGuard::guardSession);
     connect(&client, &ClusterClient::signedIn, this, &WriteGuard::close);
-    connect(&client, &ClusterClient::writingRefused, this, &WriteGuard::closed);
+    connect(&client, &ClusterClient::writingRejected, this, &WriteGuard::closed);
     connect(&client, &ClusterClient::cancelled, this, &WriteGuard::onCancelled);
 }
 
 QStringList WriteGuard::waitingTitles() const
 {
-    QStringList titles = m_client.heldOrders();
+    QStringList titles = m_client.heldWrites();
     titles.removeAll(QString());
     titles.removeDuplicates();
     return titles;
@@ -44,7 +44,7 @@ QStringList WriteGuard::waitingTitles() const
 
 void WriteGuard::onCancelled()
 {
-    if (hasWaitingOrders() && m_client.heldOrders().isEmpty())
+    if (hasPendingWrites() && m_client.heldWrites().isEmpty())
         decline();
     else
         Q_EMIT changed();
@@ -52,44 +52,44 @@ void WriteGuard::onCancelled()
 
 bool WriteGuard::isOpen() const
 {
-    return QDateTime::currentMSecsSinceEpoch() < m_closesAt; // timers stand still while the machine sleeps
+    return QDateTime::currentMSecsSinceEpoch() < m_closesAt; // timers do not run while the machine sleeps
 }
 
-void WriteGuard::judge(const ClusterClient::Permit &permit)
+void WriteGuard::authorise(const ClusterClient::Permit &permit)
 {
     if (m_policy == Policy::Never)
-        return permit(fail(ErrorCode::Forbidden, tr("Nothing was changed: this window is read-only."), refusal));
+        return permit(fail(ErrorCode::Forbidden, tr("Nothing was changed: this window is read-only."), rejection));
     if (isOpen())
         return permit({});
     m_waiting.push_back(permit);
-    ask();
+    fetch();
 }
 
-void WriteGuard::ask()
+void WriteGuard::fetch()
 {
-    m_isAsking = m_policy == Policy::Asks;
+    m_isFetching = m_policy == Policy::RequiresReason;
     Q_EMIT changed();
 }
 
 void WriteGuard::open(const QString &reason)
 {
-    if (m_policy != Policy::Asks)
+    if (m_policy != Policy::RequiresReason)
         return;
-    const QString said = reason.trimmed();
+    const QString text = reason.trimmed();
     m_problem.clear();
-    if (said.isEmpty() || said.size() > longestReason) {
-        m_problem = tr("The reason has %1 characters, expected 1 to %2.").arg(said.size()).arg(longestReason);
+    if (text.isEmpty() || text.size() > maxReasonLength) {
+        m_problem = tr("The reason has %1 characters, expected 1 to %2.").arg(text.size()).arg(maxReasonLength);
         Q_EMIT changed();
         return;
     }
     if (!m_client.hasSession() && m_client.state().phase == ConnectionState::Phase::Online)
-        return opened(said, m_span);
+        return opened(text, m_span);
     m_again.stop();
-    m_client.ask<WriteWindow>(windowCall("PUT", jsonOf(WriteWindowOpening{said})), this, [this, said](const Result<WriteWindow> &window) {
+    m_client.fetch<WriteWindow>(windowCall("PUT", jsonOf(WriteWindowOpening{text})), this, [this, text](const Result<WriteWindow> &window) {
         if (window || window.error().code == ErrorCode::NotFound) {
             m_isAlone = !window;
-            const bool isWanted = m_isAsking || isOpen(); // else it was cancelled meanwhile
-            return isWanted ? opened(said, window ? std::chrono::milliseconds(window->remainingMs) : m_span) : close();
+            const bool isWanted = m_isFetching || isOpen(); // otherwise the user cancelled meanwhile
+            return isWanted ? opened(text, window ? std::chrono::milliseconds(window->remainingMs) : m_span) : close();
         }
         m_problem = window.error().detail;
         guardSession();
@@ -101,26 +101,26 @@ void WriteGuard::opened(const QString &reason, std::chrono::milliseconds span)
     m_reason = reason;
     m_closesAt = QDateTime::currentMSecsSinceEpoch() + span.count();
     m_end.start(span);
-    answer({});
+    resolveWaiting({});
 }
 
 void WriteGuard::decline()
 {
-    answer(fail(ErrorCode::Forbidden, tr("Nothing was changed: write access was not enabled."), refusal));
+    resolveWaiting(fail(ErrorCode::Forbidden, tr("Nothing was changed: write access was not enabled."), rejection));
 }
 
-void WriteGuard::answer(const Result<void> &verdict)
+void WriteGuard::resolveWaiting(const Result<void> &result)
 {
-    m_isAsking = false;
+    m_isFetching = false;
     m_problem.clear();
     for (const ClusterClient::Permit &permit : std::exchange(m_waiting, {}))
-        permit(verdict);
+        permit(result);
     Q_EMIT changed();
 }
 
 void WriteGuard::close()
 {
-    if (m_policy == Policy::Free)
+    if (m_policy == Policy::Unrestricted)
         return;
     closed();
     guardSession();
@@ -139,9 +139,10 @@ void WriteGuard::guardSession()
     Q_EMIT changed();
     if (!m_client.hasSession())
         return;
-    m_client.send(windowCall("DELETE"), this, [this](const Result<ApiAnswer> &answered) {
-        m_isAlone = !answered;
-        if (!answered && !isOpen() && answered.error().code != ErrorCode::NotFound && answered.error().code != ErrorCode::Unauthenticated)
+    m_client.send(windowCall("DELETE"), this, [this](const Result<ApiResponse> &responded) {
+        m_isAlone = !responded;
+        if (!responded && !isOpen() && responded.error().code != ErrorCode::NotFound &&
+            responded.error().code != ErrorCode::Unauthenticated)
             m_again.start(5s);
         Q_EMIT changed();
     });

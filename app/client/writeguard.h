@@ -4,52 +4,53 @@
 
 namespace mdash::console {
 
-/// Stands before each order of a client. Where it asks, orders wait until somebody opens writing with a reason, which lasts 15 minutes.
-/// It has each session guarded by the nodes, too, as far as they can.
+/// Authorises each write of a client. With Policy::RequiresReason, writes wait until the user enables write access with a reason. Write
+/// access lasts 15 minutes. Nodes that support it also enforce the restriction for the session.
 class WriteGuard final : public QObject
 {
     Q_OBJECT
 
 public:
-    enum class Policy { Free, Asks, Never };
-    /// Message id of the error with which orders end that were not let through.
-    static constexpr QLatin1StringView refusal = ClusterClient::notSent;
-    static constexpr int longestReason = 500;
+    enum class Policy { Unrestricted, RequiresReason, Never };
+    /// Message id of the error for blocked writes.
+    static constexpr QLatin1StringView rejection = ClusterClient::notSent;
+    static constexpr int maxReasonLength = 500;
 
-    /// @p span: how long writing stays open where no node says so.
+    /// @p span is the duration of write access if the node does not provide one.
     WriteGuard(ClusterClient &client, Policy policy, std::chrono::milliseconds span = std::chrono::minutes(15));
 
-    /// Wants a reason although no order waits.
-    void ask();
+    /// Prompts for a reason, even if no write is waiting.
+    void fetch();
     void open(const QString &reason);
-    /// Answers the question with no: the orders that wait fail.
+    /// Declines the prompt. All waiting writes fail.
     void decline();
     void close();
 
     [[nodiscard]] Policy policy() const { return m_policy; }
-    [[nodiscard]] bool isAsking() const { return m_isAsking; }
-    [[nodiscard]] bool hasWaitingOrders() const { return !m_waiting.empty(); }
-    /// The titles of the orders that wait, as far as they have one.
+    [[nodiscard]] bool isFetching() const { return m_isFetching; }
+    [[nodiscard]] bool hasPendingWrites() const { return !m_waiting.empty(); }
+    /// The titles of the waiting writes that have one.
     [[nodiscard]] QStringList waitingTitles() const;
     [[nodiscard]] bool isOpen() const;
-    /// Epoch ms by this machine's clock.
+    /// Epoch ms, by the local clock.
     [[nodiscard]] qint64 closesAt() const { return m_closesAt; }
     [[nodiscard]] const QString &reason() const { return m_reason; }
-    /// Why the last reason opened nothing.
+    /// Why the last attempt to enable write access failed.
     [[nodiscard]] const QString &problem() const { return m_problem; }
-    /// The nodes neither refuse nor hear the reason: there is no session, or they are older.
+    /// Whether only the console enforces the restriction. Without a session, or with older nodes, the server neither blocks writes nor
+    /// records the reason.
     [[nodiscard]] bool isAlone() const { return m_isAlone; }
 
 Q_SIGNALS:
     void changed();
 
 private:
-    void judge(const ClusterClient::Permit &permit);
+    void authorise(const ClusterClient::Permit &permit);
     void onCancelled();
     void guardSession();
     void opened(const QString &reason, std::chrono::milliseconds span);
     void closed();
-    void answer(const Result<void> &verdict);
+    void resolveWaiting(const Result<void> &result);
 
     ClusterClient &m_client;
     Policy m_policy;
@@ -58,7 +59,7 @@ private:
     QTimer m_end, m_again;
     qint64 m_closesAt = 0;
     QString m_reason, m_problem;
-    bool m_isAsking = false, m_isAlone = false;
+    bool m_isFetching = false, m_isAlone = false;
 };
 
 } // namespace mdash::console

@@ -1,6 +1,5 @@
 #include "models/alertingrows.h"
 
-#include "client/servertext.h"
 #include "models/clusterrows.h"
 #include "models/texts.h"
 
@@ -23,7 +22,7 @@ struct Word
     State state;
 };
 
-/// The word for @p name; one that a later release made up is shown as it is.
+/// Returns the cell for @p name. An unknown name from a newer release is shown unchanged.
 template<std::size_t Count>
 Cell wordFor(const QString &name, const Word (&words)[Count])
 {
@@ -34,7 +33,7 @@ Cell wordFor(const QString &name, const Word (&words)[Count])
     return {name, {}, State::Unknown};
 }
 
-constexpr Word fates[] = {
+constexpr Word deliveryStates[] = {
     {"sent"_L1, QT_TRANSLATE_NOOP("Alerting", "Sent"), State::Ok},
     {"queued"_L1, QT_TRANSLATE_NOOP("Alerting", "Queued"), State::Degraded},
     {"claimed"_L1, QT_TRANSLATE_NOOP("Alerting", "Connecting"), State::Degraded},
@@ -54,7 +53,7 @@ constexpr Word outcomes[] = {
     {"delivered"_L1, QT_TRANSLATE_NOOP("Alerting", "Delivered"), State::Ok},
     {"failed"_L1, QT_TRANSLATE_NOOP("Alerting", "Failed"), State::Warning},
     {"rejected"_L1, QT_TRANSLATE_NOOP("Alerting", "Rejected"), State::Down},
-    {"unsure"_L1, QT_TRANSLATE_NOOP("Alerting", "No clear response"), State::Warning},
+    {"unsure"_L1, QT_TRANSLATE_NOOP("Alerting", "Ambiguous response"), State::Warning},
     {"lost"_L1, QT_TRANSLATE_NOOP("Alerting", "Interrupted"), State::Warning},
     {"abandoned"_L1, QT_TRANSLATE_NOOP("Alerting", "Interrupted"), State::Warning},
 };
@@ -134,15 +133,15 @@ std::vector<Column> evaluatorColumns()
             {u"version"_s, AlertingTexts::tr("Version"), false, true}};
 }
 
-std::vector<Row> evaluatorRows(const ClusterReport &cluster, const std::optional<AlertShardsAnswer> &shards,
+std::vector<Row> evaluatorRows(const ClusterReport &cluster, const std::optional<AlertShardsResponse> &shards,
                                const std::optional<DeliveryStatus> &delivery)
 {
-    const AlertShardsAnswer shares = shards.value_or(AlertShardsAnswer());
+    const AlertShardsResponse shares = shards.value_or(AlertShardsResponse());
     const std::vector<NodeDeliveryStatus> senders = delivery ? delivery->nodes : std::vector<NodeDeliveryStatus>();
     const auto count = [](const auto &source, qint64 number) { return source ? alertCountCell(number) : Cell{u"–"_s, -1}; };
     std::vector<Row> rows;
     qint64 allRules = 0;
-    for (const AlertGroupHolder &group : shares.groups)
+    for (const AlertGroupOwner &group : shares.groups)
         allRules += group.rules;
     for (const MemberReport &node : cluster.nodes) {
         const auto share = std::ranges::find(shares.nodes, node.id, &AlertEvaluator::id);
@@ -165,7 +164,7 @@ std::vector<Row> evaluatorRows(const ClusterReport &cluster, const std::optional
     return rows;
 }
 
-std::vector<Column> holderColumns()
+std::vector<Column> ownerColumns()
 {
     return {{u"group"_s, AlertingTexts::tr("Rule group")},
             {u"rules"_s, AlertingTexts::tr("Rules"), true},
@@ -173,10 +172,10 @@ std::vector<Column> holderColumns()
             {u"age"_s, AlertingTexts::tr("Evaluated"), true}};
 }
 
-std::vector<Row> holderRows(const AlertShardsAnswer &shards, qint64 now)
+std::vector<Row> ownerRows(const AlertShardsResponse &shards, qint64 now)
 {
     std::vector<Row> rows;
-    for (const AlertGroupHolder &group : shards.groups) {
+    for (const AlertGroupOwner &group : shards.groups) {
         const qint64 age = now - group.evaluatedTo;
         const Cell node = group.node.isEmpty() ? Cell{AlertingTexts::tr("Unassigned"), {}, State::Warning} : Cell{group.node, {}};
         rows.push_back({u"%1/%2/%3"_s.arg(group.orgId).arg(group.folderUid, group.group),
@@ -188,20 +187,20 @@ std::vector<Row> holderRows(const AlertShardsAnswer &shards, qint64 now)
     return rows;
 }
 
-Cell fateCell(const NotificationEntry &message)
+Cell deliveryStatusCell(const NotificationEntry &message)
 {
-    Cell cell = wordFor(message.state, fates);
+    Cell cell = wordFor(message.state, deliveryStates);
     if (message.problem == "overdue"_L1)
         cell = {AlertingTexts::tr("Overdue"), {}, State::Warning};
     else if (!message.dismissedBy.isEmpty() && message.state != "sent"_L1)
         cell = {AlertingTexts::tr("%1, dismissed").arg(cell.text), {}, State::Skipped};
     else if (message.isRepeatPossible && message.state == "sent"_L1)
         cell = {AlertingTexts::tr("Possible duplicate"), {}, State::Warning};
-    cell.tip = serverText(message.error);
+    cell.tip = message.error;
     return cell;
 }
 
-Cell messageKindCell(const QString &kind)
+Cell notificationKindCell(const QString &kind)
 {
     return wordFor(kind, kinds);
 }
@@ -209,11 +208,11 @@ Cell messageKindCell(const QString &kind)
 Cell attemptCell(const NotificationAttempt &attempt, int number)
 {
     if (attempt.outcome == "settled"_L1)
-        return {serverText(attempt.detail), {}, State::Info};
+        return {attempt.detail, {}, State::Info};
     Cell cell = wordFor(attempt.outcome, outcomes);
     cell.text = AlertingTexts::tr("Attempt %1 by %2: %3").arg(QString::number(number), attempt.node, cell.text);
     if (!attempt.detail.isEmpty())
-        cell.text += u'\n' + serverText(attempt.detail);
+        cell.text += u'\n' + attempt.detail;
     return cell;
 }
 
@@ -236,7 +235,17 @@ QString integrationText(const NotificationEntry &message)
     return message.integrationName.isEmpty() ? message.integration : message.integrationName;
 }
 
-std::vector<Column> messageColumns()
+QString deliveryProblemsText(qint64 failed, qint64 overdue)
+{
+    QStringList parts;
+    if (failed > 0)
+        parts.append(AlertingTexts::tr("%L1 failed").arg(failed));
+    if (overdue > 0)
+        parts.append(AlertingTexts::tr("%L1 overdue").arg(overdue));
+    return parts.join(u", "_s);
+}
+
+std::vector<Column> notificationColumns()
 {
     return {{u"time"_s, AlertingTexts::tr("Time")},
             {u"group"_s, AlertingTexts::tr("Rule")},
@@ -249,26 +258,26 @@ std::vector<Column> messageColumns()
             {u"title"_s, AlertingTexts::tr("Title"), false, true}};
 }
 
-std::vector<Row> messageRows(const std::vector<NotificationEntry> &messages)
+std::vector<Row> notificationRows(const std::vector<NotificationEntry> &messages)
 {
     std::vector<Row> rows;
     for (const NotificationEntry &message : messages) {
-        // Where the column Kind has no room, the icon still tells a firing notification from its resolved one.
+        // The icon distinguishes firing from resolved notifications even when the Kind column does not fit.
         const QString kindIcon = message.kind == "resolved"_L1 ? u"circle-check"_s
                                  : message.kind == "test"_L1   ? u"flask-conical"_s
                                                                : u"flame"_s;
-        rows.push_back({message.nkey,
+        rows.push_back({message.idempotencyKey,
                         {alertTimeCell(message.decidedAt),
                          {.text = notifiedRulesText(message), .order = {}, .tip = message.title, .icon = kindIcon},
-                         messageKindCell(message.kind),
+                         notificationKindCell(message.kind),
                          {message.receiver, {}},
                          {integrationText(message), {}},
-                         fateCell(message),
+                         deliveryStatusCell(message),
                          alertCountCell(message.attempts),
                          {message.node.isEmpty() ? u"–"_s : message.node, {}},
                          {message.title, {}}},
                         {},
-                        message.nkey});
+                        message.idempotencyKey});
     }
     return rows;
 }

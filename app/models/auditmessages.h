@@ -6,14 +6,14 @@
 
 namespace mdash::console {
 
-/// The kinds of objects in the audit log, as the API names them.
+/// The object kinds of the audit log, by their API names.
 [[nodiscard]] QStringList auditKinds();
-/// Such as "Service account"; a kind that is not known stays as it is.
+/// Returns the display name, such as "Service account". An unknown kind is returned unchanged.
 [[nodiscard]] QString auditKindText(const QString &kind);
-/// Its name, or its key where no name is known.
+/// The object's name, or its key if the name is unknown.
 [[nodiscard]] QString auditObjectName(const AuditEvent &event);
-/// Such as "admin changed the role of night-shift from Viewer to Editor". Of a write that is not known to have succeeded, it says only
-/// what was tried.
-[[nodiscard]] QString auditSentence(const AuditEvent &event);
+/// Describes @p event, such as "admin changed the role of night-shift from Viewer to Editor". A write that is not known to have succeeded
+/// is described as an attempt.
+[[nodiscard]] QString auditMessage(const AuditEvent &event);
 
 } // namespace mdash::console

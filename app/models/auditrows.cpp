@@ -1,8 +1,7 @@
 #include "models/auditrows.h"
 
 #include "base/json.h"
-#include "client/servertext.h"
-#include "models/auditsentences.h"
+#include "models/auditmessages.h"
 #include "models/texts.h"
 
 #include <QCoreApplication>
@@ -54,7 +53,7 @@ Cell tippedCell(const QString &text)
 Cell auditResultCell(const AuditEvent &event)
 {
     const State state = event.result == "ok"_L1 ? State::Ok : event.result == "failed"_L1 ? State::Down : State::Unknown;
-    return {auditResultText(event.result), {}, state, serverText(event.message)};
+    return {auditResultText(event.result), {}, state, event.message};
 }
 
 QString auditActorKindText(const QString &kind)
@@ -88,7 +87,7 @@ std::vector<Row> auditRows(const std::vector<AuditEvent> &events)
     for (const AuditEvent &event : events) {
         rows.push_back(
             {QString::number(event.id),
-             {{timeText(event.time), event.id}, tippedCell(auditSentence(event)), auditResultCell(event), tippedCell(event.reason)}});
+             {{timeText(event.time), event.id}, tippedCell(auditMessage(event)), auditResultCell(event), tippedCell(event.reason)}});
     }
     return rows;
 }
@@ -121,7 +120,7 @@ std::vector<std::pair<QString, Cell>> auditFacts(const AuditEvent &event)
                                                                          : QString();
     return {
         {AuditRows::tr("Result"), auditResultCell(event)},
-        {AuditRows::tr("Error"), plain(serverText(event.message))},
+        {AuditRows::tr("Error"), plain(event.message)},
         {AuditRows::tr("Time"), plain(QDateTime::fromMSecsSinceEpoch(event.time).toString(u"yyyy-MM-dd HH:mm:ss.zzz t"_s))},
         {AuditRows::tr("By"), named(event.actor, auditActorKindText(event.actorKind))},
         {AuditRows::tr("Object"), named(auditObjectName(event), auditKindText(event.kind))},

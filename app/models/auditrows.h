@@ -8,18 +8,18 @@ namespace mdash::console {
 [[nodiscard]] QString auditResultText(const QString &result);
 
 [[nodiscard]] std::vector<Column> auditColumns();
-/// By id.
+/// Rows are keyed by event id.
 [[nodiscard]] std::vector<Row> auditRows(const std::vector<AuditEvent> &events);
 
-/// The same for the events of one object: only time and sentence.
+/// Columns for the events of one object: only time and description.
 [[nodiscard]] std::vector<Column> objectHistoryColumns();
 [[nodiscard]] std::vector<Row> objectHistoryRows(const AuditPage &page);
 
-/// All that is known of @p event but its before and after, by label.
+/// All details of @p event as label and value, except its before and after states.
 [[nodiscard]] std::vector<std::pair<QString, Cell>> auditFacts(const AuditEvent &event);
 
 [[nodiscard]] std::vector<Column> changeColumns();
-/// A row for each value that differs, by its path, such as `panels[2].title`.
+/// One row per changed value, identified by its path, such as `panels[2].title`.
 [[nodiscard]] std::vector<Row> changeRows(const AuditEvent &event);
 
 } // namespace mdash::console

@@ -1,5 +1,7 @@
 #include "models/audittrail.h"
 
+#include "base/try.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QUrl>
@@ -16,11 +18,11 @@ struct AuditFilterTexts
     Q_DECLARE_TR_FUNCTIONS(AuditFilterTexts)
 };
 
-constexpr std::size_t mostAuditEvents = 20'000;
+constexpr std::size_t maxAuditEvents = 20'000;
 
 using FirstAndLastMs = std::pair<qint64, qint64>;
 
-/// Of the day or minute that @p text names.
+/// Returns the first and last millisecond of the day or minute in @p text.
 Result<FirstAndLastMs> spanOf(const QString &field, const QString &text)
 {
     if (const QDate date = QDate::fromString(text, u"yyyy-MM-dd"_s); date.isValid())
@@ -45,16 +47,12 @@ Result<QString> AuditFilter::query() const
     add(u"object", object);
     add(u"result", result);
     if (!from.isEmpty()) {
-        const auto span = spanOf(AuditFilterTexts::tr("From"), from);
-        if (!span)
-            return tl::unexpected(span.error());
-        add(u"from", QString::number(span->first));
+        const auto span = TRY(spanOf(AuditFilterTexts::tr("From"), from));
+        add(u"from", QString::number(span.first));
     }
     if (!to.isEmpty()) {
-        const auto span = spanOf(AuditFilterTexts::tr("To"), to);
-        if (!span)
-            return tl::unexpected(span.error());
-        add(u"to", QString::number(span->second));
+        const auto span = TRY(spanOf(AuditFilterTexts::tr("To"), to));
+        add(u"to", QString::number(span.second));
     }
     return text;
 }
@@ -62,7 +60,7 @@ Result<QString> AuditFilter::query() const
 bool AuditTrail::takeNewest(const AuditPage &page)
 {
     const auto &known = m_read.events;
-    const auto older = page.next == 0 || page.events.empty() || known.size() > mostAuditEvents
+    const auto older = page.next == 0 || page.events.empty() || known.size() > maxAuditEvents
                            ? known.end()
                            : std::ranges::find_if(known, [&](const AuditEvent &each) { return each.id < page.events.back().id; });
     const auto isSame = [](const AuditEvent &a, const AuditEvent &b) {
@@ -78,9 +76,9 @@ bool AuditTrail::takeNewest(const AuditPage &page)
     return isOther;
 }
 
-void AuditTrail::takeOlder(qint64 asked, const AuditPage &page)
+void AuditTrail::takeOlder(qint64 requested, const AuditPage &page)
 {
-    if (asked != m_read.next)
+    if (requested != m_read.next)
         return;
     m_read.events.insert(m_read.events.end(), page.events.begin(), page.events.end());
     m_read.next = page.next;

@@ -5,30 +5,30 @@
 
 namespace mdash::console {
 
-/// What a person typed to narrow the audit log; empty: any.
+/// The user's filter for the audit log. An empty field matches everything.
 struct AuditFilter
 {
     QString actor, kind, object, result;
-    QString from, to; // local time: `2026-12-24` or `2026-12-24 18:00`; the day or minute of `to` is included
-    QString words = {}; // that the names contain
+    QString from, to; // local time, `2026-12-24` or `2026-12-24 18:00`; `to` includes its whole day or minute
+    QString words = {}; // text to search for in names
 
-    /// `&actor=…&from=…`, or empty. Fails with InvalidInput that names the field.
+    /// Returns query parameters such as `&actor=…&from=…`, or an empty string. Fails with InvalidInput, naming the field.
     [[nodiscard]] Result<QString> query() const;
 };
 
-/// The events of one filter that were read, newest first and without a gap.
+/// The events loaded for one filter, newest first and without gaps.
 class AuditTrail
 {
 public:
-    /// Older events stay if @p page reaches them. Whether anything is other than before.
+    /// Merges the newest page. Older events are kept if @p page overlaps them. Returns whether anything changed.
     bool takeNewest(const AuditPage &page);
-    /// @p page answers `?next=` @p asked; it is dropped if the trail ends elsewhere by now.
-    void takeOlder(qint64 asked, const AuditPage &page);
+    /// Appends @p page, the response to `?next=` @p requested. Ignores it if next() has changed meanwhile.
+    void takeOlder(qint64 requested, const AuditPage &page);
 
     [[nodiscard]] const std::vector<AuditEvent> &events() const { return m_read.events; }
-    /// Null if it is not among them.
+    /// Returns null if the event is not loaded.
     [[nodiscard]] const AuditEvent *find(qint64 id) const;
-    /// Asks for older ones; 0: there are none.
+    /// The cursor for older events, or 0 if there are none.
     [[nodiscard]] qint64 next() const { return m_read.next; }
 
 private:

@@ -10,17 +10,17 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr std::size_t mostLogEntries = 500;
-constexpr qsizetype longestLogText = 1'000;
+constexpr std::size_t maxLogEntries = 500;
+constexpr qsizetype maxLogTextLength = 1'000;
 
 } // namespace
 
 ClientLog::ClientLog(ClusterClient &client, QObject *parent) : QObject(parent)
 {
     connect(&client, &ClusterClient::stateChanged, this, [this, &client] { follow(client.state()); });
-    connect(&client, &ClusterClient::ordered, this, [this](const RequestNote &request) { add(State::Ok, tr("Done"), request); });
+    connect(&client, &ClusterClient::writeSent, this, [this](const RequestInfo &request) { add(State::Ok, tr("Done"), request); });
     connect(&client, &ClusterClient::failed, this,
-            [this](const Error &error) { add(State::Down, error.detail, requestOf(error).value_or(RequestNote())); });
+            [this](const Error &error) { add(State::Down, error.detail, requestOf(error).value_or(RequestInfo())); });
 }
 
 QString ClientLog::connectionText(const ConnectionState &state)
@@ -44,10 +44,10 @@ void ClientLog::follow(const ConnectionState &state)
         add(state.problem.isEmpty() ? State::Info : State::Warning, text, {.at = QDateTime::currentMSecsSinceEpoch()});
 }
 
-void ClientLog::add(State state, const QString &text, const RequestNote &request)
+void ClientLog::add(State state, const QString &text, const RequestInfo &request)
 {
-    m_entries.push_back({m_entries.empty() ? 1 : m_entries.back().number + 1, state, withoutSecrets(text).left(longestLogText), request});
-    if (m_entries.size() > mostLogEntries)
+    m_entries.push_back({m_entries.empty() ? 1 : m_entries.back().number + 1, state, withoutSecrets(text).left(maxLogTextLength), request});
+    if (m_entries.size() > maxLogEntries)
         m_entries.pop_front();
     Q_EMIT changed();
 }

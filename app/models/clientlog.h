@@ -7,8 +7,8 @@
 
 namespace mdash::console {
 
-/// The last 500 things that happened between a window and its cluster: each change of the connection, each order, each request that
-/// failed. In memory only, and without bodies, queries or secrets.
+/// The last 500 events between a window and its cluster: connection changes, writes and failed requests. Kept in memory only, without
+/// bodies, query strings or secrets.
 class ClientLog final : public QObject
 {
     Q_OBJECT
@@ -19,7 +19,7 @@ public:
         int number = 0;
         State state = State::None;
         QString text;
-        RequestNote request; // of a change of the connection, only the time
+        RequestInfo request; // for a connection change, only the time is set
     };
 
     explicit ClientLog(ClusterClient &client, QObject *parent = nullptr);
@@ -35,10 +35,10 @@ Q_SIGNALS:
 private:
     [[nodiscard]] static QString connectionText(const ConnectionState &state);
     void follow(const ConnectionState &state);
-    void add(State state, const QString &text, const RequestNote &request);
+    void add(State state, const QString &text, const RequestInfo &request);
 
     std::deque<Entry> m_entries;
-    QString m_connection; // as it was last said
+    QString m_connection; // the last logged connection state
 };
 
 } // namespace mdash::console

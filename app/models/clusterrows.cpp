@@ -1,7 +1,7 @@
 #include "models/clusterrows.h"
 
-#include "client/clusternews.h"
-#include "client/servertext.h"
+#include "client/clusterstatusfeed.h"
+#include "languages/servertexts.h"
 #include "models/texts.h"
 
 #include <QCoreApplication>
@@ -17,21 +17,21 @@ struct ClusterRows
     Q_DECLARE_TR_FUNCTIONS(ClusterRows)
 };
 
-/// Whether the figures of its heartbeat are current.
+/// Whether the metrics in the node's heartbeat are current.
 bool isReporting(const MemberReport &node)
 {
     return node.state == "ready"_L1 || node.state == "draining"_L1 || node.state == "starting"_L1;
 }
 
-/// It has handed over all its work, and another node serves.
+/// Whether the node has handed over all its work, and another node is ready.
 bool isSafeToStop(const MemberReport &node, const ClusterReport &cluster)
 {
     return node.state == "draining"_L1 && node.shards == 0 && std::ranges::count(cluster.leases, node.name, &LeaseReport::node) == 0 &&
            std::ranges::count(cluster.nodes, u"ready"_s, &MemberReport::state) > 0;
 }
 
-/// A figure of a live node; others have none.
-Cell figure(const MemberReport &node, std::optional<double> value, int decimals = 0)
+/// Formats a node metric. No value is shown unless the node is reporting.
+Cell formatFigure(const MemberReport &node, std::optional<double> value, int decimals = 0)
 {
     const auto shown = isReporting(node) ? value : std::nullopt;
     return {numberText(shown, decimals), shown.value_or(-1)};
@@ -69,34 +69,34 @@ State stateOfHealth(const QString &health)
     return health == "ok"_L1 ? State::Ok : health == "degraded"_L1 ? State::Degraded : health == "down"_L1 ? State::Down : State::Unknown;
 }
 
-Cell nodesUpCell(const ClusterNews &news)
+Cell nodesUpCell(const ClusterStatusFeed &statusFeed)
 {
-    if (!news.databaseFault().isEmpty())
-        return {ClusterRows::tr("Database unavailable"), {}, State::Down, news.databaseFault()};
-    if (news.isCurrent()) {
-        const ClusterReport &cluster = *news.cluster();
+    if (!statusFeed.databaseFault().isEmpty())
+        return {ClusterRows::tr("Database unavailable"), {}, State::Down, statusFeed.databaseFault()};
+    if (statusFeed.isCurrent()) {
+        const ClusterReport &cluster = *statusFeed.cluster();
         const auto ready = std::ranges::count(cluster.nodes, u"ready"_s, &MemberReport::state);
         return {ClusterRows::tr("%1 of %2 up").arg(ready).arg(cluster.nodes.size()),
                 {},
                 stateOfHealth(cluster.health),
-                serverText(cluster.sentence.text)};
+                serverText(cluster.message.text)};
     }
-    const QString why = news.error() ? news.error()->detail : QString();
-    if (news.error() && news.error()->code == ErrorCode::Forbidden)
-        return {ClusterRows::tr("No permission for the node status"), {}, State::Unknown, why};
-    if (news.answeredAt() == 0)
-        return {ClusterRows::tr("Status unknown"), {}, State::Unknown, why};
-    const QString age = durationText(QDateTime::currentMSecsSinceEpoch() - news.answeredAt());
-    return {ClusterRows::tr("Status unknown for %1").arg(age), {}, State::Unknown, why};
+    const QString reason = statusFeed.error() ? statusFeed.error()->detail : UserText();
+    if (statusFeed.error() && statusFeed.error()->code == ErrorCode::Forbidden)
+        return {ClusterRows::tr("No permission for the node status"), {}, State::Unknown, reason};
+    if (statusFeed.respondedAt() == 0)
+        return {ClusterRows::tr("Status unknown"), {}, State::Unknown, reason};
+    const QString age = durationText(QDateTime::currentMSecsSinceEpoch() - statusFeed.respondedAt());
+    return {ClusterRows::tr("Status unknown for %1").arg(age), {}, State::Unknown, reason};
 }
 
-Cell databaseCell(const ClusterNews &news)
+Cell databaseCell(const ClusterStatusFeed &statusFeed)
 {
-    if (!news.databaseFault().isEmpty())
-        return {ClusterRows::tr("Unavailable"), {}, State::Down, news.databaseFault()};
-    if (!news.isCurrent())
+    if (!statusFeed.databaseFault().isEmpty())
+        return {ClusterRows::tr("Unavailable"), {}, State::Down, statusFeed.databaseFault()};
+    if (!statusFeed.isCurrent())
         return {ClusterRows::tr("Unknown"), {}, State::Unknown};
-    return {ClusterRows::tr("Up, latency %1 ms").arg(numberText(news.cluster()->database.latencyMs, 1)), {}, State::Ok};
+    return {ClusterRows::tr("Up, latency %1 ms").arg(numberText(statusFeed.cluster()->database.latencyMs, 1)), {}, State::Ok};
 }
 
 QString databaseProductText(const QString &kind, const QString &version)
@@ -137,11 +137,11 @@ std::vector<Row> nodeRows(const ClusterReport &cluster)
             {node.id,
              {name,
               isSafeToStop(node, cluster) ? Cell{ClusterRows::tr("Drained, safe to stop"), 2, State::Info} : stateCell(node, cluster.now),
-              figure(node, static_cast<double>(node.shards)),
-              figure(node, times(node.load.cpu, 100), 1),
-              figure(node, times(node.load.rssBytes, 1e-6)),
-              figure(node, node.load.requestsPerSecond, 1),
-              figure(node, node.load.p95Ms),
+              formatFigure(node, static_cast<double>(node.shards)),
+              formatFigure(node, times(node.load.cpu, 100), 1),
+              formatFigure(node, times(node.load.rssBytes, 1e-6)),
+              formatFigure(node, node.load.requestsPerSecond, 1),
+              formatFigure(node, node.load.p95Ms),
               hasHeartbeat ? Cell{durationText(age), age} : Cell{u"–"_s, 0},
               isGone ? Cell{u"–"_s, 0} : Cell{signedText(node.clockOffsetMs), node.clockOffsetMs},
               {node.version, {}},
@@ -166,19 +166,19 @@ std::vector<Row> eventRows(const EventList &events)
     return rows;
 }
 
-std::vector<Column> findingColumns()
+std::vector<Column> warningColumns()
 {
     return {{u"finding"_s, ClusterRows::tr("Warning")}, {u"advice"_s, ClusterRows::tr("What to do")}};
 }
 
-std::vector<Row> findingRows(const ClusterReport &cluster)
+std::vector<Row> warningRows(const ClusterReport &cluster)
 {
     std::vector<Row> rows;
-    for (const FindingReport &finding : cluster.findings) {
-        const bool isRed = finding.level == "red"_L1;
-        const QString text = serverText(finding.text), advice = serverText(finding.advice);
+    for (const ClusterWarningReport &warning : cluster.warnings) {
+        const bool isRed = warning.level == "red"_L1;
+        const QString text = serverText(warning.text), advice = serverText(warning.advice);
         rows.push_back(
-            {finding.id, {{text, isRed ? 0 : 1, isRed ? State::Down : State::Warning, text}, {advice, {}, State::None, advice}}});
+            {warning.id, {{text, isRed ? 0 : 1, isRed ? State::Down : State::Warning, text}, {advice, {}, State::None, advice}}});
     }
     return rows;
 }

@@ -6,17 +6,17 @@
 namespace mdash::console {
 namespace {
 
-/// No column is wider than @p limit, and the identity column than two and a half times that.
-std::vector<int> widthsUpTo(const std::vector<ColumnNeed> &needs, int limit)
+/// Caps each column at @p limit, and the identity column at 2.5 times @p limit. Fixed columns keep their width.
+std::vector<int> widthsUpTo(const std::vector<ColumnSizeHint> &needs, int limit)
 {
     std::vector<int> widths;
     widths.reserve(needs.size());
-    for (const ColumnNeed &need : needs)
+    for (const ColumnSizeHint &need : needs)
         widths.push_back(need.isFixed ? need.content : std::min(need.content, need.isIdentity ? limit * 5 / 2 : limit));
     return widths;
 }
 
-int totalUpTo(const std::vector<ColumnNeed> &needs, int limit)
+int totalUpTo(const std::vector<ColumnSizeHint> &needs, int limit)
 {
     const std::vector<int> widths = widthsUpTo(needs, limit);
     return std::accumulate(widths.begin(), widths.end(), 0);
@@ -24,7 +24,7 @@ int totalUpTo(const std::vector<ColumnNeed> &needs, int limit)
 
 } // namespace
 
-std::vector<int> columnWidths(std::vector<ColumnNeed> needs, int available, int readable)
+std::vector<int> columnWidths(std::vector<ColumnSizeHint> needs, int available, int readable)
 {
     for (auto need = needs.rbegin(); need != needs.rend() && totalUpTo(needs, readable) > available; ++need) {
         if (need->isOptional && !need->isFixed && !need->isIdentity)

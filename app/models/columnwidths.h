@@ -4,18 +4,18 @@
 
 namespace mdash::console {
 
-/// What one column of a table needs, in pixels.
-struct ColumnNeed
+/// The size requirements of one table column, in pixels.
+struct ColumnSizeHint
 {
-    int content = 0; // shows the title and every cell whole
-    bool isFixed = false; // the user dragged it to this width
+    int content = 0; // width that fits the title and every cell
+    bool isFixed = false; // the user resized the column to this width
     bool isOptional = false;
     bool isIdentity = false;
 };
 
-/// Shares @p available among the columns; 0 hides one. Optional columns are hidden from the right while the others would be unreadable.
-/// Then the longest columns are shortened, the identity column last. It also gets what is left over; without one, the last column does.
-/// @p readable is the width at which a shortened column is still useful.
-[[nodiscard]] std::vector<int> columnWidths(std::vector<ColumnNeed> needs, int available, int readable);
+/// Distributes @p available pixels among the columns. A width of 0 hides a column. Optional columns are hidden from the right until the
+/// others are readable. Then the widest columns are narrowed, the identity column last. Spare width goes to the identity column, or to the
+/// last column if there is none. @p readable is the smallest width at which a narrowed column is still useful.
+[[nodiscard]] std::vector<int> columnWidths(std::vector<ColumnSizeHint> needs, int available, int readable);
 
 } // namespace mdash::console

@@ -1,4 +1,4 @@
-#include "models/dashboarddifference.h"
+#include "models/dashboarddiff.h"
 
 #include "base/utf8.h"
 #include "models/dashboardtext.h"
@@ -32,7 +32,7 @@ struct DashboardParts
 
     void add(QString key, const QString &name, JsonTree content)
     {
-        if (places.contains(key)) // ids may be missing or equal
+        if (places.contains(key)) // ids may be missing or duplicated
             key += u'/' + QString::number(++repeats[key]);
         places.insert(key, all.size());
         all.push_back({key, name, std::move(content)});
@@ -48,9 +48,9 @@ struct DashboardParts
         const QString name = fromUtf8(variable["name"].text());
         add(u"variable/"_s + name, ChangeTexts::tr("Variable %1").arg(name), variable);
     }
-    void takePanelsOf(JsonTree &holder)
+    void takePanelsOf(JsonTree &container)
     {
-        for (const JsonTree panels = holder.take("panels"); JsonTree panel : panels.elements()) {
+        for (const JsonTree panels = container.take("panels"); JsonTree panel : panels.elements()) {
             takePanelsOf(panel);
             addPanel(panel["id"].json(), panel);
         }
@@ -87,7 +87,7 @@ DashboardParts partsOfDashboard(JsonTree dashboard, bool isV2)
     return parts;
 }
 
-std::set<std::string> membersThatDiffer(const JsonTree &before, const JsonTree &after)
+std::set<std::string> differingFields(const JsonTree &before, const JsonTree &after)
 {
     std::set<std::string> names;
     for (const JsonTree *side : {&before, &after}) {
@@ -109,15 +109,15 @@ JsonTree queriesByName(const JsonTree &panel)
     return queries;
 }
 
-QStringList whatDiffers(const JsonTree &before, const JsonTree &after)
+QStringList describeDifference(const JsonTree &before, const JsonTree &after)
 {
     QStringList what;
-    for (const std::string &query : membersThatDiffer(queriesByName(before), queriesByName(after)))
+    for (const std::string &query : differingFields(queriesByName(before), queriesByName(after)))
         what.append(ChangeTexts::tr("query %1").arg(fromUtf8(query)));
     const bool hasQueries = !what.isEmpty();
-    for (const std::string &name : membersThatDiffer(before, after)) {
+    for (const std::string &name : differingFields(before, after)) {
         if (!hasQueries || (name != "targets" && name != "data"))
-            what.append(name == "gridPos" ? ChangeTexts::tr("place or size") : fromUtf8(name));
+            what.append(name == "gridPos" ? ChangeTexts::tr("position or size") : fromUtf8(name));
     }
     return what;
 }
@@ -127,7 +127,7 @@ QString linesOfPart(const JsonTree &content)
     return QString::fromStdString(withLines(content.json()));
 }
 
-/// The names of the variables of @p parts that @p other has, too; one a line.
+/// The names of the variables in @p parts that also exist in @p other, one per line.
 QString orderOfSharedVariables(const DashboardParts &parts, const DashboardParts &other)
 {
     QString lines;
@@ -143,23 +143,22 @@ std::vector<PartChange> changesOfParts(const DashboardParts &before, const Dashb
     std::vector<PartChange> changes;
     for (const auto &[key, name, content] : after.all) {
         if (!before.places.contains(key)) {
-            changes.push_back({key, name, PartChange::Kind::Added, {}, lineDifference({}, linesOfPart(content))});
+            changes.push_back({key, name, PartChange::Kind::Added, {}, lineDiff({}, linesOfPart(content))});
         } else if (const JsonTree &old = before.all[before.places.value(key)].content; !isSameJson(old, content)) {
             changes.push_back(
-                {key, name, PartChange::Kind::Changed, whatDiffers(old, content), lineDifference(linesOfPart(old), linesOfPart(content))});
+                {key, name, PartChange::Kind::Changed, describeDifference(old, content), lineDiff(linesOfPart(old), linesOfPart(content))});
         }
     }
     for (const auto &[key, name, content] : before.all) {
         if (!after.places.contains(key))
-            changes.push_back({key, name, PartChange::Kind::Removed, {}, lineDifference(linesOfPart(content), {})});
+            changes.push_back({key, name, PartChange::Kind::Removed, {}, lineDiff(linesOfPart(content), {})});
     }
     if (const QString old = orderOfSharedVariables(before, after), now = orderOfSharedVariables(after, before); old != now)
-        changes.push_back(
-            {u"variables"_s, ChangeTexts::tr("Settings"), PartChange::Kind::Changed, {u"variables"_s}, lineDifference(old, now)});
+        changes.push_back({u"variables"_s, ChangeTexts::tr("Settings"), PartChange::Kind::Changed, {u"variables"_s}, lineDiff(old, now)});
     return changes;
 }
 
-/// By the longest common subsequence; where its table would be too large, all of one is removed and all of the other added.
+/// Diffs by longest common subsequence. If the table would be too large, falls back to removing the old lines and adding the new ones.
 QStringList markedLines(const QStringList &before, const QStringList &after)
 {
     const qsizetype width = after.size() + 1;
@@ -211,9 +210,9 @@ Result<std::vector<PartChange>> changesBetween(std::string_view before, std::str
     return changesOfParts(partsOfDashboard(JsonTree(old->root()), isV2), partsOfDashboard(JsonTree(now->root()), isV2));
 }
 
-QString lineDifference(const QString &before, const QString &after)
+QString lineDiff(const QString &before, const QString &after)
 {
-    constexpr qsizetype around = 3, mostLines = 2'000, longestLine = 2'000;
+    constexpr qsizetype around = 3, maxLines = 2'000, maxLineLength = 2'000;
     const QStringList marked = markedLines(before.split(u'\n', Qt::SkipEmptyParts), after.split(u'\n', Qt::SkipEmptyParts));
     const auto isChanged = [](const QString &line) { return !line.startsWith(u' '); };
     const QString gap = u"…"_s;
@@ -221,8 +220,8 @@ QString lineDifference(const QString &before, const QString &after)
     for (qsizetype i = 0; i < marked.size(); ++i) {
         const auto first = marked.begin() + std::max<qsizetype>(0, i - around),
                    end = marked.begin() + std::min(marked.size(), i + around + 1);
-        if (shown.size() < mostLines && std::any_of(first, end, isChanged))
-            shown.append(marked[i].size() > longestLine ? marked[i].left(longestLine) + gap : marked[i]);
+        if (shown.size() < maxLines && std::any_of(first, end, isChanged))
+            shown.append(marked[i].size() > maxLineLength ? marked[i].left(maxLineLength) + gap : marked[i]);
         else if (!shown.endsWith(gap))
             shown.append(gap);
     }

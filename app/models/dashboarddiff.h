@@ -9,26 +9,26 @@
 
 namespace mdash::console {
 
-/// How a panel, a variable, the layout or the rest of a dashboard differs between two versions.
+/// A change to one part of a dashboard between two versions: a panel, a variable, the layout or the remaining settings.
 struct PartChange
 {
     enum class Kind { Added, Removed, Changed };
-    QString key; // unique in one comparison
+    QString key; // unique within one comparison
     QString name; // such as `Panel CPU`
     Kind kind = Kind::Changed;
-    QStringList what; // of a changed one: `query A`, and names of members
-    QString lines; // see lineDifference()
+    QStringList what; // for Kind::Changed: the changed queries, such as `query A`, and field names
+    QString lines; // see lineDiff()
 };
 
-/// The order of members does not count.
+/// Compares JSON values, ignoring the order of object fields.
 [[nodiscard]] bool isSameJson(const JsonTree &a, const JsonTree &b);
 
-/// Of two dashboards, classic or of schema v2; the order of members does not count. Fails with InvalidInput.
+/// Compares two dashboards, classic or schema v2, ignoring the order of object fields. Fails with InvalidInput.
 [[nodiscard]] Result<std::vector<PartChange>> changesBetween(std::string_view before, std::string_view after);
 
-/// Lines that begin with `-`, `+` or a space; `…` stands for equal ones that are left out, and for all beyond 2,000.
-[[nodiscard]] QString lineDifference(const QString &before, const QString &after);
-/// Such lines as the text before and the text after, with empty lines so that what is equal stands level.
+/// Returns diff lines that start with `-`, `+` or a space. `…` replaces omitted unchanged lines, and all lines after the first 2,000.
+[[nodiscard]] QString lineDiff(const QString &before, const QString &after);
+/// Splits diff lines into the old and the new text, padded with empty lines so that unchanged lines are aligned.
 [[nodiscard]] std::pair<QString, QString> sidesOf(const QString &lines);
 
 } // namespace mdash::console

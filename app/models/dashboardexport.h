@@ -1,14 +1,14 @@
 #pragma once
 
 #include "models/dashboardfolders.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 namespace mdash::console {
 
-/// Reads @p dashboard and writes it to @p path, the whole file or none.
-[[nodiscard]] Order fileExportOrder(const ContentHit &dashboard, const QString &path);
-/// A directory for each folder and a file for each dashboard below @p root. Other files there stay.
-[[nodiscard]] std::vector<Order> treeExportOrders(const std::vector<ContentHit> &dashboards, const DashboardFolders &folders,
-                                                  const QString &root);
+/// Creates a request that fetches @p dashboard and writes it to @p path atomically.
+[[nodiscard]] WriteRequest fileExportRequest(const ContentHit &dashboard, const QString &path);
+/// Creates requests that export below @p root, with one directory per folder and one file per dashboard. Other files there are kept.
+[[nodiscard]] std::vector<WriteRequest> treeExportRequests(const std::vector<ContentHit> &dashboards, const DashboardFolders &folders,
+                                                           const QString &root);
 
 } // namespace mdash::console

@@ -2,8 +2,8 @@
 
 #include "api/describedjson.h"
 #include "base/utf8.h"
-#include "client/servertext.h"
-#include "client/wholefile.h"
+#include "client/fileio.h"
+#include "languages/servertexts.h"
 #include "models/dashboardfolders.h"
 #include "panels/schemav2/conversions.h"
 #include "panels/upgrade/dashboardfile.h"
@@ -40,31 +40,32 @@ std::vector<DashboardInput> openInputsOf(const JsonValue &dashboard)
 
 DashboardFile readDashboardFile(const QFileInfo &place)
 {
-    constexpr qint64 mostBytes = 16 << 20;
-    if (!place.isFile()) // a pipe would wait for ever
+    constexpr qint64 maxBytes = 16 << 20;
+    if (!place.isFile()) // reading a pipe would block forever
         return {.problem = ReadingTexts::tr("Not a file.")};
-    if (place.size() > mostBytes)
-        return {.problem = ReadingTexts::tr("It has %1, expected at most 16 MiB.").arg(QLocale().formattedDataSize(place.size(), 1))};
+    if (place.size() > maxBytes)
+        return {.problem =
+                    ReadingTexts::tr("The file size is %1, expected at most 16 MiB.").arg(QLocale().formattedDataSize(place.size(), 1))};
     QFile file(place.filePath());
     if (!file.open(QIODevice::ReadOnly))
         return {.problem = file.errorString()};
     return dashboardFileOf(file.read(place.size()).toStdString());
 }
 
-std::optional<FolderToMake> folderNoteIn(const QDir &directory)
+std::optional<CreateFolderRequest> folderNoteIn(const QDir &directory)
 {
     const QFileInfo place(directory.filePath(folderNoteName));
     if (!place.isFile())
         return std::nullopt;
-    const auto note = readAnswer<FolderToMake>(readSmall(place.filePath()).value_or(QByteArray()).toStdString());
+    const auto note = readResponse<CreateFolderRequest>(readSmallFile(place.filePath()).value_or(QByteArray()).toStdString());
     return note && !note->title.trimmed().isEmpty() ? std::optional(*note) : std::nullopt;
 }
 
 struct FileWalk
 {
-    [[nodiscard]] bool isTooMuch() const { return files.size() > 5'000 || bytes > (256u << 20) || directories > 20'000; }
+    [[nodiscard]] bool exceedsLimits() const { return files.size() > 5'000 || bytes > (256u << 20) || directories > 20'000; }
 
-    void addFile(const QFileInfo &place, const QString &name, const std::vector<FolderToMake> &folders)
+    void addFile(const QFileInfo &place, const QString &name, const std::vector<CreateFolderRequest> &folders)
     {
         DashboardFile file = readDashboardFile(place);
         file.path = place.absoluteFilePath();
@@ -73,14 +74,14 @@ struct FileWalk
         bytes += file.text ? file.text->size() : 0;
         files.push_back(std::move(file));
     }
-    void addDirectory(const QDir &directory, const QString &prefix, std::vector<FolderToMake> folders)
+    void addDirectory(const QDir &directory, const QString &prefix, std::vector<CreateFolderRequest> folders)
     {
         ++directories;
         if (const auto note = folderNoteIn(directory); note || !prefix.isEmpty())
-            folders.push_back(note.value_or(FolderToMake{{}, directory.dirName(), {}}));
+            folders.push_back(note.value_or(CreateFolderRequest{{}, directory.dirName(), {}}));
         for (const QFileInfo &each :
              directory.entryInfoList({u"*.json"_s}, QDir::Files | QDir::AllDirs | QDir::NoDotAndDotDot, QDir::Name)) {
-            if (isTooMuch())
+            if (exceedsLimits())
                 return;
             if (!each.isDir())
                 addFile(each, prefix + each.fileName(), folders);
@@ -121,8 +122,9 @@ Result<std::vector<DashboardFile>> readDashboardFiles(const QStringList &paths)
             walk.addDirectory(QDir(path), {}, {});
         else
             walk.addFile(place, place.fileName(), {});
-        if (walk.isTooMuch())
-            return fail(ErrorCode::TooLarge, ReadingTexts::tr("The import is too large: expected at most 5,000 files of 256 MiB in all."));
+        if (walk.exceedsLimits())
+            return fail(ErrorCode::TooLarge,
+                        ReadingTexts::tr("The import is too large: expected at most 5,000 files and 256 MiB in total."));
     }
     return std::move(walk.files);
 }

@@ -6,23 +6,23 @@
 
 namespace mdash::console {
 
-/// A file that somebody wants to import.
+/// A file selected for import.
 struct DashboardFile
 {
     QString path;
-    QString name; // below what was chosen
-    std::vector<FolderToMake> folders; // its directories, outermost first; the uid may be empty
-    QString problem; // why it cannot be imported; then the rest is empty
+    QString name; // path relative to the selection
+    std::vector<CreateFolderRequest> folders; // parent directories, outermost first; the UID may be empty
+    QString problem; // why the file cannot be imported; if set, the fields below are empty
     QString title, uid;
-    std::shared_ptr<const std::string> text; // without wrappers
-    std::vector<DashboardInput> inputs; // that it leaves open; constants have their proposed value
+    std::shared_ptr<const std::string> text; // the dashboard JSON, unwrapped
+    std::vector<DashboardInput> inputs; // inputs to fill in; constants have their default value
 };
 
-/// Of a dashboard, or of an answer of the API or a resource around one; without path, name and folders.
+/// Parses a dashboard, or an API response or resource that wraps one. Does not set `path`, `name` or `folders`.
 [[nodiscard]] DashboardFile dashboardFileOf(std::string_view bytes);
 
-/// The files at @p paths, and the *.json in directories among them, but for hidden ones. Waits for the disk.
-/// Fails with TooLarge beyond 5,000 files or 256 MiB.
+/// Reads the files at @p paths. Directories are searched recursively for *.json files that are not hidden. Blocks on disk I/O. Fails with
+/// TooLarge above 5,000 files or 256 MiB.
 [[nodiscard]] Result<std::vector<DashboardFile>> readDashboardFiles(const QStringList &paths);
 
 } // namespace mdash::console

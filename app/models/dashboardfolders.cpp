@@ -9,7 +9,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-QString namesakeKey(const ContentHit &folder)
+QString duplicateKey(const ContentHit &folder)
 {
     return folder.folderUid.value_or(QString()) + u'/' + safeNameOf(folder.title).toCaseFolded();
 }
@@ -31,7 +31,7 @@ DashboardFolders::DashboardFolders(const std::vector<ContentHit> &hits)
     for (const ContentHit &hit : hits) {
         if (isFolderHit(hit)) {
             m_folders.insert(hit.uid, hit);
-            ++m_namesakes[namesakeKey(hit)];
+            ++m_duplicates[duplicateKey(hit)];
         }
     }
 }
@@ -57,7 +57,7 @@ QString DashboardFolders::pathText(const QString &uid) const
 QString DashboardFolders::directoryOf(const ContentHit &folder) const
 {
     const QString name = safeNameOf(folder.title);
-    return m_namesakes.value(namesakeKey(folder)) > 1 ? u"%1 (%2)"_s.arg(name, safeNameOf(folder.uid)) : name;
+    return m_duplicates.value(duplicateKey(folder)) > 1 ? u"%1 (%2)"_s.arg(name, safeNameOf(folder.uid)) : name;
 }
 
 } // namespace mdash::console

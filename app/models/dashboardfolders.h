@@ -7,28 +7,28 @@
 namespace mdash::console {
 
 [[nodiscard]] bool isFolderHit(const ContentHit &hit);
-/// Of the folder or dashboard in the API.
+/// The API path of the folder or dashboard.
 [[nodiscard]] QString contentPath(const ContentHit &hit);
 
-/// The folders among the hits of a search.
+/// The folder tree, built from search results.
 class DashboardFolders
 {
 public:
     explicit DashboardFolders(const std::vector<ContentHit> &hits);
 
-    /// From the top down to @p uid; ends above at a folder that the caller does not see.
+    /// The folders from the top level down to @p uid. The chain starts below any folder that the user cannot see.
     [[nodiscard]] std::vector<ContentHit> chainTo(const QString &uid) const;
-    /// `Prod / Databases`; empty for the top.
+    /// Returns a path such as `Prod / Databases`, or an empty string for the top level.
     [[nodiscard]] QString pathText(const QString &uid) const;
-    /// Of its directory in an export: its title, and its uid where a sibling would get the same.
+    /// The folder's directory name in an export: its title, plus its UID if a sibling would get the same name.
     [[nodiscard]] QString directoryOf(const ContentHit &folder) const;
 
 private:
     QHash<QString, ContentHit> m_folders;
-    QHash<QString, int> m_namesakes;
+    QHash<QString, int> m_duplicates;
 };
 
-/// In each directory of an export: the `uid` and `title` of its folder.
+/// The file in each exported directory that holds the folder's `uid` and `title`.
 inline constexpr QLatin1StringView folderNoteName{".folder.json"};
 
 } // namespace mdash::console

@@ -11,7 +11,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// Knows what the cluster has, and what the steps so far add to it.
+/// Tracks the cluster's existing content, and what the steps planned so far add to it.
 class ImportPlanner
 {
     Q_DECLARE_TR_FUNCTIONS(ImportPlanner)
@@ -30,17 +30,17 @@ public:
     {
         ImportStep step{.file = file};
         if (!file.problem.isEmpty())
-            return refused(step, file.problem);
+            return rejected(step, file.problem);
         if (m_fileWith.contains(file.uid))
-            return refused(step, tr("%1 has the same uid.").arg(m_fileWith.value(file.uid)));
+            return rejected(step, tr("%1 has the same uid.").arg(m_fileWith.value(file.uid)));
         place(step);
-        const QString twin = m_byUid.contains(file.uid) ? file.uid : m_dashboardAt.value(placeKey(step.folderUid, file.title));
-        if (m_folderAt.contains(placeKey(step.folderUid, file.title)) || isFolderHit(m_byUid.value(twin)))
-            return refused(step, tr("A folder has the same title or uid."));
-        if (m_fileWith.contains(twin) && m_choices.clash != ImportChoices::Clash::Copy)
-            return refused(step, tr("%1 has the same title.").arg(m_fileWith.value(twin)));
-        if (!twin.isEmpty())
-            settleClash(step, m_byUid.value(twin));
+        const QString duplicate = m_byUid.contains(file.uid) ? file.uid : m_dashboardAt.value(placeKey(step.folderUid, file.title));
+        if (m_folderAt.contains(placeKey(step.folderUid, file.title)) || isFolderHit(m_byUid.value(duplicate)))
+            return rejected(step, tr("A folder has the same title or uid."));
+        if (m_fileWith.contains(duplicate) && m_choices.onConflict != ImportChoices::OnConflict::Copy)
+            return rejected(step, tr("%1 has the same title.").arg(m_fileWith.value(duplicate)));
+        if (!duplicate.isEmpty())
+            resolveConflict(step, m_byUid.value(duplicate));
         fillInputs(step);
         remember(step, file.uid);
         return step;
@@ -49,16 +49,16 @@ public:
 private:
     static QString placeKey(const QString &folder, const QString &title) { return folder + u'/' + title; }
     static QString freshUid() { return QUuid::createUuid().toString(QUuid::Id128).left(14); }
-    static ImportStep refused(const ImportStep &step, const QString &why)
+    static ImportStep rejected(const ImportStep &step, const QString &reason)
     {
-        return {.file = step.file, .verdict = ImportStep::Verdict::Refused, .note = why};
+        return {.file = step.file, .result = ImportStep::Outcome::Rejected, .note = reason};
     }
 
     void place(ImportStep &step) const
     {
         step.folderUid = m_choices.folderUid;
         step.folderText = m_tree.pathText(step.folderUid);
-        for (const FolderToMake &folder : step.file.folders) {
+        for (const CreateFolderRequest &folder : step.file.folders) {
             QString uid = m_folderAt.value(placeKey(step.folderUid, folder.title.trimmed()));
             if (uid.isEmpty()) {
                 uid = folder.uid.isEmpty() || m_byUid.contains(folder.uid) ? freshUid() : folder.uid;
@@ -68,22 +68,22 @@ private:
             step.folderText += step.folderText.isEmpty() ? folder.title : u" / "_s + folder.title;
         }
     }
-    void settleClash(ImportStep &step, const ContentHit &twin) const
+    void resolveConflict(ImportStep &step, const ContentHit &duplicate) const
     {
-        if (m_choices.clash == ImportChoices::Clash::Copy) {
+        if (m_choices.onConflict == ImportChoices::OnConflict::Copy) {
             const QString title = step.file.title.left(240);
             for (int number = 2; m_dashboardAt.contains(placeKey(step.folderUid, step.file.title)); ++number)
                 step.file.title = u"%1 (%2)"_s.arg(title, QString::number(number));
             step.file.uid.clear();
-            step.verdict = ImportStep::Verdict::Copy;
+            step.result = ImportStep::Outcome::Copy;
             step.note = tr("It gets a new uid.");
             return;
         }
-        const bool replaces = m_choices.clash == ImportChoices::Clash::Replace;
-        step.verdict = replaces ? ImportStep::Verdict::Replace : ImportStep::Verdict::Keep;
-        step.note = (replaces ? tr("%1 keeps its folder and its history.") : tr("%1 already exists.")).arg(twin.title);
-        step.file.uid = twin.uid;
-        step.folderUid = twin.folderUid.value_or(QString()); // another folder would give it other permissions
+        const bool replaces = m_choices.onConflict == ImportChoices::OnConflict::Replace;
+        step.result = replaces ? ImportStep::Outcome::Replace : ImportStep::Outcome::Keep;
+        step.note = (replaces ? tr("%1 keeps its folder and its history.") : tr("%1 already exists.")).arg(duplicate.title);
+        step.file.uid = duplicate.uid;
+        step.folderUid = duplicate.folderUid.value_or(QString()); // moving it would change its permissions
         step.folderText = m_tree.pathText(step.folderUid);
         step.newFolders.clear();
     }
@@ -108,7 +108,7 @@ private:
             step.file.uid = freshUid();
         m_fileWith.insert(step.file.uid, step.file.name);
         m_dashboardAt.insert(placeKey(step.folderUid, step.file.title), step.file.uid);
-        for (const FolderToMake &folder : step.newFolders) {
+        for (const CreateFolderRequest &folder : step.newFolders) {
             m_folderAt.insert(placeKey(folder.parentUid, folder.title), folder.uid);
             m_byUid.insert(folder.uid, {.uid = folder.uid, .type = u"dash-folder"_s});
         }
@@ -118,7 +118,7 @@ private:
     DashboardFolders m_tree;
     QHash<QString, ContentHit> m_byUid;
     QHash<QString, QString> m_folderAt, m_dashboardAt; // uids by placeKey()
-    QHash<QString, QString> m_fileWith; // names by uid
+    QHash<QString, QString> m_fileWith; // file names by UID
 };
 
 } // namespace
@@ -148,24 +148,24 @@ std::vector<ImportStep> planImport(const std::vector<DashboardFile> &files, cons
     return steps;
 }
 
-std::vector<Order> importOrders(const std::vector<ImportStep> &steps)
+std::vector<WriteRequest> importRequests(const std::vector<ImportStep> &steps)
 {
-    std::vector<Order> orders;
+    std::vector<WriteRequest> requests;
     for (const ImportStep &step : steps) {
         if (!step.writes())
             continue;
-        for (const FolderToMake &folder : step.newFolders)
-            orders.push_back({folder.title, ApiCall::order("POST", u"/api/folders"_s, jsonOf(folder))});
+        for (const CreateFolderRequest &folder : step.newFolders)
+            requests.push_back({folder.title, ApiCall::submit("POST", u"/api/folders"_s, jsonOf(folder))});
         const DashboardFile &file = step.file;
-        // No dashboard has version 0: one that was made since the dry run is not replaced.
+        // No dashboard has version 0, so a dashboard created since the dry run is not overwritten.
         const DashboardToImport wanted{.dashboard = {withMembersOfObject(
                                            *file.text, {{"uid", jsonText(file.uid)}, {"title", jsonText(file.title)}, {"version", "0"}})},
                                        .folderUid = step.folderUid,
-                                       .overwrite = step.verdict == ImportStep::Verdict::Replace,
+                                       .overwrite = step.result == ImportStep::Outcome::Replace,
                                        .inputs = file.inputs};
-        orders.push_back({file.name, ApiCall::order("POST", u"/api/dashboards/import"_s, jsonOf(wanted))});
+        requests.push_back({file.name, ApiCall::submit("POST", u"/api/dashboards/import"_s, jsonOf(wanted))});
     }
-    return orders;
+    return requests;
 }
 
 } // namespace mdash::console

@@ -1,40 +1,40 @@
 #pragma once
 
 #include "models/dashboardfiles.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 namespace mdash::console {
 
 struct ImportChoices
 {
-    enum class Clash { Keep, Replace, Copy };
-    QString folderUid; // below which all goes; empty: the top
-    Clash clash = Clash::Keep; // with a dashboard of the same uid, or of the same title in that folder
-    QHash<QString, QString> inputs; // by inputKey(); empty: as the file proposes
+    enum class OnConflict { Keep, Replace, Copy };
+    QString folderUid; // destination folder; empty for the top level
+    OnConflict onConflict = OnConflict::Keep; // for a dashboard with the same UID, or the same title in the folder
+    QHash<QString, QString> inputs; // by inputKey(); an empty value uses the file's default
 };
 
-/// What would become of one file.
+/// The planned action for one file.
 struct ImportStep
 {
-    enum class Verdict { New, Replace, Copy, Keep, Refused };
-    DashboardFile file; // with the title, uid and inputs that it gets
-    Verdict verdict = Verdict::New;
+    enum class Outcome { New, Replace, Copy, Keep, Rejected };
+    DashboardFile file; // with its final title, UID and inputs
+    Outcome result = Outcome::New;
     QString folderUid, folderText;
     QString note;
     bool lacksSource = false;
-    std::vector<FolderToMake> newFolders; // that no step before it makes
+    std::vector<CreateFolderRequest> newFolders; // folders that no earlier step creates
 
-    [[nodiscard]] bool writes() const { return verdict != Verdict::Keep && verdict != Verdict::Refused; }
+    [[nodiscard]] bool writes() const { return result != Outcome::Keep && result != Outcome::Rejected; }
 };
 
 [[nodiscard]] QString inputKey(const DashboardInput &input);
-/// Those of the input's type, the default one first.
+/// The data sources of the input's type, with the default one first.
 [[nodiscard]] std::vector<DataSourceReport> sourcesFor(const DashboardInput &input, const std::vector<DataSourceReport> &sources);
 
-/// The dry run against @p hits, which is all that the cluster has: a step for each file.
+/// Plans the import as a dry run, with one step per file. @p hits must list all of the cluster's folders and dashboards.
 [[nodiscard]] std::vector<ImportStep> planImport(const std::vector<DashboardFile> &files, const std::vector<ContentHit> &hits,
                                                  const ImportChoices &choices);
-/// For each step that writes, the orders for its new folders and then its own.
-[[nodiscard]] std::vector<Order> importOrders(const std::vector<ImportStep> &steps);
+/// For each step that writes, returns the requests that create its new folders, followed by the import request.
+[[nodiscard]] std::vector<WriteRequest> importRequests(const std::vector<ImportStep> &steps);
 
 } // namespace mdash::console

@@ -6,11 +6,12 @@
 namespace mdash::console {
 
 [[nodiscard]] std::vector<Column> dashboardColumns();
-/// Folders with what is in them; each row stands for its ContentHit. What is in a folder that the caller does not see stands at the top.
+/// Builds the tree of folders and dashboards. Each row's value is its ContentHit. Items in a folder that the user cannot see are listed at
+/// the top level.
 [[nodiscard]] std::vector<Row> dashboardRows(const std::vector<ContentHit> &hits, const QStringList &drafted = {});
-/// timeText() of a time as the API of dashboards writes it.
+/// Like timeText(), for an ISO timestamp from the dashboard API.
 [[nodiscard]] QString isoTimeText(const QString &iso);
-/// The first three, and how many more.
+/// Lists the first three titles, and the number of remaining ones.
 [[nodiscard]] QString titlesText(const std::vector<ContentHit> &hits);
 
 } // namespace mdash::console

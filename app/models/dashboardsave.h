@@ -1,11 +1,11 @@
 #pragma once
 
 #include "api/content.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 namespace mdash::console {
 
-/// One version of a dashboard, as a node has it.
+/// One version of a dashboard, as stored on the server.
 struct StoredDashboard
 {
     QString uid, title;
@@ -14,12 +14,12 @@ struct StoredDashboard
     std::string text; // see portableText()
 };
 
-/// Asks for the newest version.
+/// Fetches the latest version.
 void readStoredDashboard(ClusterClient &client, QObject *context, const QString &uid,
                          std::function<void(const Result<StoredDashboard> &)> done);
 
-/// Makes @p text the version after @p base; refused with PreconditionFailed if there is one. A base without id and version makes the
-/// dashboard anew. Fails with InvalidInput if the text is no dashboard.
-[[nodiscard]] Result<Order> saveOrder(const StoredDashboard &base, std::string_view text, const QString &message);
+/// Creates a request that saves @p text as the version after @p base. The server rejects it with PreconditionFailed if that version exists.
+/// A base without id and version recreates the dashboard. Fails with InvalidInput if @p text is not a valid dashboard.
+[[nodiscard]] Result<WriteRequest> saveRequest(const StoredDashboard &base, std::string_view text, const QString &message);
 
 } // namespace mdash::console

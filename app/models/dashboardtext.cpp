@@ -25,14 +25,14 @@ QString syntaxText(QJsonParseError::ParseError error)
     case QJsonParseError::UnterminatedArray:
     case QJsonParseError::MissingValueSeparator: return FileTexts::tr("Expected a comma or ].");
     case QJsonParseError::MissingNameSeparator: return FileTexts::tr("Expected a colon after the name.");
-    case QJsonParseError::MissingObject: return FileTexts::tr("Expected no comma before a closing bracket.");
+    case QJsonParseError::MissingObject: return FileTexts::tr("Remove the comma before the closing bracket.");
     case QJsonParseError::UnterminatedString: return FileTexts::tr("Expected a closing quotation mark.");
-    case QJsonParseError::GarbageAtEnd: return FileTexts::tr("Expected nothing after the last bracket.");
-    default: return FileTexts::tr("Expected a value of JSON.");
+    case QJsonParseError::GarbageAtEnd: return FileTexts::tr("Unexpected text after the last bracket.");
+    default: return FileTexts::tr("Expected a JSON value.");
     }
 }
 
-/// Qt's parser lets a text run over the end of its line, and so finds a missing quotation mark too late.
+/// Returns the line of an unterminated string, or 0. Qt's parser allows line breaks in strings, so it reports a missing quote too late.
 int lineWithOpenText(const QByteArray &json)
 {
     int line = 1;
@@ -117,23 +117,23 @@ std::string portableText(const JsonValue &dashboard)
     return withLines(text);
 }
 
-Result<std::string> fileTextOf(std::string_view answer)
+Result<std::string> fileTextOf(std::string_view response)
 {
-    const auto document = JsonDocument::parse(answer);
+    const auto document = JsonDocument::parse(response);
     if (!document || !document->root()["dashboard"].isObject())
-        return fail(ErrorCode::BadGateway, FileTexts::tr("The answer has no dashboard."));
+        return fail(ErrorCode::BadGateway, FileTexts::tr("The response contains no dashboard."));
     return portableText(document->root()["dashboard"]);
 }
 
 QString safeNameOf(const QString &title)
 {
-    constexpr qsizetype mostBytes = 180; // file systems take 255, and a uid has up to 40
+    constexpr qsizetype maxBytes = 180; // file systems allow 255, and a UID takes up to 40
     static const QRegularExpression edges(u"^[. ]+|[. ]+$"_s);
     static const QRegularExpression device(u"^(con|prn|aux|nul|com\\d|lpt\\d)($|[.])"_s, QRegularExpression::CaseInsensitiveOption);
     QString name;
     for (const QChar character : title.simplified().left(100))
         name += character.unicode() < 32 || u"/\\:*?\"<>|"_s.contains(character) ? u'-' : character;
-    while (name.toUtf8().size() > mostBytes || (!name.isEmpty() && name.back().isHighSurrogate()))
+    while (name.toUtf8().size() > maxBytes || (!name.isEmpty() && name.back().isHighSurrogate()))
         name.chop(1);
     name.remove(edges);
     return name.isEmpty() || name.contains(device) ? u'_' + name : name;
@@ -159,7 +159,7 @@ std::optional<TextProblem> problemOfDraft(const QByteArray &text, const QString 
         return TextProblem{lineOfTopMember(text, "title"), FileTexts::tr("Expected a dashboard with a title.")};
     if (const QString named = flat->root()["uid"].text(); !named.isEmpty() && named != uid)
         return TextProblem{lineOfTopMember(text, "uid"),
-                           FileTexts::tr("uid is %1, expected %2. Importing a file makes another dashboard.").arg(named.left(60), uid)};
+                           FileTexts::tr("uid is %1, expected %2. To create another dashboard, import a file.").arg(named.left(60), uid)};
     return std::nullopt;
 }
 

@@ -6,31 +6,31 @@
 
 namespace mdash::console {
 
-/// Text of dashboards. A file holds the dashboard alone, as the field's programs exchange them.
+/// Helpers for dashboard JSON. A file contains only the dashboard, which is the format that Grafana and its tools exchange.
 
 [[nodiscard]] QString dashboardPath(const QString &uid);
-/// Of the dashboard in the schema that it was saved in; of the newest version unless one is named.
+/// The API path of the dashboard in its stored schema. A @p version of 0 selects the latest.
 [[nodiscard]] QString storedDashboardPath(const QString &uid, int version = 0);
 
-/// @p text in quotation marks.
+/// Returns @p text as a JSON string literal.
 [[nodiscard]] std::string jsonText(const QString &text);
-/// @p json, which is compact and good, with a line for each member; changes no value.
+/// Pretty-prints @p json, which must be compact and valid, with one field per line. Values are not changed.
 [[nodiscard]] std::string withLines(std::string_view json);
-/// With lines, in its order and with its numbers, but without the `id` and `version` of this database.
+/// Pretty-prints the dashboard, preserving field order and numbers, but without the database-specific `id` and `version`.
 [[nodiscard]] std::string portableText(const JsonValue &dashboard);
-/// That of the dashboard in an answer of GET /api/dashboards/uid/:uid. Fails with BadGateway if there is none.
-[[nodiscard]] Result<std::string> fileTextOf(std::string_view answer);
+/// Returns portableText() of the dashboard in a response of GET /api/dashboards/uid/:uid. Fails with BadGateway if there is none.
+[[nodiscard]] Result<std::string> fileTextOf(std::string_view response);
 
-/// A name for a file or folder: not hidden, and without what some system refuses.
+/// Converts @p title to a file or directory name that is not hidden and is valid on all platforms.
 [[nodiscard]] QString safeNameOf(const QString &title);
 [[nodiscard]] QString fileNameOf(const QString &title, const QString &uid);
 
 struct TextProblem
 {
     int line = 1;
-    QString sentence;
+    QString message;
 };
-/// Why @p text cannot be saved as the dashboard @p uid.
+/// Checks whether @p text can be saved as the dashboard @p uid, and returns the problem if not.
 [[nodiscard]] std::optional<TextProblem> problemOfDraft(const QByteArray &text, const QString &uid);
 
 } // namespace mdash::console

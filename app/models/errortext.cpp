@@ -17,7 +17,7 @@ struct ErrorTexts
 
 } // namespace
 
-QString requestText(const RequestNote &request)
+QString requestText(const RequestInfo &request)
 {
     QStringList parts{request.node, request.endpoint, request.status > 0 ? QString::number(request.status) : QString(),
                       request.id.isEmpty() ? QString() : ErrorTexts::tr("request %1").arg(request.id)};
@@ -25,7 +25,7 @@ QString requestText(const RequestNote &request)
     return parts.join(u" · "_s);
 }
 
-QString errorPlace(const Error &error)
+QString errorLocation(const Error &error)
 {
     const auto request = requestOf(error);
     return request ? timeText(request->at) + u" · "_s + requestText(*request) : QString();
@@ -43,10 +43,10 @@ QString errorDetails(const Error &error)
         add(ErrorTexts::tr("Node"), request->node);
         add(ErrorTexts::tr("Endpoint"), request->endpoint);
         add(ErrorTexts::tr("HTTP status"), request->status > 0 ? QString::number(request->status) : QString());
-        add(ErrorTexts::tr("Request id"), request->id);
+        add(ErrorTexts::tr("Request ID"), request->id);
     }
-    add(ErrorTexts::tr("Message id"), error.messageId);
-    add(ErrorTexts::tr("Version of the console"), QCoreApplication::applicationVersion());
+    add(ErrorTexts::tr("Message ID"), error.messageId);
+    add(ErrorTexts::tr("Console version"), QCoreApplication::applicationVersion());
     return lines.join(u'\n');
 }
 

@@ -9,11 +9,11 @@ namespace mdash::console {
 namespace {
 
 constexpr int manyRows = 500;
-/// Qt tells of each run of rows that comes or goes by itself, and a view measures its columns each time: beyond so many rows it is told
-/// once.
+/// Qt signals each contiguous range of inserted or removed rows separately, and a view measures its columns each time. Above this number of
+/// rows, the change is signalled once.
 constexpr int fewRows = 30;
 
-/// The words of @p text; "two words" in quotation marks are one.
+/// Splits @p text into words. Quoted text counts as one word.
 QStringList wordsOf(const QString &text)
 {
     QStringList words{QString()};
@@ -30,7 +30,7 @@ QStringList wordsOf(const QString &text)
     return words;
 }
 
-int columnCalled(const KeyedModel &model, const QString &name)
+int columnNamed(const KeyedModel &model, const QString &name)
 {
     const auto found = std::ranges::find_if(model.columns(), [&name](const Column &column) {
         return column.title.compare(name, Qt::CaseInsensitive) == 0 || column.id == name.toLower();
@@ -48,21 +48,21 @@ const Cell &cellAt(const std::vector<Cell> &cells, int column)
 
 FilteredRows::FilteredRows(KeyedModel &source, QObject *parent) : QSortFilterProxyModel(parent), m_source(source)
 {
-    const auto forgetRanks = [this] { m_ranks = {}; }; // before the base class hears of the change
+    const auto forgetRanks = [this] { m_ranks = {}; }; // connected first, so that it runs before the base class handles the change
     connect(&source, &KeyedModel::dataChanged, this, forgetRanks);
     connect(&source, &KeyedModel::rowsInserted, this, forgetRanks);
     connect(&source, &KeyedModel::rowsRemoved, this, forgetRanks);
     connect(&source, &KeyedModel::rowsAboutToBeInserted, this, [this](const QModelIndex &above, int first, int last) {
         if (first > 0 && last - first >= fewRows && !above.isValid())
-            setDynamicSortFilter(false); // so they come last, as one run
+            setDynamicSortFilter(false); // append the rows as one range
     });
     setSourceModel(&source);
     connect(&source, &KeyedModel::rowsInserted, this, [this] {
         if (!dynamicSortFilter())
-            setDynamicSortFilter(true); // which sorts
+            setDynamicSortFilter(true); // this also sorts
     });
     setRecursiveFilteringEnabled(true);
-    setAutoAcceptChildRows(true); // a folder that matches shows what is in it
+    setAutoAcceptChildRows(true); // a matching folder shows its contents
     setSortCaseSensitivity(Qt::CaseInsensitive);
     setDynamicSortFilter(true);
 }
@@ -72,11 +72,11 @@ void FilteredRows::setFilter(const QString &text)
     m_words.clear();
     for (QString word : wordsOf(text)) {
         Word one;
-        one.isUnwanted = word.size() > 1 && word.startsWith(u'-');
-        if (one.isUnwanted)
+        one.isNegated = word.size() > 1 && word.startsWith(u'-');
+        if (one.isNegated)
             word.remove(0, 1);
         if (const qsizetype colon = word.indexOf(u':'); colon > 0)
-            one.column = columnCalled(m_source, word.left(colon));
+            one.column = columnNamed(m_source, word.left(colon));
         one.text = one.column < 0 ? word : word.section(u':', 1);
         m_words.push_back(one);
     }
@@ -100,11 +100,11 @@ bool FilteredRows::filterAcceptsRow(int row, const QModelIndex &parent) const
                 return each.state == State::Degraded || each.state == State::Warning || each.state == State::Down;
             return each.text.contains(word.text, Qt::CaseInsensitive);
         };
-        return (word.column >= 0 ? hasIt(cellAt(cells, word.column)) : std::ranges::any_of(cells, hasIt)) != word.isUnwanted;
+        return (word.column >= 0 ? hasIt(cellAt(cells, word.column)) : std::ranges::any_of(cells, hasIt)) != word.isNegated;
     });
 }
 
-/// Qt compares rows where they lie, with a miss of the processor's cache each time; who sorts many pays for ranks once.
+/// Comparing cells directly causes a CPU cache miss each time, so a large sort computes the ranks once.
 bool FilteredRows::lessThan(const QModelIndex &left, const QModelIndex &right) const
 {
     if (m_ranks.column != left.column())
@@ -120,8 +120,8 @@ FilteredRows::Ranks FilteredRows::ranksIn(int column) const
 {
     struct Key
     {
-        std::optional<QCollatorSortKey> text; // if it sorts by that
-        std::optional<qint64> number; // likewise
+        std::optional<QCollatorSortKey> text; // set if the cell sorts by text
+        std::optional<qint64> number; // set if the cell sorts by an integer
         const Cell *cell;
     };
     Ranks ranks{column};
@@ -129,9 +129,9 @@ FilteredRows::Ranks FilteredRows::ranksIn(int column) const
     for (int row = 0, count = m_source.rowCount(); row < count; ++row) {
         const QModelIndex index = m_source.index(row, 0);
         const Cell &cell = cellAt(m_source.cells(index), column);
-        const bool isWhole = cell.order.typeId() == QMetaType::Int || cell.order.typeId() == QMetaType::LongLong;
+        const bool isInteger = cell.order.typeId() == QMetaType::Int || cell.order.typeId() == QMetaType::LongLong;
         keys.push_back({cell.order.isValid() ? std::nullopt : std::optional(m_collator.sortKey(cell.text)),
-                        isWhole ? std::optional(cell.order.toLongLong()) : std::nullopt, &cell});
+                        isInteger ? std::optional(cell.order.toLongLong()) : std::nullopt, &cell});
         ranks.isFlat = ranks.isFlat && m_source.rowCount(index) == 0;
     }
     const auto isBefore = [&](std::size_t one, std::size_t other) {

@@ -9,7 +9,8 @@
 
 namespace mdash::console {
 
-/// Rows that match `column:text -column:text text`, sorted by what the model says they sort by. A branch stays while a row in it matches.
+/// Proxy model that filters by `column:text -column:text text` and sorts by each cell's sort key. A parent row stays visible while any of
+/// its descendants matches.
 class FilteredRows final : public QSortFilterProxyModel
 {
     Q_OBJECT
@@ -17,13 +18,13 @@ class FilteredRows final : public QSortFilterProxyModel
 public:
     explicit FilteredRows(KeyedModel &source, QObject *parent = nullptr);
 
-    /// Names of columns are their ids, or as a person reads them; an unknown one is part of the text. Several words all have to match.
-    /// `column:!` matches where that cell shows trouble, in any language.
+    /// A column is named by its id or its title. An unknown column name is treated as search text. All words must match. `column:!` matches
+    /// cells in a problem state, in any language.
     void setFilter(const QString &text);
-    /// Rows at the top that match, also while none is shown in a view.
+    /// The number of matching top-level rows, whether or not a view shows them.
     [[nodiscard]] int matching() const { return rowCount(); }
     [[nodiscard]] const KeyedModel &source() const { return m_source; }
-    /// The cell that is shown at @p index; an empty one if the row has none there.
+    /// The cell at @p index, or an empty cell if the row has none there.
     [[nodiscard]] const Cell &cell(const QModelIndex &index) const;
 
 protected:
@@ -35,16 +36,16 @@ private:
     {
         QString text;
         int column = -1; // any
-        bool isUnwanted = false;
+        bool isNegated = false;
     };
 
-    /// Places of the top rows in the order of one column, by their rows in the source; equal ones share a place.
+    /// Sort ranks of the top-level rows for one column, indexed by source row. Equal rows share a rank.
     struct Ranks
     {
         int column = -1;
-        int comparisons = 0; // made without them
+        int comparisons = 0; // comparisons made before the ranks were computed
         std::vector<int> places = {};
-        bool isFlat = true; // so no row need be asked for its parent
+        bool isFlat = true; // no row has children, so parent lookups can be skipped
     };
 
     [[nodiscard]] bool comesBefore(const Cell &one, const Cell &other) const;
@@ -53,7 +54,7 @@ private:
     const KeyedModel &m_source;
     QCollator m_collator;
     std::vector<Word> m_words;
-    mutable Ranks m_ranks; // of the source as it is
+    mutable Ranks m_ranks; // valid for the current source data
 };
 
 } // namespace mdash::console

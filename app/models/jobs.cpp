@@ -13,7 +13,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr std::size_t mostJobs = 200;
+constexpr std::size_t maxJobs = 200;
 
 } // namespace
 
@@ -23,7 +23,7 @@ Jobs::Jobs(QObject *parent)
 
 Jobs::Number Jobs::start(const QString &title, std::function<void()> cancel)
 {
-    if (m_jobs.size() == mostJobs)
+    if (m_jobs.size() == maxJobs)
         m_jobs.erase(m_jobs.begin());
     m_jobs.push_back({++m_last, title, tr("Running"), QDateTime::currentMSecsSinceEpoch(), State::Info, std::move(cancel)});
     publish();
@@ -39,6 +39,8 @@ Jobs::Job *Jobs::find(Number job)
 void Jobs::report(Number job, int done, int total)
 {
     Job *known = find(job);
+    if (known)
+        known->hasProgress = true;
     if (!known || (known->state != State::Info && (!known->isCancelled || done == 0)))
         return;
     if (known->isCancelled && done == total)
@@ -61,13 +63,16 @@ void Jobs::end(Number job, State state, const QString &result)
 
 void Jobs::finish(Number job, const QString &result)
 {
+    if (const Job *known = find(job); known && known->isCancelled && !known->hasProgress)
+        return report(job, 1, 1);
     end(job, State::Ok, result.isEmpty() ? tr("Done") : result);
 }
 
 void Jobs::fail(Number job, const Error &error, std::function<void()> retry)
 {
     Job *known = find(job);
-    if (known && known->isCancelled && error.messageId != ClusterClient::notSent) { // a node had it already, and may have done it
+    // a node already received the request and may have applied it
+    if (known && known->isCancelled && error.messageId != ClusterClient::notSent) {
         known->isCancelled = false;
         known->state = State::Info;
     }

@@ -7,7 +7,7 @@
 
 namespace mdash::console {
 
-/// What was ordered, what came of it, and what still runs; newest first in the window. Pages start jobs, the window shows them.
+/// The running and finished jobs with their results. Pages start jobs, and the window lists them newest first.
 class Jobs final : public QObject
 {
     Q_OBJECT
@@ -21,20 +21,21 @@ public:
         Number number = 0;
         QString title, result;
         qint64 startedAt = 0;
-        State state = State::Info; // while it runs
+        State state = State::Info; // State::Info while the job runs
         std::function<void()> cancel;
-        Error error = {}; // why it failed
+        Error error = {}; // why the job failed
         std::function<void()> retry = {};
         bool isCancelled = false;
+        bool hasProgress = false;
     };
 
-    /// @p title is the act, such as `Disable user kim`. @p cancel is called at most once; without it the job cannot be cancelled.
+    /// @p title names the action, such as `Disable user kim`. @p cancel is called at most once. Without it, the job cannot be cancelled.
     Number start(const QString &title, std::function<void()> cancel = {});
-    /// Of a cancelled job, this says how much was done all the same.
+    /// Reports progress. For a cancelled job, reports how much was completed anyway.
     void report(Number job, int done, int total);
-    /// @p result is a sentence; empty: "Done".
+    /// @p result is the message to show, "Done" by default. A cancelled job that finishes without progress reports was cancelled too late.
     void finish(Number job, const QString &result = {});
-    /// @p retry starts a job that does what this one did not. It is called at most once, however late; give it only where that is safe.
+    /// @p retry starts a job for the remaining work. It is called at most once, possibly much later, so pass it only if that is safe.
     void fail(Number job, const Error &error, std::function<void()> retry = {});
     void cancel(Number job);
     void retry(Number job);

@@ -18,7 +18,7 @@ struct KeyedModel::Item
     int row = 0;
     std::vector<std::unique_ptr<Item>> children;
 
-    Item(const Row &from, Item *above, int place) : key(from.key), cells(from.cells), value(from.value), parent(above), row(place)
+    Item(const Row &from, Item *above, int position) : key(from.key), cells(from.cells), value(from.value), parent(above), row(position)
     {
         for (const Row &child : from.children)
             children.push_back(std::make_unique<Item>(child, this, static_cast<int>(children.size())));
@@ -55,10 +55,10 @@ void KeyedModel::update(const QModelIndex &parent, const std::vector<Row> &rows)
         places.insert(child->key, child->row);
     std::vector<const Row *> added;
     for (const Row &row : rows) {
-        if (const auto place = places.constFind(row.key); place == places.cend())
+        if (const auto it = places.constFind(row.key); it == places.cend())
             added.push_back(&row);
         else
-            setCells(index(*place, 0, parent), row);
+            setCells(index(*it, 0, parent), row);
     }
     if (added.empty())
         return;
@@ -90,7 +90,7 @@ void KeyedModel::removeMissing(const QModelIndex &parent, const std::vector<Row>
     }
 }
 
-/// Tells views of the cells that changed, and only of these.
+/// Emits dataChanged() only for the range of cells that changed.
 void KeyedModel::setCells(const QModelIndex &first, const Row &row)
 {
     Item &item = itemOf(first);
@@ -129,7 +129,7 @@ const std::vector<Cell> &KeyedModel::cells(const QModelIndex &index) const
 
 QModelIndex KeyedModel::index(int row, int column, const QModelIndex &parent) const
 {
-    const auto &children = itemOf(parent).children; // not by hasIndex(): sorting asks twice for each comparison
+    const auto &children = itemOf(parent).children; // avoids hasIndex(), because sorting calls this twice per comparison
     if (row < 0 || row >= std::ssize(children) || column < 0 || column >= std::ssize(m_columns) || parent.column() > 0)
         return {};
     return createIndex(row, column, children[static_cast<std::size_t>(row)].get());
@@ -169,7 +169,7 @@ QVariant KeyedModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole: return cell.tip.isEmpty() ? QVariant() : plainTip(cell.tip);
     case Qt::TextAlignmentRole:
         return QVariant::fromValue((m_columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
-    case OrderRole: return cell.order.isValid() ? cell.order : cell.text;
+    case SortRole: return cell.order.isValid() ? cell.order : cell.text;
     case StateRole: return static_cast<int>(cell.state);
     case SeriesRole: return cell.series;
     case IconRole: return cell.icon;

@@ -7,18 +7,18 @@
 
 namespace mdash::console {
 
-/// How something is: drawn as shape, word and colour.
+/// A status, drawn as an icon, a label and a colour.
 enum class State { None, Ok, Degraded, Warning, Down, Unknown, Info, Firing, Disabled, Planned, Skipped };
 
 struct Cell
 {
     QString text;
-    QVariant order; // what the column sorts by; invalid: the text
+    QVariant order; // sort key; if invalid, the text is used
     State state = State::None;
     QString tip = {};
-    int series = -1; // number of the chart line that this stands for, from 0
-    QString icon = {}; // name in resources/icons; may be empty
-    QStringList chips = {}; // drawn in place of the text, which is still what is filtered and copied
+    int series = -1; // zero-based index of the matching chart series
+    QString icon = {}; // icon name in resources/icons; may be empty
+    QStringList chips = {}; // drawn instead of the text, which is still used for filtering and copying
     friend bool operator==(const Cell &, const Cell &) = default;
 };
 
@@ -27,37 +27,37 @@ struct Cell
 
 struct Row
 {
-    QString key; // unique among its siblings, and the same as long as it means the same
+    QString key; // unique among siblings, and stable across updates
     std::vector<Cell> cells;
     std::vector<Row> children = {};
-    QVariant value = {}; // for whoever acts on the row
+    QVariant value = {}; // payload for actions on the row
 };
 
 struct Column
 {
-    QString id; // what the filter bar calls it
+    QString id; // column name in filter expressions
     QString title;
     bool isNumber = false;
     bool isOptional = false; // hidden when the table is too narrow
 };
 
-/// Rows that change by key and are never reset, so that a view keeps its selection, place and open branches while it is live. New rows
-/// come last; views sort.
+/// A model that is updated by row key and never reset, so views keep their selection, scroll position and expanded branches during live
+/// updates. New rows are appended, and views sort them.
 class KeyedModel final : public QAbstractItemModel
 {
     Q_OBJECT
 
 public:
-    enum Role { OrderRole = Qt::UserRole, StateRole, SeriesRole, IconRole, KeyRole, ValueRole, ChipsRole };
+    enum Role { SortRole = Qt::UserRole, StateRole, SeriesRole, IconRole, KeyRole, ValueRole, ChipsRole };
 
     explicit KeyedModel(std::vector<Column> columns, QObject *parent = nullptr);
     ~KeyedModel() override;
 
     void setRows(const std::vector<Row> &rows);
     [[nodiscard]] const std::vector<Column> &columns() const { return m_columns; }
-    /// The row with @p key at the top level or below; invalid if there is none.
+    /// Finds the row with @p key at any depth. Returns an invalid index if there is none.
     [[nodiscard]] QModelIndex find(const QString &key, const QModelIndex &below = {}) const;
-    /// All cells of the row of @p index; there may be fewer than columns.
+    /// All cells in the row of @p index. There may be fewer cells than columns.
     [[nodiscard]] const std::vector<Cell> &cells(const QModelIndex &index) const;
 
     [[nodiscard]] QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;

@@ -18,14 +18,14 @@ constexpr qint64 dayMs = 86'400'000;
 
 } // namespace
 
-LicenceVerdict verdictOn(const LicenceReport &licence, qint64 now)
+LicenceSummary summariseLicence(const LicenceReport &licence, qint64 now)
 {
     if (licence.state == "none"_L1)
         return {State::Info, LicenceTexts::tr("No licence."), {}};
     if (licence.state == "valid"_L1) {
         const qint64 days = licence.daysLeft.value_or((licence.exp * 1000 - now + dayMs - 1) / dayMs);
-        const QString word = licence.graceUntil > 0       ? LicenceTexts::tr("Renamed.")
-                             : days <= licenceWarningDays ? LicenceTexts::tr("Ends soon.")
+        const QString word = licence.graceUntil > 0       ? LicenceTexts::tr("Host renamed.")
+                             : days <= licenceWarningDays ? LicenceTexts::tr("Expires soon.")
                                                           : LicenceTexts::tr("Valid.");
         return {days <= licenceWarningDays ? State::Warning : State::Ok, word,
                 days == 1 ? LicenceTexts::tr("1 day left") : LicenceTexts::tr("%1 days left").arg(days),
@@ -35,7 +35,7 @@ LicenceVerdict verdictOn(const LicenceReport &licence, qint64 now)
         return {State::Degraded, LicenceTexts::tr("Not valid yet."), {}};
     if (licence.state == "expired"_L1)
         return {State::Down, LicenceTexts::tr("Expired."), {}};
-    return {State::Down, LicenceTexts::tr("Not usable."), {}};
+    return {State::Down, LicenceTexts::tr("Invalid."), {}};
 }
 
 QString licenceDayText(qint64 epochSeconds)

@@ -5,20 +5,20 @@
 
 namespace mdash::console {
 
-/// How it is with a licence: a first word, its shape, and how long it holds.
-struct LicenceVerdict
+/// A licence's status for display: label, state and remaining time.
+struct LicenceSummary
 {
     State state = State::Unknown;
     QString word;
-    QString left; // such as "12 days left"; empty without an end
-    QString badge{}; // the same where there is little room
+    QString left; // such as "12 days left"; empty if the licence does not expire
+    QString badge{}; // short form of `left`
 };
-/// @p now (epoch ms) counts only for a node of a release that does not tell the days.
-[[nodiscard]] LicenceVerdict verdictOn(const LicenceReport &licence, qint64 now);
+/// @p now (epoch ms) is used only for older nodes, which do not report the remaining days.
+[[nodiscard]] LicenceSummary summariseLicence(const LicenceReport &licence, qint64 now);
 
-/// The local day of a licence's time; `–` for 0.
+/// Formats a licence timestamp as a local date, or `–` for 0.
 [[nodiscard]] QString licenceDayText(qint64 epochSeconds);
-/// What a licence allows beside the open edition.
+/// The features that the licence adds to the open edition.
 [[nodiscard]] QStringList licenceFeatureNames(const LicenceReport &licence);
 /// False for an older node, which does not report its keys.
 [[nodiscard]] bool trustsNoKey(const LicenceReport &licence);

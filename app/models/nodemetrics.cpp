@@ -1,4 +1,4 @@
-#include "models/nodefigures.h"
+#include "models/nodemetrics.h"
 
 #include "api/framejson.h"
 
@@ -31,10 +31,10 @@ void add(const Frame &frame, std::string_view metric, Sums &sums)
 
 } // namespace
 
-NodePoints pointsOf(const MetricReport &answer, std::string_view metric)
+NodePoints pointsOf(const MetricReport &response, std::string_view metric)
 {
     Sums sums;
-    for (const RawJson &text : answer.frames) {
+    for (const RawJson &text : response.frames) {
         const auto document = JsonDocument::parse(text.text);
         if (const auto frame = document ? readFrame(document->root()) : Result<Frame>(tl::unexpected(document.error())))
             add(*frame, metric, sums);
@@ -54,7 +54,8 @@ NodePoints growthOf(const NodePoints &counters)
         auto &rates = growth[node];
         for (std::size_t i = 1; i < points.size(); ++i) {
             const QPointF &now = points[i], &before = points[i - 1];
-            // The newest point stands where the range ends: closer than a step, nothing may have been measured in between.
+            // The newest point is at the end of the range. If it is less than one step after the previous point, it may not contain a new
+            // sample.
             if (i + 1 == points.size() && i > 1 && now.x() - before.x() < before.x() - points[i - 2].x())
                 break;
             const double grown = now.y() >= before.y() ? now.y() - before.y() : now.y();
@@ -88,8 +89,8 @@ NodePoints sharesOf(const NodePoints &parts, NodePoints wholes)
         const std::vector<QPointF> &all = wholes[node];
         for (QPointF &point : points) {
             const auto whole = std::ranges::lower_bound(all, point.x(), {}, &QPointF::x);
-            const bool isThere = whole != all.end() && whole->x() == point.x() && whole->y() > 0;
-            point.setY(isThere ? std::min(1.0, point.y() / whole->y()) : 0); // a query may be counted before its failure is
+            const bool exists = whole != all.end() && whole->x() == point.x() && whole->y() > 0;
+            point.setY(exists ? std::min(1.0, point.y() / whole->y()) : 0); // a query and its failure may be counted at different times
         }
     }
     return shares;

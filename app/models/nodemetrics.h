@@ -7,15 +7,15 @@
 
 namespace mdash::console {
 
-/// Points of one metric by node; series of a node that differ in other labels are added.
+/// The points of one metric, by node. A node's series that differ in other labels are summed.
 using NodePoints = std::map<QString, std::vector<QPointF>>;
-[[nodiscard]] NodePoints pointsOf(const MetricReport &answer, std::string_view metric);
+[[nodiscard]] NodePoints pointsOf(const MetricReport &response, std::string_view metric);
 
-/// Growth a second of counters; one that fell began anew with its node.
+/// The per-second rate of counters. A decrease is treated as a counter reset after a node restart.
 [[nodiscard]] NodePoints growthOf(const NodePoints &counters);
-/// The sum over all nodes at each time at which one of them has a point. A node counts with its last value for less than @p validMs.
+/// The sum over all nodes at each timestamp of any node. A node's last value is used while it is less than @p validMs old.
 [[nodiscard]] std::vector<QPointF> totalOf(const NodePoints &nodes, double validMs);
-/// Each of @p parts over what @p wholes has at its node and time; 0 where that is nothing.
+/// Divides each point of @p parts by the point of @p wholes for the same node and time. The result is 0 if that is missing or zero.
 [[nodiscard]] NodePoints sharesOf(const NodePoints &parts, NodePoints wholes);
 
 } // namespace mdash::console

@@ -8,7 +8,7 @@
 
 namespace mdash::console {
 
-/// Runs @p work on another thread, and then @p done with its result on the program's own, unless @p context is gone.
+/// Runs @p work on a worker thread, then calls @p done with the result on the main thread, unless @p context has been destroyed.
 template<class Work, class Done>
 void offThread(QObject *context, Work work, Done done)
 {

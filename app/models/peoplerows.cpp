@@ -18,7 +18,7 @@ struct PeopleTexts
     Q_DECLARE_TR_FUNCTIONS(People)
 };
 
-using PeopleById = std::map<qint64, Person>;
+using PeopleById = std::map<qint64, UserRow>;
 
 void addTeams(PeopleById &people, const std::vector<TeamRoster> &teams)
 {
@@ -27,8 +27,8 @@ void addTeams(PeopleById &people, const std::vector<TeamRoster> &teams)
         for (const qint64 id : team.userIds)
             names[id].append(team.name);
     }
-    for (auto &[id, person] : people)
-        person.teams = names.value(id);
+    for (auto &[id, user] : people)
+        user.teams = names.value(id);
 }
 
 void addSessions(PeopleById &people, const std::vector<SessionCount> &sessions)
@@ -36,15 +36,15 @@ void addSessions(PeopleById &people, const std::vector<SessionCount> &sessions)
     QHash<qint64, qint64> counts;
     for (const SessionCount &each : sessions)
         counts.insert(each.userId, each.count);
-    for (auto &[id, person] : people)
-        person.sessions = counts.value(id);
+    for (auto &[id, user] : people)
+        user.sessions = counts.value(id);
 }
 
 } // namespace
 
 Cell lastSeenCell(const QString &isoTime)
 {
-    constexpr qint64 minute = 60'000, never = minute * 60 * 24 * 365 * 9; // the server says ten years ago of who was never there
+    constexpr qint64 minute = 60'000, never = minute * 60 * 24 * 365 * 9; // the server reports ten years ago for users who never signed in
     const QDateTime seen = QDateTime::fromString(isoTime, Qt::ISODate);
     const qint64 age = seen.isValid() ? QDateTime::currentMSecsSinceEpoch() - seen.toMSecsSinceEpoch() : never;
     if (age >= never)
@@ -62,23 +62,23 @@ QStringList organisationRoles()
     return {u"Viewer"_s, u"Editor"_s, u"Admin"_s, u"None"_s};
 }
 
-std::vector<Person> peopleOf(const PeopleLists &lists)
+std::vector<UserRow> userRowsOf(const UserLists &lists)
 {
     PeopleById people;
     for (const OrgUserReport &member : lists.inside)
         people[member.userId] = {member.userId, member.login,      member.name, member.email,
                                  member.role,   member.lastSeenAt, false,       member.isDisabled};
     for (const UserReport &user : lists.all) {
-        Person &person = people[user.id];
-        person = {user.id, user.login, user.name, user.email, person.role, user.lastSeenAt, user.isAdmin, user.isDisabled};
+        UserRow &userRow = people[user.id];
+        userRow = {user.id, user.login, user.name, user.email, userRow.role, user.lastSeenAt, user.isAdmin, user.isDisabled};
     }
     if (lists.teams)
         addTeams(people, *lists.teams);
     if (lists.sessions)
         addSessions(people, *lists.sessions);
-    std::vector<Person> sorted;
-    for (auto &[id, person] : people)
-        sorted.push_back(std::move(person));
+    std::vector<UserRow> sorted;
+    for (auto &[id, user] : people)
+        sorted.push_back(std::move(user));
     return sorted;
 }
 
@@ -104,24 +104,24 @@ std::vector<Column> peopleColumns()
             {u"seen"_s, PeopleTexts::tr("Last seen"), true}};
 }
 
-std::vector<Row> peopleRows(const std::vector<Person> &people)
+std::vector<Row> peopleRows(const std::vector<UserRow> &people)
 {
     std::vector<Row> rows;
-    for (const Person &person : people) {
-        const QString role = person.isServerAdmin ? PeopleTexts::tr("%1, server admin").arg(roleText(person.role)) : roleText(person.role);
-        const Cell state = accountStateCell(person.isDisabled);
-        const Cell sessions{person.sessions ? QLocale().toString(*person.sessions) : u"–"_s, person.sessions.value_or(-1)};
-        rows.push_back({QString::number(person.id),
-                        {{person.login, {}},
-                         {person.name, {}},
-                         {person.email, {}},
+    for (const UserRow &user : people) {
+        const QString role = user.isServerAdmin ? PeopleTexts::tr("%1, server admin").arg(roleText(user.role)) : roleText(user.role);
+        const Cell state = accountStateCell(user.isDisabled);
+        const Cell sessions{user.sessions ? QLocale().toString(*user.sessions) : u"–"_s, user.sessions.value_or(-1)};
+        rows.push_back({QString::number(user.id),
+                        {{user.login, {}},
+                         {user.name, {}},
+                         {user.email, {}},
                          {role, {}},
                          state,
-                         person.teams ? chipCell(*person.teams) : Cell{u"–"_s, {}},
+                         user.teams ? chipCell(*user.teams) : Cell{u"–"_s, {}},
                          sessions,
-                         lastSeenCell(person.lastSeenAt)},
+                         lastSeenCell(user.lastSeenAt)},
                         {},
-                        QVariant::fromValue(person)});
+                        QVariant::fromValue(user)});
     }
     return rows;
 }

@@ -1,44 +1,44 @@
 #pragma once
 
-#include "api/holdings.h"
+#include "api/accesssummaries.h"
 #include "api/people.h"
 #include "models/keyedmodel.h"
 
 namespace mdash::console {
 
-/// Somebody as the users page shows and changes them.
-struct Person
+/// A user, as shown and edited on the Users page.
+struct UserRow
 {
     qint64 id = 0;
-    QString login, name, email, role; // role in the organisation; empty: not a member
+    QString login, name, email, role; // `role` is the organisation role; empty for non-members
     QString lastSeenAt;
     bool isServerAdmin = false, isDisabled = false;
-    std::optional<QStringList> teams = {}; // of the organisation; nothing: not known
+    std::optional<QStringList> teams = {}; // teams in the organisation; unset if unknown
     std::optional<qint64> sessions = {};
-    friend bool operator==(const Person &, const Person &) = default;
+    friend bool operator==(const UserRow &, const UserRow &) = default;
 };
 
-struct PeopleLists
+struct UserLists
 {
-    std::vector<OrgUserReport> inside; // the organisation
+    std::vector<OrgUserReport> inside; // members of the organisation
     std::vector<UserReport> all;
     std::optional<std::vector<TeamRoster>> teams;
     std::optional<std::vector<SessionCount>> sessions;
 };
 
-/// Members of the organisation, and everybody else as far as the caller may see them.
-[[nodiscard]] std::vector<Person> peopleOf(const PeopleLists &lists);
+/// The organisation's members, plus all other users that the caller can see.
+[[nodiscard]] std::vector<UserRow> userRowsOf(const UserLists &lists);
 
-/// How long ago; the latest sorts first.
+/// Shows the time since @p isoTime. The most recent sorts first.
 [[nodiscard]] Cell lastSeenCell(const QString &isoTime);
 [[nodiscard]] Cell accountStateCell(bool isDisabled);
-/// As the API names them.
+/// The organisation roles, by their API names.
 [[nodiscard]] QStringList organisationRoles();
 [[nodiscard]] QString roleText(const QString &role);
 [[nodiscard]] std::vector<Column> peopleColumns();
-/// Each row stands for its Person.
-[[nodiscard]] std::vector<Row> peopleRows(const std::vector<Person> &people);
+/// Each row's value is its UserRow.
+[[nodiscard]] std::vector<Row> peopleRows(const std::vector<UserRow> &people);
 
 } // namespace mdash::console
 
-Q_DECLARE_METATYPE(mdash::console::Person)
+Q_DECLARE_METATYPE(mdash::console::UserRow)

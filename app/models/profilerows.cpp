@@ -1,8 +1,8 @@
 #include "models/profilerows.h"
 
-#include "models/alarms.h"
 #include "models/clusterrows.h"
 #include "models/texts.h"
+#include "models/traynotifier.h"
 
 #include <algorithm>
 
@@ -16,27 +16,27 @@ struct ProfileRows
     Q_DECLARE_TR_FUNCTIONS(ProfileRows)
 };
 
-Cell watchCell(const Profile &profile, const Sighting *seen)
+Cell watchCell(const Profile &profile, const ProbeResult *seen)
 {
     if (!seen)
         return {profile.isWatched ? ProfileRows::tr("Checking…") : ProfileRows::tr("Not monitored"), {}, State::Unknown};
-    if (seen->trouble != Trouble::None)
-        return {troubleText(seen->trouble), {}, State::Down, seen->detail};
+    if (seen->problem != HealthProblem::None)
+        return {problemText(seen->problem), {}, State::Down, seen->detail};
     if (seen->seesMessages)
-        return {troubleText(Trouble::None), {}, State::Ok};
+        return {problemText(HealthProblem::None), {}, State::Ok};
     return {ProfileRows::tr("Up; notifications unknown"),
             {},
             State::Ok,
             ProfileRows::tr("Notifications are monitored only while you are signed in.")};
 }
 
-/// A window knows more than a look from outside, unless that finds trouble.
-OpenFacts factsOfProfile(const Profile &profile, const std::vector<Sighting> &sightings, const QHash<QString, OpenFacts> &open)
+/// The open window's status takes precedence over the monitor's probe, unless the probe found a problem.
+OpenFacts factsOfProfile(const Profile &profile, const std::vector<ProbeResult> &probes, const QHash<QString, OpenFacts> &open)
 {
-    const auto found = std::ranges::find(sightings, profile.id, &Sighting::id);
-    const Sighting *seen = profile.isWatched && found != sightings.end() ? &*found : nullptr;
+    const auto found = std::ranges::find(probes, profile.id, &ProbeResult::id);
+    const ProbeResult *seen = profile.isWatched && found != probes.end() ? &*found : nullptr;
     OpenFacts facts = open.value(profile.id);
-    if (facts.version.isEmpty() || (seen && seen->trouble != Trouble::None))
+    if (facts.version.isEmpty() || (seen && seen->problem != HealthProblem::None))
         facts.state = seen || !open.contains(profile.id) ? watchCell(profile, seen) : facts.state;
     if (seen && !facts.roundTripMs)
         facts.roundTripMs = seen->roundTripMs;
@@ -60,18 +60,18 @@ QString environmentText(Environment environment)
                                                   : QString();
 }
 
-OpenFacts openFacts(const ConnectionState &connection, const ClusterNews &news)
+OpenFacts openFacts(const ConnectionState &connection, const ClusterStatusFeed &statusFeed)
 {
-    const MemberReport *node = news.answeringNode();
+    const MemberReport *node = statusFeed.respondingNode();
     if (connection.phase == ConnectionState::Phase::SignInNeeded)
         return {{ProfileRows::tr("Not signed in"), {}, State::Unknown, connection.problem}};
     if (connection.phase != ConnectionState::Phase::Online)
         return {{ProfileRows::tr("Not connected"), {}, State::Degraded, connection.problem}};
-    if (!node && news.databaseFault().isEmpty())
+    if (!node && statusFeed.databaseFault().isEmpty())
         return {{ProfileRows::tr("Connected"), {}, connection.problem.isEmpty() ? State::Ok : State::Warning, connection.problem},
                 {},
                 connection.latencyMs};
-    return {nodesUpCell(news), node ? node->version : QString(), connection.latencyMs};
+    return {nodesUpCell(statusFeed), node ? node->version : QString(), connection.latencyMs};
 }
 
 std::vector<Column> profileColumns()
@@ -83,12 +83,12 @@ std::vector<Column> profileColumns()
             {u"ms"_s, ProfileRows::tr("Round trip"), true}};
 }
 
-std::vector<Row> profileRows(const std::vector<Profile> &profiles, const std::vector<Sighting> &sightings,
+std::vector<Row> profileRows(const std::vector<Profile> &profiles, const std::vector<ProbeResult> &probes,
                              const QHash<QString, OpenFacts> &open)
 {
     std::vector<Row> rows;
     for (const Profile &profile : profiles) {
-        const OpenFacts facts = factsOfProfile(profile, sightings, open);
+        const OpenFacts facts = factsOfProfile(profile, probes, open);
         rows.push_back({profile.id,
                         {{profile.name, {}, State::None, profile.name},
                          {environmentText(profile.environment), {}},
@@ -112,9 +112,9 @@ std::vector<Row> stepRows(const std::vector<TestStep> &steps)
     std::vector<Row> rows;
     for (const TestStep &step : steps) {
         const int number = static_cast<int>(rows.size());
-        const State state = step.verdict == TestStep::Verdict::Good  ? State::Ok
-                            : step.verdict == TestStep::Verdict::Bad ? State::Down
-                                                                     : State::Warning;
+        const State state = step.result == TestStep::Outcome::Passed   ? State::Ok
+                            : step.result == TestStep::Outcome::Failed ? State::Down
+                                                                       : State::Warning;
         rows.push_back({QString::number(number),
                         {{step.node, number},
                          {step.name, {}, state},
@@ -124,16 +124,16 @@ std::vector<Row> stepRows(const std::vector<TestStep> &steps)
     return rows;
 }
 
-QString certificateText(const CertificateQuestion &asked)
+QString certificateText(const CertificatePrompt &requested)
 {
-    const CertificateFacts &now = asked.shown, before = asked.before.value_or(CertificateFacts());
+    const CertificateInfo &now = requested.shown, before = requested.before.value_or(CertificateInfo());
     QStringList lines{comparedLine(u"SHA-256"_s, now.fingerprint, before.fingerprint),
                       comparedLine(ProfileRows::tr("Issued to"), now.owner, before.owner),
                       comparedLine(ProfileRows::tr("Issued by"), now.issuer, before.issuer),
                       comparedLine(ProfileRows::tr("Valid until"), now.validUntil, before.validUntil)};
     if (!before.key.isEmpty())
         lines.append(now.key == before.key ? ProfileRows::tr("Key: unchanged") : ProfileRows::tr("Key: changed"));
-    lines.append(comparedLine(ProfileRows::tr("Problem"), asked.problem, {}));
+    lines.append(comparedLine(ProfileRows::tr("Problem"), requested.problem, {}));
     return lines.join(u'\n');
 }
 

@@ -1,5 +1,7 @@
 #include "models/rowstext.h"
 
+#include "base/csvtext.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -12,10 +14,13 @@ namespace {
 
 QString tabbedLine(QStringList cells)
 {
-    static const QRegularExpression breaks(u"[\t\r\n]+"_s), formula(uR"(^\s*(?:[=@"]|[-+](?![\d.,]*$)))"_s);
+    static const QRegularExpression breaks(u"[\t\r\n]+"_s), signedNumber(uR"(\A\s*[-+][\d.,]*\z)"_s);
     for (QString &cell : cells) {
-        if (cell.replace(breaks, u" "_s).contains(formula))
+        cell.replace(breaks, u" "_s);
+        if (cell.trimmed().startsWith(u'"')) // a spreadsheet would read across cells up to the closing quote
             cell.prepend(u'\'');
+        else if (!cell.contains(signedNumber))
+            cell = withoutFormulas(cell);
     }
     return cells.join(u'\t');
 }
@@ -33,8 +38,8 @@ QString objectsText(const std::vector<Column> &columns, const std::vector<QStrin
     QJsonArray objects;
     for (const QStringList &line : lines) {
         QJsonObject object;
-        for (qsizetype place = 0; const Column &column : columns)
-            object.insert(column.id, line.value(place++));
+        for (qsizetype position = 0; const Column &column : columns)
+            object.insert(column.id, line.value(position++));
         objects.append(object);
     }
     return QString::fromUtf8(QJsonDocument(objects).toJson());

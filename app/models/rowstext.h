@@ -4,9 +4,9 @@
 
 namespace mdash::console {
 
-enum class RowsFormat { Cells, Tsv, Json, Markdown }; // Cells: TSV without the titles
+enum class RowsFormat { Cells, Tsv, Json, Markdown }; // Cells is TSV without the header row
 
-/// @p lines have a text for each of @p columns. No spreadsheet takes a cell for a formula, and no Markdown for markup.
+/// Each of @p lines has one text per column. Cells are escaped so that they are not interpreted as spreadsheet formulas or Markdown.
 [[nodiscard]] QString rowsText(RowsFormat format, const std::vector<Column> &columns, const std::vector<QStringList> &lines);
 
 } // namespace mdash::console

@@ -4,7 +4,7 @@
 
 namespace mdash::console {
 
-/// Where a node says that a setting comes from, in the reader's language.
+/// Translates the origin of a setting, as reported by a node.
 [[nodiscard]] QString settingOriginText(const QString &origin);
 
 } // namespace mdash::console

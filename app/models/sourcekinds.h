@@ -13,29 +13,29 @@ namespace mdash::console {
 struct SourceField
 {
     enum class Form { Text, Count, Switch, Choice };
-    std::string holder; // `jsonData`, `secureJsonData`, or empty for the top
+    std::string container; // `jsonData`, `secureJsonData`, or empty for a top-level field
     std::string key;
     QString label;
     Form form = Form::Text;
-    QStringList choices = {}; // of a text, the first is an example
+    QStringList choices = {}; // for Form::Text, the first entry is an example
 
-    [[nodiscard]] bool isSecret() const { return holder == "secureJsonData"; }
+    [[nodiscard]] bool isSecret() const { return container == "secureJsonData"; }
 };
 
-/// A type of data source that nodes can ask.
+/// A data source type that nodes can query.
 struct SourceKind
 {
     QString type, name;
-    std::string queryMember; // that holds the text of a query
+    std::string queryMember; // the field that holds the query text
     QString queryExample;
     std::vector<SourceField> fields;
 };
 
 [[nodiscard]] std::vector<SourceKind> sourceKinds();
-/// Also by another name of the type; one with an address alone for an unknown type.
+/// Also accepts aliases of the type. For an unknown type, returns a kind with only a URL field.
 [[nodiscard]] SourceKind sourceKindOf(const QString &type);
 
-/// The query A of @p source that one line of @p text makes. @p format: `time_series` or `table`.
+/// Builds query A for @p source from the single-line @p text. @p format is `time_series` or `table`.
 [[nodiscard]] JsonTree sourceQuery(const ListedSource &source, const QString &text, const char *format);
 
 [[nodiscard]] QString dataSourcePath(const QString &uid);

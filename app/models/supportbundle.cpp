@@ -19,7 +19,7 @@ void writeBundleConnection(JsonWriter &json, const Profile &profile, const Clust
 {
     const ConnectionState &state = client.state();
     json.key("connection").beginObject().member("profile", profile.name).member("environment", environmentText(profile.environment));
-    json.member("isReadOnly", profile.isReadOnly).member("hasOwnAuthority", !profile.authorityFile.isEmpty());
+    json.member("isReadOnly", profile.isReadOnly).member("hasOwnAuthority", !profile.caFile.isEmpty());
     json.member("hasClientCertificate", !profile.certificateFile.isEmpty()).member("hasSession", client.hasSession());
     json.member("isOnline", state.phase == ConnectionState::Phase::Online).member("node", state.nodeName).member("problem", state.problem);
     json.key("nodes").beginArray();
@@ -43,12 +43,12 @@ void writeBundleJobs(JsonWriter &json, const Jobs &jobs)
     json.key("jobs").beginArray();
     for (const Jobs::Job &job : jobs.all()) {
         json.beginObject().member("time", bundleTime(job.startedAt)).member("job", job.title).member("result", job.result);
-        json.member("request", requestText(requestOf(job.error).value_or(RequestNote()))).endObject();
+        json.member("request", requestText(requestOf(job.error).value_or(RequestInfo()))).endObject();
     }
     json.endArray();
 }
 
-/// Text by text: a pattern that ran over the whole could take a part of the JSON away.
+/// Masks each string separately, because a pattern applied to the whole document could remove JSON syntax.
 void writeWithoutSecrets(JsonWriter &json, const JsonValue &value)
 {
     if (value.isString()) {
@@ -70,7 +70,7 @@ void writeWithoutSecrets(JsonWriter &json, const JsonValue &value)
 
 } // namespace
 
-std::string supportBundle(const Profile &profile, const ClusterClient &client, const ClusterNews &news, const ClientLog &log,
+std::string supportBundle(const Profile &profile, const ClusterClient &client, const ClusterStatusFeed &statusFeed, const ClientLog &log,
                           const Jobs &jobs)
 {
     std::string whole, masked;
@@ -79,8 +79,8 @@ std::string supportBundle(const Profile &profile, const ClusterClient &client, c
     json.key("console").beginObject().member("version", QCoreApplication::applicationVersion()).member("qt", qVersion());
     json.member("tls", QSslSocket::sslLibraryVersionString()).member("system", QSysInfo::prettyProductName()).endObject();
     writeBundleConnection(json, profile, client);
-    if (news.cluster())
-        writeJson(json.key("cluster"), *news.cluster());
+    if (statusFeed.cluster())
+        writeJson(json.key("cluster"), *statusFeed.cluster());
     writeBundleLog(json, log);
     writeBundleJobs(json, jobs);
     json.endObject();

@@ -6,18 +6,18 @@
 
 namespace mdash::console {
 
-/// Values as people read them in this program's language; `–` stands for what is not known.
+/// Functions that format values in the UI language. `–` is used for unknown values.
 
 /// `0.4 s`, `13 min`, `21 d 4 h`.
 [[nodiscard]] QString durationText(qint64 ms);
-/// `12:04:31` today, with the date otherwise; local time.
+/// Formats local time as `12:04:31`, adding the date unless it is today.
 [[nodiscard]] QString timeText(qint64 epochMs);
 [[nodiscard]] QString numberText(std::optional<double> value, int decimals = 0);
-/// With its sign: `+2`, `−1`.
+/// Always includes the sign: `+2`, `−1`.
 [[nodiscard]] QString signedText(qint64 value);
-/// Tool tips guess whether they hold markup; this one shows @p text as it is.
+/// Escapes @p text for a tooltip, which would otherwise auto-detect markup.
 [[nodiscard]] QString plainTip(const QString &text);
-/// Menus, tabs and buttons take `&` for a mnemonic; they show this as @p text is.
+/// Escapes `&` in @p text, which menus, tabs and buttons would treat as a mnemonic.
 [[nodiscard]] QString plainCaption(QString text);
 
 } // namespace mdash::console

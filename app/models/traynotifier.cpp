@@ -1,4 +1,4 @@
-#include "models/alarms.h"
+#include "models/traynotifier.h"
 
 #include <algorithm>
 
@@ -6,72 +6,73 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-QString troubleText(Trouble trouble)
+QString problemText(HealthProblem problem)
 {
-    switch (trouble) {
-    case Trouble::None: break;
-    case Trouble::NoNode: return Alarms::tr("No node responds");
-    case Trouble::NoDatabase: return Alarms::tr("The database is unavailable");
-    case Trouble::NotReady: return Alarms::tr("No node is ready");
-    case Trouble::Untrusted: return Alarms::tr("Certificate not trusted");
-    case Trouble::LateMessage: return Alarms::tr("Notifications are not delivered");
+    switch (problem) {
+    case HealthProblem::None: break;
+    case HealthProblem::NoNode: return TrayNotifier::tr("No node is responding");
+    case HealthProblem::NoDatabase: return TrayNotifier::tr("The database is unavailable");
+    case HealthProblem::NotReady: return TrayNotifier::tr("No node is ready");
+    case HealthProblem::Untrusted: return TrayNotifier::tr("Certificate not trusted");
+    case HealthProblem::LateMessage: return TrayNotifier::tr("Notifications are not delivered");
     }
-    return Alarms::tr("Up");
+    return TrayNotifier::tr("Up");
 }
 
-Ring Alarms::networkRing()
+DesktopNotification TrayNotifier::networkNotification()
 {
     return {State::Warning, tr("Local network problem"),
             tr("All clusters became unreachable at once, so this computer has probably lost its network connection.")};
 }
 
-/// Those that had rung before did not vanish now, and one alone is no sign.
-bool Alarms::isNetworkLost(const std::vector<Sighting> &sightings)
+/// Requires at least two newly unreachable clusters. Clusters already reported as unreachable do not count.
+bool TrayNotifier::isNetworkLost(const std::vector<ProbeResult> &probes)
 {
-    if (sightings.size() < 2 || std::ranges::any_of(sightings, [](const Sighting &each) { return each.trouble != Trouble::NoNode; }))
+    if (probes.size() < 2 || std::ranges::any_of(probes, [](const ProbeResult &each) { return each.problem != HealthProblem::NoNode; }))
         return false;
     int vanished = 0, confirmed = 0;
-    for (const Sighting &each : sightings) {
+    for (const ProbeResult &each : probes) {
         const Known &known = m_known[each.id];
-        vanished += known.rung != Trouble::NoNode;
-        confirmed += known.rung != Trouble::NoNode && known.seen == Trouble::NoNode;
+        vanished += known.notified != HealthProblem::NoNode;
+        confirmed += known.notified != HealthProblem::NoNode && known.seen == HealthProblem::NoNode;
     }
     return m_isNetworkLost || (vanished >= 2 && confirmed > 0);
 }
 
-std::vector<Ring> Alarms::judge(const std::vector<Sighting> &sightings)
+std::vector<DesktopNotification> TrayNotifier::update(const std::vector<ProbeResult> &probes)
 {
-    std::erase_if(m_known, [&](const auto &known) { return std::ranges::count(sightings, known.first, &Sighting::id) == 0; });
-    std::vector<Ring> rings;
-    const bool wasLost = std::exchange(m_isNetworkLost, isNetworkLost(sightings));
+    std::erase_if(m_known, [&](const auto &known) { return std::ranges::count(probes, known.first, &ProbeResult::id) == 0; });
+    std::vector<DesktopNotification> notifications;
+    const bool wasLost = std::exchange(m_isNetworkLost, isNetworkLost(probes));
     if (m_isNetworkLost)
-        return wasLost ? rings : std::vector{networkRing()};
-    if (wasLost && std::ranges::any_of(sightings, [](const Sighting &each) { return each.trouble != Trouble::NoNode; }))
-        rings.push_back({State::Ok, tr("Local network problem"), tr("The connection is restored.")});
-    for (const Sighting &each : sightings) {
+        return wasLost ? notifications : std::vector{networkNotification()};
+    if (wasLost && std::ranges::any_of(probes, [](const ProbeResult &each) { return each.problem != HealthProblem::NoNode; }))
+        notifications.push_back({State::Ok, tr("Local network problem"), tr("The connection is restored.")});
+    for (const ProbeResult &each : probes) {
         Known &known = m_known[each.id];
-        const bool isConfirmed = std::exchange(known.seen, each.trouble) == each.trouble && !wasLost;
-        if (!isConfirmed || known.rung == each.trouble)
+        const bool isConfirmed = std::exchange(known.seen, each.problem) == each.problem && !wasLost;
+        if (!isConfirmed || known.notified == each.problem)
             continue;
-        known.rung = each.trouble;
-        known.ring = each.trouble == Trouble::None
-                         ? Ring{State::Ok, each.name, tr("The problem is resolved.")}
-                         : Ring{State::Down, each.name, tr("%1. %2").arg(troubleText(each.trouble), each.detail).trimmed()};
-        rings.push_back(known.ring);
+        known.notified = each.problem;
+        known.notification =
+            each.problem == HealthProblem::None
+                ? DesktopNotification{State::Ok, each.name, tr("The problem is resolved.")}
+                : DesktopNotification{State::Down, each.name, tr("%1. %2").arg(problemText(each.problem), each.detail).trimmed()};
+        notifications.push_back(known.notification);
     }
-    return rings;
+    return notifications;
 }
 
-std::vector<Ring> Alarms::standing() const
+std::vector<DesktopNotification> TrayNotifier::activeNotifications() const
 {
     if (m_isNetworkLost)
-        return {networkRing()};
-    std::vector<Ring> rings;
+        return {networkNotification()};
+    std::vector<DesktopNotification> notifications;
     for (const auto &[id, known] : m_known) {
-        if (known.rung != Trouble::None)
-            rings.push_back(known.ring);
+        if (known.notified != HealthProblem::None)
+            notifications.push_back(known.notification);
     }
-    return rings;
+    return notifications;
 }
 
 } // namespace mdash::console

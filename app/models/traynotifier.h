@@ -1,44 +1,44 @@
 #pragma once
 
-#include "client/lookout.h"
+#include "client/clustermonitor.h"
 #include "models/keyedmodel.h"
 
 #include <map>
 
 namespace mdash::console {
 
-struct Ring
+struct DesktopNotification
 {
-    State state = State::Down; // Ok: it is over
+    State state = State::Down; // State::Ok means that the problem is resolved
     QString title, text;
 };
 
-/// A few words, such as "No node responds".
-[[nodiscard]] QString troubleText(Trouble trouble);
+/// Returns a short description, such as "No node is responding".
+[[nodiscard]] QString problemText(HealthProblem problem);
 
-/// Decides when to ring: once when two looks in a row find the same trouble, and once when it is over. When several clusters are
-/// watched and all vanish at once, it rings once, for this machine's network.
-class Alarms
+/// Decides when to show a desktop notification: once when two consecutive polls find the same problem, and once when it is resolved. If
+/// several clusters are monitored and all become unreachable at once, a single notification reports a local network problem.
+class TrayNotifier
 {
-    Q_DECLARE_TR_FUNCTIONS(Alarms)
+    Q_DECLARE_TR_FUNCTIONS(TrayNotifier)
 
 public:
-    /// @p sightings: of all clusters that are watched.
-    [[nodiscard]] std::vector<Ring> judge(const std::vector<Sighting> &sightings);
-    /// What has rung and is not over.
-    [[nodiscard]] std::vector<Ring> standing() const;
+    /// Takes the probe results of all monitored clusters, and returns the notifications to show.
+    [[nodiscard]] std::vector<DesktopNotification> update(const std::vector<ProbeResult> &probes);
+    /// The notifications whose problems are not resolved yet.
+    [[nodiscard]] std::vector<DesktopNotification> activeNotifications() const;
 
 private:
     struct Known
     {
-        Trouble seen = Trouble::None, rung = Trouble::None;
-        Ring ring;
+        HealthProblem seen = HealthProblem::None, notified = HealthProblem::None;
+        DesktopNotification notification;
     };
 
-    [[nodiscard]] bool isNetworkLost(const std::vector<Sighting> &sightings);
-    [[nodiscard]] static Ring networkRing();
+    [[nodiscard]] bool isNetworkLost(const std::vector<ProbeResult> &probes);
+    [[nodiscard]] static DesktopNotification networkNotification();
 
-    std::map<QString, Known> m_known; // by id
+    std::map<QString, Known> m_known; // by profile id
     bool m_isNetworkLost = false;
 };
 

@@ -1,4 +1,4 @@
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include "client/writeguard.h"
 #include "models/offthread.h"
@@ -10,192 +10,203 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// One order under way.
-struct Giving
+/// A write in progress.
+struct PendingWrite
 {
     ClusterClient &client;
     QObject *context;
-    Order order;
+    WriteRequest request;
     std::function<void(const Result<void> &)> done;
-    int doubts = 0; // times that it was sent with an unknown outcome
+    int ambiguousAttempts = 0; // number of attempts with an unknown outcome
 };
 
-constexpr int mostDoubts = 4;
+constexpr int maxAmbiguousAttempts = 4;
 
-/// A balancer answers 502 or 504 for a node that died, and a node 503 when the database went during a commit.
-bool leavesDoubt(const Error &error)
+/// A load balancer returns 502 or 504 for a node that failed, and a node returns 503 if it lost the database during a commit.
+bool isAmbiguousFailure(const Error &error)
 {
     const bool isOfNode = !error.messageId.isEmpty();
     return error.code == ErrorCode::Unavailable || (!isOfNode && (error.code == ErrorCode::Timeout || error.code == ErrorCode::Internal));
 }
 
-void askProof(const std::shared_ptr<Giving> &giving, const OrderProof &proof, std::function<void(const Result<bool> &)> heard)
+void checkExistence(const std::shared_ptr<PendingWrite> &pending, const ExistenceCheck &existenceCheck,
+                    std::function<void(const Result<bool> &)> received)
 {
-    giving->client.send({.path = proof.path}, giving->context,
-                        [context = giving->context, isThere = proof.isThere, heard = std::move(heard)](const Result<ApiAnswer> &answer) {
-                            if (!answer)
-                                return heard(answer.error().code == ErrorCode::NotFound ? Result<bool>(false)
-                                                                                        : tl::unexpected(answer.error()));
-                            offThread(
-                                context, [isThere, stored = *answer] { return isThere(stored); }, heard);
-                        });
+    pending->client.send(
+        {.path = existenceCheck.path}, pending->context,
+        [context = pending->context, exists = existenceCheck.exists, received = std::move(received)](const Result<ApiResponse> &response) {
+            if (!response)
+                return received(response.error().code == ErrorCode::NotFound ? Result<bool>(false) : tl::unexpected(response.error()));
+            offThread(
+                context, [exists, stored = *response] { return exists(stored); }, received);
+        });
 }
 
-void sendGiving(const std::shared_ptr<Giving> &giving);
+void sendPendingWrite(const std::shared_ptr<PendingWrite> &pending);
 
-void sendGivingAgain(const std::shared_ptr<Giving> &giving)
+void retryPendingWrite(const std::shared_ptr<PendingWrite> &pending)
 {
-    if (auto &ticket = giving->order.call.ticket) // the first try may have been carried out, so this one cannot be cancelled
+    if (auto &ticket = pending->request.call.ticket) // the first attempt may have been applied, so the retry cannot be cancelled
         ticket = std::make_shared<ChangeTicket>(ChangeTicket{ticket->title});
-    QTimer::singleShot(std::chrono::seconds(giving->doubts - 1), giving->context, [giving] { sendGiving(giving); });
+    QTimer::singleShot(std::chrono::seconds(pending->ambiguousAttempts - 1), pending->context, [pending] { sendPendingWrite(pending); });
 }
 
-void onGivingFailed(const std::shared_ptr<Giving> &giving, const Error &error)
+void onWriteFailed(const std::shared_ptr<PendingWrite> &pending, const Error &error)
 {
-    const Order &order = giving->order;
-    if (giving->doubts > 0 && order.twice == Order::Twice::FindsNothing && error.code == ErrorCode::NotFound)
-        return giving->done({});
-    const bool goesOn = leavesDoubt(error) && ++giving->doubts < mostDoubts;
-    if (order.proof && giving->doubts > 0) { // also after a refusal: a node that was only slow may have been first
-        return askProof(giving, *order.proof, [giving, goesOn, error](const Result<bool> &isThere) {
-            if (isThere && *isThere)
-                giving->done({});
-            else if (isThere && goesOn)
-                sendGivingAgain(giving);
+    const WriteRequest &request = pending->request;
+    if (pending->ambiguousAttempts > 0 && request.idempotency == WriteRequest::Idempotency::NotFoundOnRepeat &&
+        error.code == ErrorCode::NotFound)
+        return pending->done({});
+    const bool shouldContinue = isAmbiguousFailure(error) && ++pending->ambiguousAttempts < maxAmbiguousAttempts;
+    // also after a rejection, because a slow node may have applied an earlier attempt
+    if (request.existenceCheck && pending->ambiguousAttempts > 0) {
+        return checkExistence(pending, *request.existenceCheck, [pending, shouldContinue, error](const Result<bool> &exists) {
+            if (exists && *exists)
+                pending->done({});
+            else if (exists && shouldContinue)
+                retryPendingWrite(pending);
             else
-                giving->done(tl::unexpected(error));
+                pending->done(tl::unexpected(error));
         });
     }
-    if (goesOn && order.twice != Order::Twice::Unknown)
-        return sendGivingAgain(giving);
-    giving->done(tl::unexpected(error));
+    if (shouldContinue && request.idempotency != WriteRequest::Idempotency::Unknown)
+        return retryPendingWrite(pending);
+    pending->done(tl::unexpected(error));
 }
 
-void sendGiving(const std::shared_ptr<Giving> &giving)
+void sendPendingWrite(const std::shared_ptr<PendingWrite> &pending)
 {
-    giving->client.send(giving->order.call, giving->context, [giving](const Result<ApiAnswer> &answer) {
-        if (!answer)
-            return onGivingFailed(giving, answer.error());
-        giving->done(giving->order.take ? giving->order.take(*answer) : Result<void>());
+    pending->client.send(pending->request.call, pending->context, [pending](const Result<ApiResponse> &response) {
+        if (!response)
+            return onWriteFailed(pending, response.error());
+        pending->done(pending->request.onResponse ? pending->request.onResponse(*response) : Result<void>());
     });
 }
 
-/// One act under way; lives as long as an answer may come.
-struct Act
+/// A batch in progress. It stays alive while a response is outstanding.
+struct Batch
 {
     ClusterClient &client;
     Jobs &jobs;
     QPointer<QObject> context;
     QString title;
-    std::vector<Order> orders;
-    std::function<void(const OrderResults &)> done;
+    std::vector<WriteRequest> requests;
+    std::function<void(const BatchResults &)> done;
     Jobs::Number job = 0;
-    OrderResults results = {};
+    BatchResults results = {};
     bool isCancelled = false;
 };
 
-bool isLeftOut(const Act &act, std::size_t order)
+bool isSkipped(const Batch &batch, std::size_t order)
 {
-    return order > 0 && act.orders[order].needsTheOneBefore && !act.results[order - 1];
+    return order > 0 && batch.requests[order].dependsOnPrevious && !batch.results[order - 1];
 }
 
-/// Whether it may be sent at any later time. A question is of no use once whoever waited for it has heard that it failed.
-bool mayBeRetried(const Act &act, const Order &order)
+/// Whether @p request can be retried at any later time. Retrying a read is useless once its caller has been given the failure.
+bool isRetryable(const Batch &batch, const WriteRequest &request)
 {
-    return order.call.isRepeatable ? !act.done : order.twice != Order::Twice::Unknown;
+    return request.call.isRepeatable ? !batch.done : request.idempotency != WriteRequest::Idempotency::Unknown;
 }
 
-/// Gives the orders that were not done; nothing unless each of them may be retried.
-std::function<void()> retryOf(const Act &act)
+/// Returns a function that retries the unfinished requests, or an empty function unless all of them are retryable.
+std::function<void()> retryOf(const Batch &batch)
 {
-    const auto isDone = [&act](std::size_t order) { return order < act.results.size() && act.results[order]; };
-    std::vector<Order> rest;
-    for (std::size_t i = 0; i < act.orders.size(); ++i) {
+    const auto isDone = [&batch](std::size_t order) { return order < batch.results.size() && batch.results[order]; };
+    std::vector<WriteRequest> rest;
+    for (std::size_t i = 0; i < batch.requests.size(); ++i) {
         if (isDone(i))
             continue;
-        if (!mayBeRetried(act, act.orders[i]))
+        if (!isRetryable(batch, batch.requests[i]))
             return {};
-        rest.push_back(act.orders[i]);
-        rest.back().needsTheOneBefore = act.orders[i].needsTheOneBefore && i > 0 && !isDone(i - 1);
+        rest.push_back(batch.requests[i]);
+        rest.back().dependsOnPrevious = batch.requests[i].dependsOnPrevious && i > 0 && !isDone(i - 1);
     }
-    return [&client = act.client, &jobs = act.jobs, title = act.title, rest] { runOrders(client, jobs, &jobs, title, rest, {}); };
+    return [&client = batch.client, &jobs = batch.jobs, title = batch.title, rest] { runBatch(client, jobs, &jobs, title, rest, {}); };
 }
 
-void finish(const Act &act)
+void finish(const Batch &batch)
 {
-    std::optional<Error> all; // with the request of the first
-    for (std::size_t i = 0; i < act.results.size(); ++i) {
-        if (act.results[i] || isLeftOut(act, i))
+    std::optional<Error> all; // carries the request info of the first failure
+    for (std::size_t i = 0; i < batch.results.size(); ++i) {
+        if (batch.results[i] || isSkipped(batch, i))
             continue;
         const QString before = all ? all->detail + u' ' : QString();
-        all = all.value_or(act.results[i].error());
-        all->detail = before + u"%1: %2"_s.arg(act.orders[i].about, act.results[i].error().detail);
+        all = all.value_or(batch.results[i].error());
+        all->detail = before + u"%1: %2"_s.arg(batch.requests[i].subject, batch.results[i].error().detail);
     }
     if (all)
-        act.jobs.fail(act.job, *all, retryOf(act));
+        batch.jobs.fail(batch.job, *all, retryOf(batch));
     else
-        act.jobs.finish(act.job);
-    if (act.context && act.done)
-        act.done(act.results);
+        batch.jobs.finish(batch.job);
+    if (batch.context && batch.done)
+        batch.done(batch.results);
 }
 
-void goOn(const std::shared_ptr<Act> &act)
+void proceed(const std::shared_ptr<Batch> &batch)
 {
-    if (act->results.size() == act->orders.size() || act->isCancelled)
-        return finish(*act);
-    if (isLeftOut(*act, act->results.size())) {
-        act->results.push_back(act->results.back());
-        return goOn(act);
+    if (batch->results.size() == batch->requests.size() || batch->isCancelled)
+        return finish(*batch);
+    if (isSkipped(*batch, batch->results.size())) {
+        batch->results.push_back(batch->results.back());
+        return proceed(batch);
     }
-    // The client is the context: what was ordered is reported even when its page is gone.
-    giveOnce(act->client, &act->client, act->orders[act->results.size()], [act](const Result<void> &result) {
-        if (!result && result.error().messageId == WriteGuard::refusal)
-            act->isCancelled = true; // one no is for the whole act
-        act->results.push_back(result);
-        const auto count = act->isCancelled ? std::ranges::count(act->results, true, [](const auto &each) { return each.has_value(); })
-                                            : std::ssize(act->results);
-        act->jobs.report(act->job, static_cast<int>(count), static_cast<int>(act->orders.size()));
-        goOn(act);
+    // The client is the context, so the result is reported even if the page has been destroyed.
+    sendIdempotent(batch->client, &batch->client, batch->requests[batch->results.size()], [batch](const Result<void> &result) {
+        if (!result && result.error().messageId == WriteGuard::rejection)
+            batch->isCancelled = true; // one rejection cancels the whole batch
+        batch->results.push_back(result);
+        const auto count = batch->isCancelled ? std::ranges::count(batch->results, true, [](const auto &each) { return each.has_value(); })
+                                              : std::ssize(batch->results);
+        batch->jobs.report(batch->job, static_cast<int>(count), static_cast<int>(batch->requests.size()));
+        proceed(batch);
     });
 }
 
 } // namespace
 
-void giveOnce(ClusterClient &client, QObject *context, Order order, std::function<void(const Result<void> &)> done)
+void sendIdempotent(ClusterClient &client, QObject *context, WriteRequest request, std::function<void(const Result<void> &)> done)
 {
-    const auto giving = std::make_shared<Giving>(Giving{client, context, std::move(order), std::move(done)});
-    const std::optional<OrderProof> &proof = giving->order.proof;
-    if (!proof || proof->before == OrderProof::Before::Impossible)
-        return sendGiving(giving);
-    askProof(giving, *proof, [giving, isWelcome = proof->before == OrderProof::Before::Welcome](const Result<bool> &isThere) {
-        if (!isThere && leavesDoubt(isThere.error()))
-            return giving->done(tl::unexpected(isThere.error()));
-        if (isThere && *isThere && isWelcome)
-            return giving->done({});
-        if (!isThere || *isThere)
-            giving->order.proof.reset(); // it would prove nothing
-        sendGiving(giving);
-    });
+    const auto pending = std::make_shared<PendingWrite>(PendingWrite{client, context, std::move(request), std::move(done)});
+    const std::optional<ExistenceCheck> &existenceCheck = pending->request.existenceCheck;
+    if (!existenceCheck || existenceCheck->ifExists == ExistenceCheck::IfExists::Impossible)
+        return sendPendingWrite(pending);
+    checkExistence(pending, *existenceCheck,
+                   [pending, isWelcome = existenceCheck->ifExists == ExistenceCheck::IfExists::Skip](const Result<bool> &exists) {
+                       if (!exists && isAmbiguousFailure(exists.error()))
+                           return pending->done(tl::unexpected(exists.error()));
+                       if (exists && *exists && isWelcome)
+                           return pending->done({});
+                       if (!exists || *exists)
+                           pending->request.existenceCheck.reset(); // the check could not confirm this write
+                       sendPendingWrite(pending);
+                   });
 }
 
-void runOrders(ClusterClient &client, Jobs &jobs, QObject *context, const QString &title, std::vector<Order> orders,
-               std::function<void(const OrderResults &)> done)
+ChangeJob startChangeJob(ClusterClient &client, Jobs &jobs, const QString &title)
 {
     const auto ticket = std::make_shared<ChangeTicket>(ChangeTicket{title});
-    for (Order &order : orders) {
-        order.call.ticket = ticket;
-        order.call.orgId = order.call.orgId ? order.call.orgId : client.organisation(); // also for a retry after a switch
+    return {jobs.start(title, [&client, ticket] { client.cancel(*ticket); }), ticket};
+}
+
+void runBatch(ClusterClient &client, Jobs &jobs, QObject *context, const QString &title, std::vector<WriteRequest> requests,
+              std::function<void(const BatchResults &)> done)
+{
+    const auto ticket = std::make_shared<ChangeTicket>(ChangeTicket{title});
+    for (WriteRequest &request : requests) {
+        request.call.ticket = ticket;
+        // a retry keeps the organisation after a switch
+        request.call.orgId = request.call.orgId ? request.call.orgId : client.organisation();
     }
-    const auto act = std::make_shared<Act>(
-        Act{.client = client, .jobs = jobs, .context = context, .title = title, .orders = std::move(orders), .done = std::move(done)});
-    const auto cancel = [weak = std::weak_ptr(act), ticket] {
+    const auto batch = std::make_shared<Batch>(Batch{
+        .client = client, .jobs = jobs, .context = context, .title = title, .requests = std::move(requests), .done = std::move(done)});
+    const auto cancel = [weak = std::weak_ptr(batch), ticket] {
         if (const auto running = weak.lock()) {
             running->isCancelled = true;
             running->client.cancel(*ticket);
         }
     };
-    act->job = jobs.start(title, cancel);
-    goOn(act);
+    batch->job = jobs.start(title, cancel);
+    proceed(batch);
 }
 
 } // namespace mdash::console

@@ -5,38 +5,48 @@
 
 namespace mdash::console {
 
-/// A question whose answer tells whether what an order makes is there. An answer 404 says that it is not.
-struct OrderProof
+/// A read request that checks whether the object that a write creates exists. A 404 response means that it does not.
+struct ExistenceCheck
 {
     QString path;
-    std::function<bool(const ApiAnswer &)> isThere; // called on another thread
-    /// What it means to be there before the order: the node will refuse, nothing need be sent, or nobody need ask.
-    enum class Before { Refused, Welcome, Impossible } before = Before::Refused;
+    std::function<bool(const ApiResponse &)> exists; // called on a worker thread
+    /// What happens if the object exists before the write: the node rejects the write, the write is skipped, or this cannot happen and is
+    /// not checked.
+    enum class IfExists { Rejected, Skip, Impossible } ifExists = IfExists::Rejected;
 };
 
-/// One of several orders or questions that belong to one act, such as "disable" for each of the selected users.
-struct Order
+/// One write or read request in a batch, such as "disable" for one of the selected users.
+struct WriteRequest
 {
-    QString about; // whose or which, for the report of what failed
+    QString subject; // names the affected object in error messages
     ApiCall call;
-    std::function<Result<void>(const ApiAnswer &)> take = {}; // does something with the answer, and may find it unusable
-    bool needsTheOneBefore = false; // left out if that failed
-    /// What a second time does; Unknown is never sent again, unless there is a proof.
-    enum class Twice { Unknown, Harmless, FindsNothing } twice = Twice::Unknown;
-    std::optional<OrderProof> proof = {};
+    std::function<Result<void>(const ApiResponse &)> onResponse = {}; // handles the response, and may reject it
+    bool dependsOnPrevious = false; // skipped if the previous request failed
+    /// The effect of repeating the request. With Unknown, it is never retried unless it has an existence check.
+    enum class Idempotency { Unknown, Idempotent, NotFoundOnRepeat } idempotency = Idempotency::Unknown;
+    std::optional<ExistenceCheck> existenceCheck = {};
 };
 
-/// Gives @p order so that it takes effect once. If nobody knows what became of it, it goes on at the node that answers next, as far as
-/// `twice` or `proof` allow; `take` is not called where the proof stands for a lost answer. Calls @p done unless @p context is gone.
-void giveOnce(ClusterClient &client, QObject *context, Order order, std::function<void(const Result<void> &)> done);
+/// Sends @p request so that it takes effect once. If the outcome is unknown, retries on the next available node, as far as `idempotency` or
+/// `existenceCheck` allow. `onResponse` is not called if the existence check replaces a lost response. Calls @p done unless @p context has
+/// been destroyed.
+void sendIdempotent(ClusterClient &client, QObject *context, WriteRequest request, std::function<void(const Result<void> &)> done);
 
-/// What became of each order, in their order; shorter if the act was cancelled.
-using OrderResults = std::vector<Result<void>>;
+/// A job for one change. Cancelling it stops every request that carries `ticket` and has not been sent yet.
+struct ChangeJob
+{
+    Jobs::Number number = 0;
+    std::shared_ptr<ChangeTicket> ticket;
+};
+[[nodiscard]] ChangeJob startChangeJob(ClusterClient &client, Jobs &jobs, const QString &title);
 
-/// Gives @p orders one after the other and shows them as one job, whose Cancel holds back all that no node has yet. One that fails does
-/// not stop the others; the job names all that failed. Calls @p done unless @p context is gone.
-/// A person may retry what failed, without @p done, if those are orders whose `twice` is known, or questions of an act that has no @p done.
-void runOrders(ClusterClient &client, Jobs &jobs, QObject *context, const QString &title, std::vector<Order> orders,
-               std::function<void(const OrderResults &)> done);
+/// The result of each request, in order. Shorter than the batch if it was cancelled.
+using BatchResults = std::vector<Result<void>>;
+
+/// Sends @p requests sequentially and shows them as one job. Cancelling the job stops the requests that have not been sent yet. A failed
+/// request does not stop the others, and the job lists all failures. Calls @p done unless @p context has been destroyed. The user can retry
+/// the failed requests if they are writes with a known `idempotency`, or reads in a batch without @p done. A retry does not call @p done.
+void runBatch(ClusterClient &client, Jobs &jobs, QObject *context, const QString &title, std::vector<WriteRequest> requests,
+              std::function<void(const BatchResults &)> done);
 
 } // namespace mdash::console

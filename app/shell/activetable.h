@@ -8,24 +8,24 @@ namespace mdash::console {
 
 class RowsView;
 
-/// The table of a window that had the keyboard last; on a page that was just shown, its first one.
-class TableInUse final : public QObject
+/// Tracks the table of a window that last had the keyboard focus. On a newly shown page, this is the page's first table.
+class ActiveTable final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit TableInUse(PageTabs &tabs);
+    explicit ActiveTable(PageTabs &tabs);
 
     /// May be null.
     [[nodiscard]] RowsView *view() const;
 
 Q_SIGNALS:
-    /// It is another table or row, or the cells of the row have changed.
+    /// Emitted when the table, the current row or the row's cells change.
     void changed();
-    void inspectionWanted();
+    void inspectionRequested();
 
 private:
-    void take(RowsView *view);
+    void apply(RowsView *view);
 
     QPointer<RowsView> m_view;
     std::unique_ptr<QObject> m_connections;

@@ -23,7 +23,7 @@ void scaleText(double factor)
         QApplication::setFont(font);
 }
 
-/// For the process, so that tables, the axes of charts and times that are typed all agree.
+/// Sets the time zone for the whole process, so that tables, chart axes and time input all agree.
 void useUtc(bool isUtc)
 {
     static const QByteArray desktops = qgetenv("TZ");
@@ -49,10 +49,10 @@ Appearance::Appearance(const Preferences &preferences)
 void Appearance::apply(const QString &id, const QString &value)
 {
     if (id == "look"_L1)
-        m_looks.choose(value == "light"_L1      ? Looks::Choice::Light
-                       : value == "dark"_L1     ? Looks::Choice::Dark
-                       : value == "contrast"_L1 ? Looks::Choice::Contrast
-                                                : Looks::Choice::System);
+        m_themeManager.choose(value == "light"_L1      ? ThemeManager::Choice::Light
+                              : value == "dark"_L1     ? ThemeManager::Choice::Dark
+                              : value == "contrast"_L1 ? ThemeManager::Choice::Contrast
+                                                       : ThemeManager::Choice::System);
     else if (id == "density"_L1)
         setRowsCompact(value == "compact"_L1);
     else if (id == "font"_L1)

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "shell/looks.h"
 #include "shell/preferences.h"
+#include "shell/thememanager.h"
 
 namespace mdash::console {
 
-/// Has all windows follow the preferences of colours, density, size of text and time zone.
+/// Applies the theme, density, text size and time zone preferences to all windows.
 class Appearance final : public QObject
 {
 public:
@@ -14,7 +14,7 @@ public:
 private:
     void apply(const QString &id, const QString &value);
 
-    Looks m_looks;
+    ThemeManager m_themeManager;
 };
 
 } // namespace mdash::console

@@ -21,8 +21,8 @@ constexpr int stripeHeight = 4;
 
 } // namespace
 
-ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterNews &news, WriteGuard &guard, QWidget *parent)
-    : QToolBar(tr("Cluster"), parent), m_client(client), m_news(news), m_guard(guard),
+ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterStatusFeed &statusFeed, WriteGuard &guard, QWidget *parent)
+    : QToolBar(tr("Cluster"), parent), m_client(client), m_statusFeed(statusFeed), m_guard(guard),
       m_colour(profile.colour.isEmpty() && profile.environment == Environment::Production ? u"red"_s : profile.colour),
       m_health(new StateLabel(this))
 {
@@ -35,7 +35,7 @@ ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterNew
     strong.setWeight(QFont::DemiBold);
     cluster->setFont(strong);
     cluster->setToolTip(tr("All clusters"));
-    connect(cluster, &QToolButton::clicked, this, &ClusterBar::clustersWanted);
+    connect(cluster, &QToolButton::clicked, this, &ClusterBar::clustersRequested);
     addEnvironment(profile.environment);
     m_node = addButton(u"server"_s, {});
     m_node->setPopupMode(QToolButton::InstantPopup);
@@ -48,13 +48,13 @@ ClusterBar::ClusterBar(const Profile &profile, ClusterClient &client, ClusterNew
     space->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     space->setMinimumHeight(cluster->sizeHint().height() + 2 * stripeHeight);
     addWidget(space);
-    if (guard.policy() != WriteGuard::Policy::Free) {
+    if (guard.policy() != WriteGuard::Policy::Unrestricted) {
         m_writing = addButton(guard.policy() == WriteGuard::Policy::Never ? u"eye"_s : u"pencil"_s, {});
-        m_writing->setEnabled(guard.policy() == WriteGuard::Policy::Asks);
-        connect(m_writing, &QToolButton::clicked, this, [this] { m_guard.isOpen() ? m_guard.close() : m_guard.ask(); });
+        m_writing->setEnabled(guard.policy() == WriteGuard::Policy::RequiresReason);
+        connect(m_writing, &QToolButton::clicked, this, [this] { m_guard.isOpen() ? m_guard.close() : m_guard.fetch(); });
     }
     connect(&client, &ClusterClient::stateChanged, this, &ClusterBar::follow);
-    connect(&news, &ClusterNews::changed, this, &ClusterBar::follow);
+    connect(&statusFeed, &ClusterStatusFeed::changed, this, &ClusterBar::follow);
     connect(&guard, &WriteGuard::changed, this, &ClusterBar::follow);
     follow();
 }
@@ -65,7 +65,7 @@ void ClusterBar::addCommands(WindowMenus &menus, const Preferences &preferences)
     interval->setPopupMode(QToolButton::InstantPopup);
     interval->setMenu(menus.choices(u"refresh"_s));
     interval->setToolTip(tr("Refresh interval"));
-    QToolButton *pause = addButton(u"pause"_s, {}); // one that the bar makes of an action takes no focus
+    QToolButton *pause = addButton(u"pause"_s, {}); // a button that QToolBar creates for an action cannot take focus
     pause->setDefaultAction(&menus.action(u"pause"_s));
     pause->setToolButtonStyle(Qt::ToolButtonIconOnly);
     QToolButton *search = addButton(u"search"_s, {});
@@ -95,7 +95,7 @@ void ClusterBar::addEnvironment(Environment environment)
         return;
     auto *label = new StateLabel(this);
     label->setContentsMargins(6, 0, 10, 0);
-    label->say(environment == Environment::Production ? State::Warning : State::Info, environmentText(environment));
+    label->showMessage(environment == Environment::Production ? State::Warning : State::Info, environmentText(environment));
     addWidget(label);
 }
 
@@ -122,8 +122,8 @@ void ClusterBar::follow()
 
 void ClusterBar::showHealth()
 {
-    const Cell up = m_news.cluster() || m_news.error() ? nodesUpCell(m_news) : Cell();
-    m_health->say(up.state, up.text);
+    const Cell up = m_statusFeed.cluster() || m_statusFeed.error() ? nodesUpCell(m_statusFeed) : Cell();
+    m_health->showMessage(up.state, up.text);
     m_health->setToolTip(plainTip(up.tip));
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 #include "client/profile.h"
 #include "client/writeguard.h"
 #include "shell/windowmenus.h"
@@ -13,21 +13,22 @@ namespace mdash::console {
 
 class StateLabel;
 
-/// Which cluster a window shows, at which node, how it is and whether it may be changed; the profile's colour is a stripe below.
+/// Toolbar that shows the cluster, the current node, the cluster's health and write access. The profile's colour is drawn as a stripe
+/// below.
 class ClusterBar final : public QToolBar
 {
     Q_OBJECT
 
 public:
-    ClusterBar(const Profile &profile, ClusterClient &client, ClusterNews &news, WriteGuard &guard, QWidget *parent = nullptr);
+    ClusterBar(const Profile &profile, ClusterClient &client, ClusterStatusFeed &statusFeed, WriteGuard &guard, QWidget *parent = nullptr);
 
-    /// The buttons for refresh and search.
+    /// Adds the refresh and search buttons.
     void addCommands(WindowMenus &menus, const Preferences &preferences);
-    /// Also updates the age of a status that is not current.
+    /// Also updates the age of an outdated status.
     void showHealth();
 
 Q_SIGNALS:
-    void clustersWanted();
+    void clustersRequested();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -39,7 +40,7 @@ private:
     void follow();
 
     ClusterClient &m_client;
-    ClusterNews &m_news;
+    ClusterStatusFeed &m_statusFeed;
     WriteGuard &m_guard;
     QString m_colour;
     QToolButton *m_node = nullptr, *m_writing = nullptr;

@@ -49,8 +49,8 @@ ClustersWindow::ClustersWindow(ProfileStore &store, Keychain &keychain)
     setWindowTitle(tr("Clusters – Metrics Dashboard Console"));
     auto *sides = new QHBoxLayout;
     sides->setSpacing(14);
-    sides->addWidget(makeList(), 1);
-    sides->addWidget(makeEditor(), 1);
+    sides->addWidget(createList(), 1);
+    sides->addWidget(createEditor(), 1);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(14, 14, 14, 14);
     layout->addWidget(m_alarm);
@@ -58,16 +58,16 @@ ClustersWindow::ClustersWindow(ProfileStore &store, Keychain &keychain)
     resize(store.all().empty() ? 760 : 1200, 710);
     connect(new QShortcut(QKeySequence::Quit, this), &QShortcut::activated, this, &QApplication::quit);
     connect(&store, &ProfileStore::changed, this, &ClustersWindow::list);
-    connect(&keychain, &Keychain::failed, this, [this](const QString &, const QString &sentence) { complain(sentence); });
+    connect(&keychain, &Keychain::failed, this, [this](const QString &, const QString &message) { showError(message); });
     connect(m_list, &RowsView::selectionMoved, this, [this] { edit(m_list->selectedKeys().value(0)); });
     connect(m_list, &RowsView::activated, this, &ClustersWindow::open);
     connect(m_form, &ProfileForm::submitted, this, &ClustersWindow::open);
-    connect(m_note, &Banner::acted, this, &ClustersWindow::remove);
+    connect(m_note, &Banner::actionTriggered, this, &ClustersWindow::remove);
     list();
     m_list->setCurrentIndex(m_list->rows().index(0, 0));
     store.all().empty() ? m_form->setFocus() : m_list->setFocus();
     if (!store.problem().isEmpty())
-        complain(store.problem());
+        showError(store.problem());
 }
 
 QPushButton *ClustersWindow::addButton(QBoxLayout &row, const QString &name, const QString &text, std::function<void()> run)
@@ -84,7 +84,7 @@ void ClustersWindow::chooseImport()
     chooseFileToRead(this, tr("Import profiles"), tr("Profiles (*.json)"), [this](const QString &path) { importFrom(path); });
 }
 
-QWidget *ClustersWindow::makeList()
+QWidget *ClustersWindow::createList()
 {
     m_list->setSelectionMode(QAbstractItemView::SingleSelection);
     m_list->setWideColumn(0);
@@ -94,7 +94,7 @@ QWidget *ClustersWindow::makeList()
         m_list->clearSelection();
         m_form->setFocus();
     });
-    destructive(addButton(*buttons, u"remove"_s, tr("Re&move…"), [this] { askToRemove(); }));
+    destructive(addButton(*buttons, u"remove"_s, tr("Re&move…"), [this] { confirmRemove(); }));
     buttons->addStretch();
     addButton(*buttons, u"import"_s, tr("&Import…"), [this] { chooseImport(); });
     addButton(*buttons, u"export"_s, tr("E&xport…"), [this] {
@@ -110,10 +110,10 @@ QWidget *ClustersWindow::makeList()
     return side;
 }
 
-QWidget *ClustersWindow::makeEditor()
+QWidget *ClustersWindow::createEditor()
 {
     m_stepsView->setWideColumn(3);
-    m_stepsView->setAccessibleName(tr("Steps of the test"));
+    m_stepsView->setAccessibleName(tr("Test steps"));
     m_stepsView->setMinimumHeight(220);
     m_stepsView->hide();
     auto *buttons = new QHBoxLayout;
@@ -122,7 +122,7 @@ QWidget *ClustersWindow::makeEditor()
     buttons->addStretch();
     addButton(*buttons, u"save"_s, tr("&Save"), [this] {
         if (save())
-            m_note->say(State::Ok, tr("Saved."), tr("An open window keeps its settings until you close it."));
+            m_note->showMessage(State::Ok, tr("Saved."), tr("An open window keeps its settings until you close it."));
     });
     primary(addButton(*buttons, u"open"_s, tr("C&onnect"), [this] { open(); }));
     auto *logo = new QLabel(this);
@@ -145,7 +145,7 @@ QWidget *ClustersWindow::makeEditor()
 
 void ClustersWindow::list()
 {
-    m_profiles.setRows(profileRows(m_store.all(), m_sightings, m_open));
+    m_profiles.setRows(profileRows(m_store.all(), m_probes, m_open));
     m_list->parentWidget()->setVisible(!m_store.all().empty());
     m_firstImport->setVisible(m_store.all().empty());
     const auto shown = m_store.withId(m_form->profile().id);
@@ -158,32 +158,32 @@ void ClustersWindow::showOpen(const QHash<QString, OpenFacts> &open)
     list();
 }
 
-void ClustersWindow::askForPassphrase(const QString &id, const QString &sentence)
+void ClustersWindow::promptForPassphrase(const QString &id, const QString &message)
 {
     m_list->selectKey(id);
-    complain(sentence);
+    showError(message);
     m_form->focusPassphrase();
 }
 
-void ClustersWindow::showSightings(const std::vector<Sighting> &sightings, const std::vector<Ring> &standing, bool hasTray)
+void ClustersWindow::showProbeResults(const std::vector<ProbeResult> &probes, const std::vector<DesktopNotification> &active, bool hasTray)
 {
-    m_sightings = sightings;
+    m_probes = probes;
     list();
-    QStringList sentences;
-    for (const Ring &ring : standing)
-        sentences.append(tr("%1: %2").arg(ring.title, ring.text));
-    if (!standing.empty())
-        m_alarm->say(standing.front().state, {}, sentences.join(u' '));
-    else if (!sightings.empty() && !hasTray)
-        m_alarm->say(State::Info, tr("This desktop has no tray."),
-                     tr("Clusters are monitored while a window is open, and problems are shown here."));
+    QStringList messages;
+    for (const DesktopNotification &notification : active)
+        messages.append(tr("%1: %2").arg(notification.title, notification.text));
+    if (!active.empty())
+        m_alarm->showMessage(active.front().state, {}, messages.join(u' '));
+    else if (!probes.empty() && !hasTray)
+        m_alarm->showMessage(State::Info, tr("This desktop has no system tray."),
+                             tr("Clusters are monitored while a window is open, and problems are shown here."));
     else
         m_alarm->clear();
 }
 
-void ClustersWindow::complain(const QString &sentence)
+void ClustersWindow::showError(const QString &message)
 {
-    m_note->say(State::Warning, {}, sentence);
+    m_note->showMessage(State::Warning, {}, message);
 }
 
 void ClustersWindow::edit(const QString &id)
@@ -201,7 +201,7 @@ void ClustersWindow::edit(const QString &id)
     m_form->setProfile(m_drafts.value(id, m_store.withId(id).value_or(Profile())));
     list();
     if (m_drafts.contains(id))
-        m_note->say(State::Info, {}, tr("This profile has unsaved changes."));
+        m_note->showMessage(State::Info, {}, tr("This profile has unsaved changes."));
 }
 
 std::optional<Profile> ClustersWindow::save()
@@ -209,10 +209,11 @@ std::optional<Profile> ClustersWindow::save()
     const Profile typed = m_form->profile();
     const auto before = m_store.withId(typed.id);
     const auto tls = tlsOf(typed, passphraseOf(typed));
-    const bool isUsable = tls || (lacksPassphrase(tls.error()) && m_form->passphrase().isEmpty()); // that is asked for when it is opened
+    // the passphrase is requested when the profile is opened
+    const bool isUsable = tls || (lacksPassphrase(tls.error()) && m_form->passphrase().isEmpty());
     const auto stored = isUsable ? m_store.put(typed) : tl::unexpected(tls.error());
     if (!stored) {
-        complain(stored.error().detail);
+        showError(stored.error().detail);
         if (checked(typed)) // the problem is the name or a file
             m_form->showAdvanced();
         return std::nullopt;
@@ -233,7 +234,7 @@ std::optional<Profile> ClustersWindow::save()
 Secret ClustersWindow::passphraseOf(const Profile &profile) const
 {
     const Secret typed = m_form->passphrase();
-    return typed.isEmpty() ? m_keychain.held(passphraseId(profile)) : typed;
+    return typed.isEmpty() ? m_keychain.cached(passphraseId(profile)) : typed;
 }
 
 void ClustersWindow::keepPassphrase(const std::optional<Profile> &before, const Profile &stored)
@@ -247,7 +248,7 @@ void ClustersWindow::keepPassphrase(const std::optional<Profile> &before, const 
     if (keeps(stored))
         m_keychain.write(passphraseId(stored), passphrase);
     else
-        m_keychain.hold(passphraseId(stored), passphrase);
+        m_keychain.cache(passphraseId(stored), passphrase);
 }
 
 void ClustersWindow::open()
@@ -255,7 +256,7 @@ void ClustersWindow::open()
     const Credentials credentials = m_form->credentials();
     if (const auto profile = save()) {
         m_form->setProfile(*profile);
-        Q_EMIT openWanted(*profile, credentials);
+        Q_EMIT openRequested(*profile, credentials);
     }
 }
 
@@ -263,11 +264,11 @@ void ClustersWindow::test()
 {
     const auto profile = checked(m_form->profile());
     if (!profile)
-        return complain(profile.error().detail);
+        return showError(profile.error().detail);
     m_test = std::make_unique<QObject>();
     m_steps.setRows({});
     m_stepsView->show();
-    m_note->say(State::Info, {}, tr("Testing…"));
+    m_note->showMessage(State::Info, {}, tr("Testing…"));
     const Credentials typed = m_form->credentials();
     const auto stored = m_store.withId(profile->id);
     if (!typed.secret.isEmpty() || !stored || !stored->keepsSecret)
@@ -284,20 +285,21 @@ void ClustersWindow::runTest(const Profile &profile, const Credentials &credenti
         m_stepsView->scrollToBottom();
     });
     connect(run, &ConnectionTest::ended, this, [this, run] {
-        const auto bad = std::ranges::find(run->steps(), TestStep::Verdict::Bad, &TestStep::verdict);
+        const auto bad = std::ranges::find(run->steps(), TestStep::Outcome::Failed, &TestStep::result);
         if (bad == run->steps().end())
-            m_note->say(State::Ok, {}, tr("The connection test passed."));
+            m_note->showMessage(State::Ok, {}, tr("The connection test passed."));
         else
-            m_note->say(State::Down, tr("%1 failed.").arg(bad->name),
-                        bad->node.isEmpty() ? bad->text : tr("%1: %2").arg(bad->node, bad->text));
+            m_note->showMessage(State::Down, tr("%1 failed.").arg(bad->name),
+                                bad->node.isEmpty() ? bad->text : tr("%1: %2").arg(bad->node, bad->text));
     });
     run->start(passphraseOf(profile));
 }
 
-void ClustersWindow::askToRemove()
+void ClustersWindow::confirmRemove()
 {
     if (const auto profile = m_store.withId(m_form->profile().id))
-        m_note->askToDestroy(tr("Remove the profile %1?").arg(profile->name), tr("The cluster itself is not changed."), tr("Remove"), {});
+        m_note->confirmDestructive(tr("Remove the profile %1?").arg(profile->name), tr("The cluster itself is not changed."), tr("Remove"),
+                                   {});
 }
 
 void ClustersWindow::remove()
@@ -306,7 +308,7 @@ void ClustersWindow::remove()
     if (!profile)
         return;
     if (const auto removed = m_store.remove(profile->id); !removed)
-        return complain(removed.error().detail);
+        return showError(removed.error().detail);
     if (profile->keepsSecret)
         m_keychain.forget(profile->id);
     if (profile->keepsSecret && !profile->certificateFile.isEmpty())
@@ -319,17 +321,17 @@ void ClustersWindow::importFrom(const QString &path)
 {
     const auto imported = m_store.importFrom(path);
     if (!imported)
-        return complain(imported.error().detail);
-    const QString leftOut = tr("Skipped, because profiles with these names exist: %1").arg(imported->leftOut.join(u", "_s));
-    m_note->say(imported->leftOut.isEmpty() ? State::Ok : State::Info, tr("Imported: %1.").arg(imported->added.size()),
-                imported->leftOut.isEmpty() ? imported->added.join(u", "_s) : leftOut);
+        return showError(imported.error().detail);
+    const QString skipped = tr("Skipped, because profiles with these names exist: %1").arg(imported->skipped.join(u", "_s));
+    m_note->showMessage(imported->skipped.isEmpty() ? State::Ok : State::Info, tr("Imported: %1.").arg(imported->added.size()),
+                        imported->skipped.isEmpty() ? imported->added.join(u", "_s) : skipped);
 }
 
 void ClustersWindow::exportTo(const QString &path)
 {
     if (const auto exported = m_store.exportTo(path); !exported)
-        return complain(exported.error().detail);
-    m_note->say(State::Ok, tr("Exported."), tr("%1 contains no password, token or key.").arg(path));
+        return showError(exported.error().detail);
+    m_note->showMessage(State::Ok, tr("Exported."), tr("%1 contains no password, token or key.").arg(path));
 }
 
 } // namespace mdash::console

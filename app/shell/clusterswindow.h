@@ -2,8 +2,8 @@
 
 #include "client/keychain.h"
 #include "client/profilestore.h"
-#include "models/alarms.h"
 #include "models/profilerows.h"
+#include "models/traynotifier.h"
 
 #include <QWidget>
 
@@ -17,7 +17,7 @@ class Banner;
 class ProfileForm;
 class RowsView;
 
-/// All clusters with their state, and the profile of the selected one: edit, test, open; import and export.
+/// Lists all clusters with their status. Edits, tests and opens the selected profile, and imports and exports profiles.
 class ClustersWindow final : public QWidget
 {
     Q_OBJECT
@@ -25,24 +25,24 @@ class ClustersWindow final : public QWidget
 public:
     ClustersWindow(ProfileStore &store, Keychain &keychain);
 
-    void showSightings(const std::vector<Sighting> &sightings, const std::vector<Ring> &standing, bool hasTray);
-    /// Of the clusters that have a window, by the ids of their profiles.
+    void showProbeResults(const std::vector<ProbeResult> &probes, const std::vector<DesktopNotification> &active, bool hasTray);
+    /// Shows the status of the clusters that have an open window. @p open is keyed by profile id.
     void showOpen(const QHash<QString, OpenFacts> &open);
-    /// Says @p sentence at the profile @p id, with the keyboard in the field of its key's passphrase.
-    void askForPassphrase(const QString &id, const QString &sentence);
-    void complain(const QString &sentence);
+    /// Selects the profile @p id, shows @p message and focuses the passphrase field.
+    void promptForPassphrase(const QString &id, const QString &message);
+    void showError(const QString &message);
     void importFrom(const QString &path);
     void exportTo(const QString &path);
 
 Q_SIGNALS:
-    /// The secret is empty unless it was typed.
-    void openWanted(const mdash::console::Profile &profile, const mdash::console::Credentials &credentials);
-    /// That profile is other than before, or gone.
+    /// The secret is empty unless the user entered one.
+    void openRequested(const mdash::console::Profile &profile, const mdash::console::Credentials &credentials);
+    /// The profile was changed or removed.
     void edited(const QString &id);
 
 private:
-    QWidget *makeList();
-    QWidget *makeEditor();
+    QWidget *createList();
+    QWidget *createEditor();
     QPushButton *addButton(QBoxLayout &row, const QString &name, const QString &text, std::function<void()> run);
     void chooseImport();
     void list();
@@ -53,21 +53,21 @@ private:
     void open();
     void test();
     void runTest(const Profile &profile, const Credentials &credentials);
-    void askToRemove();
+    void confirmRemove();
     void remove();
 
     ProfileStore &m_store;
     Keychain &m_keychain;
-    std::vector<Sighting> m_sightings;
+    std::vector<ProbeResult> m_probes;
     QHash<QString, OpenFacts> m_open;
-    QHash<QString, Profile> m_drafts; // typed and not saved, by id
+    QHash<QString, Profile> m_drafts; // unsaved edits, by profile id
     KeyedModel m_profiles, m_steps;
     Banner *m_alarm, *m_note;
     RowsView *m_list, *m_stepsView;
     ProfileForm *m_form;
     QLabel *m_title;
-    QPushButton *m_firstImport = nullptr; // while the list is hidden
-    std::unique_ptr<QObject> m_test; // context of the test under way
+    QPushButton *m_firstImport = nullptr; // shown while the list is hidden
+    std::unique_ptr<QObject> m_test; // context object of the running test
 };
 
 } // namespace mdash::console

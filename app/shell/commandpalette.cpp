@@ -16,7 +16,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// How well @p typed fits @p name: 0 not at all; letters in order count, a whole word most.
+/// Scores how well @p typed matches @p name, from best to worst: prefix, word start, substring, letters in order. 0 means no match.
 int fit(const QString &name, const QString &typed)
 {
     if (typed.isEmpty())
@@ -27,10 +27,10 @@ int fit(const QString &name, const QString &typed)
         return 3;
     if (name.contains(typed, Qt::CaseInsensitive))
         return 2;
-    qsizetype place = -1;
+    qsizetype position = -1;
     const bool isInOrder = std::all_of(typed.begin(), typed.end(), [&](QChar letter) {
-        place = name.indexOf(letter, place + 1, Qt::CaseInsensitive);
-        return place >= 0;
+        position = name.indexOf(letter, position + 1, Qt::CaseInsensitive);
+        return position >= 0;
     });
     return isInOrder ? 1 : 0;
 }
@@ -50,12 +50,12 @@ bool fitsClosely(const QString &title, const QString &typed)
     return title.contains(typed.trimmed(), Qt::CaseInsensitive);
 }
 
-CommandPalette::CommandPalette(const QString &question, const QString &hint, Finder finder, QWidget &window)
+CommandPalette::CommandPalette(const QString &promptText, const QString &hint, Finder finder, QWidget &window)
     : QDialog(&window, Qt::Popup), m_finder(std::move(finder)), m_field(new QLineEdit(this)), m_found(new QTreeWidget(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    m_field->setPlaceholderText(question);
-    m_field->setAccessibleName(question);
+    m_field->setPlaceholderText(promptText);
+    m_field->setAccessibleName(promptText);
     m_field->installEventFilter(this);
     m_found->setAccessibleName(tr("Results"));
     m_found->setFrameShape(QFrame::NoFrame);
@@ -83,7 +83,7 @@ CommandPalette::CommandPalette(const QString &question, const QString &hint, Fin
     move(window.mapToGlobal(QPoint((window.width() - width()) / 2, 60)));
 }
 
-void CommandPalette::ask(const QString &text)
+void CommandPalette::prompt(const QString &text)
 {
     m_field->setText(text);
     m_field->selectAll();
@@ -134,7 +134,7 @@ void CommandPalette::run(bool inTab)
     inTab &&entry.runInTab ? entry.runInTab() : entry.run();
 }
 
-/// Up and Down move in the list while the field keeps the keyboard.
+/// Up and Down move the list selection while the field keeps the focus.
 bool CommandPalette::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::KeyPress)

@@ -15,33 +15,33 @@ namespace mdash::console {
 struct PaletteEntry
 {
     QString title;
-    QString detail = {}; // at the right
+    QString detail = {}; // shown on the right
     QIcon icon = {};
-    std::function<void()> run = {}; // none: the entry only says something
-    std::function<void()> runInTab = {}; // by Ctrl+Enter
-    bool isPending = false; // stands for results that are still to come; Enter on it waits for them
+    std::function<void()> run = {}; // empty for an informational entry
+    std::function<void()> runInTab = {}; // triggered by Ctrl+Enter
+    bool isPending = false; // placeholder for pending results; pressing Enter on it waits for them
 };
 
-/// Those of @p entries whose titles have the letters of @p typed in order, the best first.
+/// Returns the entries whose titles contain the letters of @p typed in order, best match first.
 [[nodiscard]] std::vector<PaletteEntry> fittingEntries(std::vector<PaletteEntry> entries, const QString &typed);
 
-/// Whether @p title contains @p typed, and not only its letters in order.
+/// Whether @p title contains @p typed as a substring.
 [[nodiscard]] bool fitsClosely(const QString &title, const QString &typed);
 
-/// A field with what is found for it below; Enter does the marked entry. Deletes itself when it closes.
+/// A search field with a result list. Enter runs the selected entry. The dialog deletes itself when it closes.
 class CommandPalette final : public QDialog
 {
     Q_OBJECT
 
 public:
     using Found = std::function<void(std::vector<PaletteEntry>)>;
-    /// Calls `found` now or later, again after a list with a pending entry, and not after `context` is gone.
+    /// Calls `found` immediately or later, and again after any list with a pending entry. Must not call it after `context` is destroyed.
     using Finder = std::function<void(const QString &typed, QObject *context, const Found &found)>;
 
-    CommandPalette(const QString &question, const QString &hint, Finder finder, QWidget &window);
+    CommandPalette(const QString &promptText, const QString &hint, Finder finder, QWidget &window);
 
-    /// Opens it with @p text, selected.
-    void ask(const QString &text = {});
+    /// Opens the palette with @p text selected.
+    void prompt(const QString &text = {});
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -55,8 +55,8 @@ private:
     std::vector<PaletteEntry> m_entries;
     QLineEdit *m_field;
     QTreeWidget *m_found;
-    std::unique_ptr<QObject> m_search; // context of the newest search
-    std::optional<bool> m_runsWhenFound; // Enter came before the answer; true: in a tab
+    std::unique_ptr<QObject> m_search; // context object of the latest search
+    std::optional<bool> m_runsWhenFound; // set if Enter was pressed before the results arrived; true opens a tab
 };
 
 } // namespace mdash::console

@@ -58,7 +58,7 @@ std::vector<FixedKeys> fixedKeys()
     QList<QKeySequence> digits;
     for (int digit = 1; digit <= 9; ++digit)
         digits.append(QKeySequence(u"Ctrl+%1"_s.arg(digit)));
-    return {{Commands::tr("One of the first nine pages"), digits},
+    return {{Commands::tr("Go to page 1 to 9"), digits},
             {Commands::tr("Filter the list"), {QKeySequence(u"Ctrl+F"_s)}},
             {Commands::tr("Clear the filter"), {QKeySequence(u"Esc"_s)}},
             {Commands::tr("Select all rows"), {QKeySequence(u"Ctrl+A"_s)}},
@@ -68,7 +68,7 @@ std::vector<FixedKeys> fixedKeys()
 
 QString bareTitle(QString title)
 {
-    static const QRegularExpression marks(uR"(\(&\w\)|&(?!&)|…)"_s); // Chinese has its mnemonics in brackets
+    static const QRegularExpression marks(uR"(\(&\w\)|&(?!&)|…)"_s); // Chinese puts mnemonics in parentheses
     return title.remove(marks);
 }
 

@@ -6,21 +6,21 @@
 
 namespace mdash::console {
 
-/// What any window does. Menus, Ctrl+K, the sheet of keys and their editor are all made of these.
+/// A command available in every window. The menus, the Ctrl+K palette, the shortcut sheet and the shortcut editor are built from these.
 struct WindowCommand
 {
     enum class Menu { File, Edit, View, Layouts, Go, Help };
     QString id;
     Menu menu = Menu::File;
-    QString title; // with its mnemonic
-    QString keys = {}; // unless a person chose others
+    QString title; // including the mnemonic
+    QString keys = {}; // default shortcut
     QString icon = {};
     bool endsGroup = false;
 };
 
 [[nodiscard]] std::vector<WindowCommand> windowCommands();
 
-/// Keys that cannot be changed.
+/// Shortcuts that cannot be changed.
 struct FixedKeys
 {
     QString title;
@@ -29,7 +29,7 @@ struct FixedKeys
 
 [[nodiscard]] std::vector<FixedKeys> fixedKeys();
 
-/// Of a menu's entry, without mnemonic and dots.
+/// Removes the mnemonic and ellipsis from a menu title.
 [[nodiscard]] QString bareTitle(QString title);
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 
 #include <QWidget>
 
@@ -8,14 +8,14 @@ namespace mdash::console {
 
 class Banner;
 
-/// The one banner for an outage, above the page: the database is down, no node responds, or no node is ready. Otherwise it reports a node
-/// of another release.
+/// The single outage banner above the page. It reports that the database is down, no node responds, or no node is ready. Otherwise it warns
+/// about a node with a different version.
 class ConnectionBanner final : public QWidget
 {
     Q_OBJECT
 
 public:
-    ConnectionBanner(ClusterClient &client, ClusterNews &news, QWidget *parent);
+    ConnectionBanner(ClusterClient &client, ClusterStatusFeed &statusFeed, QWidget *parent);
 
 private:
     void follow();
@@ -23,10 +23,10 @@ private:
     void showDatabaseFault();
 
     ClusterClient &m_client;
-    ClusterNews &m_news;
+    ClusterStatusFeed &m_statusFeed;
     Banner *m_banner;
-    QTimer m_patience; // a short search is not worth a sentence
-    QString m_otherVersion; // a sentence, if the node's release is not this program's
+    QTimer m_showDelay; // delays the banner, so that a brief search shows nothing
+    QString m_otherVersion; // message, if the node's version differs from the console's
     bool m_wasOnline = false;
 };
 

@@ -46,18 +46,18 @@ ConnectPanel::ConnectPanel(ClusterClient &client, const Profile &profile, QWidge
     connect(m_submit, &QPushButton::clicked, this, &ConnectPanel::submit);
     for (QLineEdit *field : {m_user, m_secret})
         connect(field, &QLineEdit::returnPressed, this, &ConnectPanel::submit);
-    connect(m_banner, &Banner::acted, this, [this] {
+    connect(m_banner, &Banner::actionTriggered, this, [this] {
         if (m_browser.isWaiting())
             showKind();
         else if (!m_client.state().certificate)
-            m_client.tryNow();
+            m_client.retryNow();
         else if (const auto kept = m_client.acceptCertificate(); !kept)
             Q_EMIT failed(kept.error().detail);
     });
     connect(&client, &ClusterClient::stateChanged, this, &ConnectPanel::follow);
-    connect(&m_browser, &BrowserSignIn::failed, this, [this](const Error &error) { sayOfTheBrowser(error.detail); });
+    connect(&m_browser, &BrowserSignIn::failed, this, [this](const Error &error) { showBrowserStatus(error.detail); });
     connect(&m_browser, &BrowserSignIn::allowed, this, [this](const Secret &code) {
-        sayOfTheBrowser({});
+        showBrowserStatus({});
         Q_EMIT entered({Credentials::Kind::Code, {}, code, false});
     });
     showKind();
@@ -102,7 +102,7 @@ void ConnectPanel::showKind()
     m_secret->setVisible(!isByBrowser());
     m_secretLabel->setVisible(!isByBrowser());
     m_browser.stop();
-    sayOfTheBrowser({});
+    showBrowserStatus({});
 }
 
 bool ConnectPanel::isByBrowser() const
@@ -110,27 +110,28 @@ bool ConnectPanel::isByBrowser() const
     return m_kind->currentIndex() == m_kind->count() - 1;
 }
 
-void ConnectPanel::askTheBrowser()
+void ConnectPanel::signInWithBrowser()
 {
     const QUrl node = m_client.state().node.isEmpty() ? m_client.nodes().value(0) : m_client.state().node;
     const auto page = m_browser.start(node);
     if (!page)
-        return sayOfTheBrowser(page.error().detail);
-    const QString sentence = QDesktopServices::openUrl(*page) ? tr("Confirm the sign-in in the browser within 5 minutes, at %1")
-                                                              : tr("No browser was found. Open this on this machine within 5 minutes: %1");
-    sayOfTheBrowser(sentence.arg(page->toString()));
+        return showBrowserStatus(page.error().detail);
+    const QString message = QDesktopServices::openUrl(*page)
+                                ? tr("Confirm the sign-in in the browser within 5 minutes, at %1")
+                                : tr("No browser was found. Open this link on this computer within 5 minutes: %1");
+    showBrowserStatus(message.arg(page->toString()));
 }
 
-void ConnectPanel::sayOfTheBrowser(const QString &sentence)
+void ConnectPanel::showBrowserStatus(const QString &message)
 {
-    m_browserSentence = sentence;
+    m_browserMessage = message;
     follow();
 }
 
 void ConnectPanel::submit()
 {
     if (isByBrowser())
-        return askTheBrowser();
+        return signInWithBrowser();
     if (m_secret->text().isEmpty())
         return m_secret->setFocus();
     Q_EMIT entered({static_cast<Credentials::Kind>(m_kind->currentData().toInt()), m_user->text().trimmed(),
@@ -148,23 +149,23 @@ void ConnectPanel::follow()
         m_secret->clear();
     if (state.phase == Phase::Online || state.phase == Phase::CertificateNeeded) {
         m_browser.stop();
-        m_browserSentence.clear();
+        m_browserMessage.clear();
     }
     if (state.phase == Phase::CertificateNeeded && state.certificate) {
-        const CertificateQuestion &asked = *state.certificate;
-        m_banner->say(
-            asked.before ? State::Down : State::Warning, asked.before ? tr("Certificate changed.") : tr("Certificate not trusted."),
-            asked.before
-                ? tr("%1 presented a different certificate before. Continue only if you know why it changed.").arg(shortAddress(asked.node))
-                : tr("No trusted CA has signed the certificate of %1. Compare the fingerprint with the one on the node.")
-                      .arg(shortAddress(asked.node)),
+        const CertificatePrompt &requested = *state.certificate;
+        m_banner->showMessage(
+            requested.before ? State::Down : State::Warning, requested.before ? tr("Certificate changed.") : tr("Certificate not trusted."),
+            requested.before ? tr("%1 presented a different certificate before. Continue only if you know why it changed.")
+                                   .arg(shortAddress(requested.node))
+                             : tr("No trusted CA has signed the certificate of %1. Compare the fingerprint with the one on the node.")
+                                   .arg(shortAddress(requested.node)),
             tr("Trust certificate"));
-        m_certificate->setText(certificateText(asked));
-    } else if (!m_browserSentence.isEmpty()) {
-        m_banner->say(m_browser.isWaiting() ? State::Info : State::Warning, {}, m_browserSentence,
-                      m_browser.isWaiting() ? tr("Cancel") : QString());
+        m_certificate->setText(certificateText(requested));
+    } else if (!m_browserMessage.isEmpty()) {
+        m_banner->showMessage(m_browser.isWaiting() ? State::Info : State::Warning, {}, m_browserMessage,
+                              m_browser.isWaiting() ? tr("Cancel") : QString());
     } else if (!state.problem.isEmpty()) {
-        m_banner->say(State::Warning, {}, state.problem, state.phase == Phase::Searching ? tr("Retry now") : QString());
+        m_banner->showMessage(State::Warning, {}, state.problem, state.phase == Phase::Searching ? tr("Retry now") : QString());
     } else {
         m_banner->clear();
     }

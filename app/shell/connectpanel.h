@@ -16,8 +16,7 @@ namespace mdash::console {
 
 class Banner;
 
-/// Asks in its place for what the connection lacks: who asks, or whether a certificate is trusted. What was typed stays, whatever
-/// comes of it.
+/// Inline panel that prompts for credentials, or for trusting a certificate. The user's input is kept whatever the result.
 class ConnectPanel final : public QWidget
 {
     Q_OBJECT
@@ -26,17 +25,17 @@ public:
     ConnectPanel(ClusterClient &client, const Profile &profile, QWidget *parent = nullptr);
 
 Q_SIGNALS:
-    /// `signsInAgain` says whether the secret is to be kept in the keychain.
+    /// `signsInAgain` indicates whether to store the secret in the keychain.
     void entered(const mdash::console::Credentials &credentials);
-    void failed(const QString &sentence);
+    void failed(const QString &message);
 
 private:
     void arrange();
     void follow();
     void showKind();
     void submit();
-    void askTheBrowser();
-    void sayOfTheBrowser(const QString &sentence);
+    void signInWithBrowser();
+    void showBrowserStatus(const QString &message);
     [[nodiscard]] bool isByBrowser() const;
 
     ClusterClient &m_client;
@@ -49,7 +48,7 @@ private:
     QPushButton *m_submit;
     bool m_canKeep;
     BrowserSignIn m_browser;
-    QString m_browserSentence; // how it stands with that; empty: it was not asked
+    QString m_browserMessage; // status of the browser sign-in; empty if it was not started
 };
 
 } // namespace mdash::console

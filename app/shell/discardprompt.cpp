@@ -22,14 +22,14 @@ struct DiscardPrompt
 
 bool confirmDiscard(QWidget &window, const QStringList &losses)
 {
-    constexpr qsizetype mostListed = 8, longestLine = 200;
+    constexpr qsizetype maxListed = 8, maxLineLength = 200;
     if (losses.isEmpty())
         return true;
     QStringList lines;
-    for (const QString &loss : losses.first(std::min(losses.size(), mostListed)))
-        lines.append(u"•  "_s + loss.left(longestLine));
-    if (losses.size() > mostListed)
-        lines.append(DiscardPrompt::tr("… and %1 more").arg(losses.size() - mostListed));
+    for (const QString &loss : losses.first(std::min(losses.size(), maxListed)))
+        lines.append(u"•  "_s + loss.left(maxLineLength));
+    if (losses.size() > maxListed)
+        lines.append(DiscardPrompt::tr("… and %1 more").arg(losses.size() - maxListed));
     QDialog dialog(&window);
     dialog.setWindowTitle(DiscardPrompt::tr("Unsaved changes"));
     dialog.setMinimumWidth(460);

@@ -6,10 +6,10 @@ class QWidget;
 
 namespace mdash::console {
 
-/// Lists @p losses in a modal dialog, and returns whether the user accepts them. True at once if there are none.
+/// Lists @p losses in a modal dialog, and returns whether the user accepts them. Returns true immediately if there are none.
 [[nodiscard]] bool confirmDiscard(QWidget &window, const QStringList &losses);
 
-/// The unsaved changes of @p widget, if it is a page, and of all pages in it. Each starts with its page's title.
+/// The unsaved changes of @p widget, if it is a page, and of all pages in it. Each entry starts with its page's title.
 [[nodiscard]] QStringList unsavedChangesIn(const QWidget &widget);
 
 } // namespace mdash::console

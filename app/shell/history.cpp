@@ -2,16 +2,16 @@
 
 namespace mdash::console {
 
-void PlaceHistory::leave(const PageAddress &here)
+void NavigationHistory::leave(const PageUrl &here)
 {
-    constexpr qsizetype mostPlaces = 100;
-    if (m_before.size() == mostPlaces)
+    constexpr qsizetype maxPlaces = 100;
+    if (m_before.size() == maxPlaces)
         m_before.removeFirst();
     m_before.append(here);
     m_after.clear();
 }
 
-std::optional<PageAddress> PlaceHistory::move(QList<PageAddress> &from, QList<PageAddress> &to, const PageAddress &here)
+std::optional<PageUrl> NavigationHistory::move(QList<PageUrl> &from, QList<PageUrl> &to, const PageUrl &here)
 {
     if (from.isEmpty())
         return std::nullopt;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/pageaddress.h"
+#include "client/pageurl.h"
 
 #include <QList>
 
@@ -8,21 +8,21 @@
 
 namespace mdash::console {
 
-/// Where a person has been in one window. Each place is kept as it was left.
-class PlaceHistory
+/// The back and forward history of one window. Each entry records the page as the user left it.
+class NavigationHistory
 {
 public:
-    void leave(const PageAddress &here);
-    /// The place before or after @p here; nothing if there is none.
-    [[nodiscard]] std::optional<PageAddress> back(const PageAddress &here) { return move(m_before, m_after, here); }
-    [[nodiscard]] std::optional<PageAddress> forward(const PageAddress &here) { return move(m_after, m_before, here); }
+    void leave(const PageUrl &here);
+    /// Returns the entry before or after @p here, if there is one.
+    [[nodiscard]] std::optional<PageUrl> back(const PageUrl &here) { return move(m_before, m_after, here); }
+    [[nodiscard]] std::optional<PageUrl> forward(const PageUrl &here) { return move(m_after, m_before, here); }
     [[nodiscard]] bool canGoBack() const { return !m_before.isEmpty(); }
     [[nodiscard]] bool canGoForward() const { return !m_after.isEmpty(); }
 
 private:
-    static std::optional<PageAddress> move(QList<PageAddress> &from, QList<PageAddress> &to, const PageAddress &here);
+    static std::optional<PageUrl> move(QList<PageUrl> &from, QList<PageUrl> &to, const PageUrl &here);
 
-    QList<PageAddress> m_before, m_after; // the nearest last
+    QList<PageUrl> m_before, m_after; // the nearest entry is last
 };
 
 } // namespace mdash::console

@@ -13,7 +13,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-Inspector::Inspector(const TableInUse &table, QWidget *parent)
+Inspector::Inspector(const ActiveTable &table, QWidget *parent)
     : QDockWidget(tr("Inspector"), parent), m_table(&table), m_text(new QTextEdit(this)),
       m_copy(new QPushButton(icon(u"copy"_s), tr("Copy all"), this))
 {
@@ -30,8 +30,8 @@ Inspector::Inspector(const TableInUse &table, QWidget *parent)
     column->addWidget(m_copy, 0, Qt::AlignLeft);
     setWidget(content);
     connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_plain); });
-    connect(&table, &TableInUse::changed, this, &Inspector::follow);
-    connect(&table, &TableInUse::inspectionWanted, this, [this] { setVisible(!isVisible()); });
+    connect(&table, &ActiveTable::changed, this, &Inspector::follow);
+    connect(&table, &ActiveTable::inspectionRequested, this, [this] { setVisible(!isVisible()); });
 }
 
 void Inspector::follow()
@@ -50,9 +50,9 @@ void Inspector::follow()
         if (value.isEmpty())
             continue;
         m_plain += u"%1: %2\n"_s.arg(title, value);
-        constexpr qsizetype mostShown = 10'000; // more takes long to lay out
+        constexpr qsizetype maxShown = 10'000; // longer text is slow to lay out
         html += uR"(<p style="margin:0; color:%1">%2</p><p style="margin:0 0 8px 0; white-space:pre-wrap">%3</p>)"_s.arg(
-            dim, title.toHtmlEscaped(), (value.size() > mostShown ? value.left(mostShown) + u'…' : value).toHtmlEscaped());
+            dim, title.toHtmlEscaped(), (value.size() > maxShown ? value.left(maxShown) + u'…' : value).toHtmlEscaped());
     }
     m_copy->setEnabled(!m_plain.isEmpty());
     const QString key = row.data(KeyedModel::KeyRole).toString();
@@ -62,7 +62,7 @@ void Inspector::follow()
 void Inspector::display(const QString &html, bool isSameRow)
 {
     if (isSameRow && m_text->hasFocus() && m_text->textCursor().hasSelection())
-        return; // somebody is about to copy
+        return; // keep the selection, which the user may be about to copy
     if (std::exchange(m_html, html) == html)
         return;
     const int scrolled = m_text->verticalScrollBar()->value();

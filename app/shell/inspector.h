@@ -1,6 +1,6 @@
 #pragma once
 
-#include "shell/tableinuse.h"
+#include "shell/activetable.h"
 
 #include <QDockWidget>
 
@@ -9,13 +9,13 @@ class QTextEdit;
 
 namespace mdash::console {
 
-/// All cells and tips of the current row of the table in use, whole, also those of hidden columns.
+/// Shows the full text and tooltip of every cell in the active table's current row, including hidden columns.
 class Inspector final : public QDockWidget
 {
     Q_OBJECT
 
 public:
-    Inspector(const TableInUse &table, QWidget *parent);
+    Inspector(const ActiveTable &table, QWidget *parent);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -25,7 +25,7 @@ private:
     void follow();
     void display(const QString &html, bool isSameRow);
 
-    QPointer<const TableInUse> m_table;
+    QPointer<const ActiveTable> m_table;
     QTextEdit *m_text;
     QPushButton *m_copy;
     QString m_key, m_html, m_plain;

@@ -27,19 +27,19 @@ JobsDock::JobsDock(Jobs &jobs, QWidget *parent)
     column->setContentsMargins(6, 4, 6, 6);
     column->addWidget(m_buttons, 0, Qt::AlignRight);
     column->addWidget(m_view, 1);
-    offer(
+    addJobAction(
         u"circle-x"_s, tr("Cancel job"), [](const Jobs::Job &job) { return bool(job.cancel); },
         [&jobs](const Chosen &chosen) {
             for (const Jobs::Job &job : chosen)
                 jobs.cancel(job.number);
         });
-    offer(
+    addJobAction(
         u"rotate-ccw"_s, tr("Retry job"), [](const Jobs::Job &job) { return bool(job.retry); },
         [&jobs](const Chosen &chosen) {
             for (const Jobs::Job &job : chosen)
                 jobs.retry(job.number);
         });
-    offer(
+    addJobAction(
         u"copy"_s, tr("Copy details"), [](const Jobs::Job &job) { return job.state == State::Down; },
         [](const Chosen &chosen) {
             QStringList texts;
@@ -61,13 +61,13 @@ void JobsDock::report()
         Q_EMIT reported(job.state == State::Down ? QString() : tr("%1: %2").arg(job.title, job.result));
         if (job.state == State::Down) {
             show();
-            raise(); // it may share its place with the log
+            raise(); // the dock may be tabbed with the log
         }
     }
     m_results = results;
 }
 
-/// The selected ones that fit; while none is selected, the newest that does.
+/// Returns the selected jobs that satisfy @p fits. Without a selection, returns the newest job that does.
 JobsDock::Chosen JobsDock::chosen(Fits fits) const
 {
     const QVariantList selected = m_view->selectedValues();
@@ -81,9 +81,9 @@ JobsDock::Chosen JobsDock::chosen(Fits fits) const
     return found;
 }
 
-void JobsDock::offer(const QString &iconName, const QString &text, Fits fits, std::function<void(const Chosen &)> act)
+void JobsDock::addJobAction(const QString &iconName, const QString &text, Fits fits, std::function<void(const Chosen &)> actionText)
 {
-    QAction *action = addAction(icon(iconName), text, this, [this, fits, act = std::move(act)] { act(chosen(fits)); });
+    QAction *action = addAction(icon(iconName), text, this, [this, fits, actionText = std::move(actionText)] { actionText(chosen(fits)); });
     m_buttons->add(action);
     m_view->addRowAction(action);
     const auto enable = [this, action, fits] { action->setEnabled(!chosen(fits).empty()); };

@@ -9,8 +9,8 @@ namespace mdash::console {
 class ActionBar;
 class RowsView;
 
-/// The user's changes and their results. It opens by itself only when a job fails. A running job can be cancelled if it has a point to
-/// stop at, and a failed one can be retried if that is safe.
+/// Lists the user's changes and their results. Opens automatically only when a job fails. A running job can be cancelled if it supports
+/// that, and a failed job can be retried if that is safe.
 class JobsDock final : public QDockWidget
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ private:
 
     void report();
     [[nodiscard]] Chosen chosen(Fits fits) const;
-    void offer(const QString &iconName, const QString &text, Fits fits, std::function<void(const Chosen &)> act);
+    void addJobAction(const QString &iconName, const QString &text, Fits fits, std::function<void(const Chosen &)> action);
 
     Jobs &m_jobs;
     RowsView *m_view;

@@ -1,6 +1,6 @@
 #include "shell/layouts.h"
 
-#include "client/wholefile.h"
+#include "client/fileio.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -13,11 +13,11 @@ namespace mdash::console {
 namespace {
 
 constexpr int layoutVersion = 1;
-constexpr qsizetype mostRestoredTabs = 20;
+constexpr qsizetype maxRestoredTabs = 20;
 
 QJsonObject layoutsIn(const QString &file)
 {
-    return QJsonDocument::fromJson(readSmall(file).value_or(QByteArray())).object();
+    return QJsonDocument::fromJson(readSmallFile(file).value_or(QByteArray())).object();
 }
 
 QString packed(const QByteArray &bytes)
@@ -32,19 +32,20 @@ QByteArray unpacked(const QJsonValue &text)
 
 } // namespace
 
-Layouts::Layouts(QMainWindow &window, QSplitter &splitter, PageShelf &shelf, PageTabs &tabs, const QString &folder)
-    : m_window(window), m_splitter(splitter), m_shelf(shelf), m_tabs(tabs), m_tables(shelf), m_file(folder + u"/layouts.json"_s),
-      m_usual(arrangement())
+Layouts::Layouts(QMainWindow &window, QSplitter &splitter, PageRegistry &pageRegistry, PageTabs &tabs, const QString &folder)
+    : m_window(window), m_splitter(splitter), m_pageRegistry(pageRegistry), m_tabs(tabs), m_tables(pageRegistry),
+      m_file(folder + u"/layouts.json"_s), m_defaults(arrangement())
 {}
 
 void Layouts::connectTo(WindowMenus &menus)
 {
-    menus.on(u"save-layout"_s, [this] { askForAName(); });
-    menus.on(u"reset-layout"_s, [this] { arrange(m_usual); });
-    menus.on(u"take-layout"_s,
-             [this] { askWhich(tr("Layout to load"), [this](const QString &name) { arrange(read(u"named"_s).value(name).toObject()); }); });
+    menus.on(u"save-layout"_s, [this] { promptForName(); });
+    menus.on(u"reset-layout"_s, [this] { arrange(m_defaults); });
+    menus.on(u"take-layout"_s, [this] {
+        promptForLayout(tr("Layout to load"), [this](const QString &name) { arrange(read(u"named"_s).value(name).toObject()); });
+    });
     menus.on(u"remove-layout"_s,
-             [this] { askWhich(tr("Layout to remove"), [this](const QString &name) { write(u"named"_s, name, {}); }); });
+             [this] { promptForLayout(tr("Layout to remove"), [this](const QString &name) { write(u"named"_s, name, {}); }); });
 }
 
 QJsonObject Layouts::arrangement() const
@@ -73,7 +74,7 @@ QJsonObject Layouts::read(const QString &part) const
     return layouts;
 }
 
-/// Reads the file first, since other windows write it too.
+/// Reloads the file first, because other windows write it too.
 void Layouts::write(const QString &part, const QString &name, const QJsonObject &layout)
 {
     QJsonObject all = layoutsIn(m_file), layouts = all.value(part).toObject();
@@ -84,7 +85,7 @@ void Layouts::write(const QString &part, const QString &name, const QJsonObject 
     else
         layouts.insert(name, layout);
     all.insert(part, layouts);
-    if (const auto written = writeWhole(m_file, QJsonDocument(all).toJson().toStdString()); !written)
+    if (const auto written = writeAtomically(m_file, QJsonDocument(all).toJson().toStdString()); !written)
         Q_EMIT failed(written.error().detail);
 }
 
@@ -97,20 +98,20 @@ void Layouts::restoreWindow(const QString &profileId)
     m_window.restoreGeometry(unpacked(layout[u"geometry"]));
     arrange(layout);
     const QJsonArray tabs = layout[u"tabs"].toArray();
-    for (qsizetype tab = 0; tab < std::min(tabs.size(), mostRestoredTabs); ++tab) {
-        if (const auto address = parsePageAddress(tabs[tab].toString(), m_shelf.source().ids))
-            m_tabs.add(*address);
+    for (qsizetype tab = 0; tab < std::min(tabs.size(), maxRestoredTabs); ++tab) {
+        if (const auto url = parsePageUrl(tabs[tab].toString(), m_pageRegistry.source().ids))
+            m_tabs.add(*url);
     }
 }
 
-void Layouts::keepWindow()
+void Layouts::saveWindow()
 {
     if (m_profileId.isEmpty())
         return;
     QJsonArray tabs;
-    for (PageAddress address : m_tabs.further()) {
-        address.profile = m_profileId;
-        tabs.append(address.text());
+    for (PageUrl url : m_tabs.further()) {
+        url.profile = m_profileId;
+        tabs.append(url.text());
     }
     QJsonObject layout = arrangement();
     layout.insert(u"geometry", packed(m_window.saveGeometry()));
@@ -118,20 +119,20 @@ void Layouts::keepWindow()
     write(u"windows"_s, m_profileId, layout);
 }
 
-void Layouts::askForAName()
+void Layouts::promptForName()
 {
     const auto offer = [this, known = read(u"named"_s).keys()](const QString &typed, QObject *, const CommandPalette::Found &found) {
         const QString name = typed.simplified().left(80);
         if (name.isEmpty())
-            return found({{tr("Type a name.")}});
+            return found({{tr("Enter a name.")}});
         found({{.title = known.contains(name) ? tr("Replace the layout \"%1\"").arg(name) : tr("Save the layout as \"%1\"").arg(name),
                 .run = [this, name] { write(u"named"_s, name, arrangement()); }}});
     };
     const QString hint = tr("A layout stores the docks, and the columns, order and filter of each table.");
-    (new CommandPalette(tr("Layout name"), hint, offer, m_window))->ask();
+    (new CommandPalette(tr("Layout name"), hint, offer, m_window))->prompt();
 }
 
-void Layouts::askWhich(const QString &question, const std::function<void(const QString &)> &run)
+void Layouts::promptForLayout(const QString &prompt, const std::function<void(const QString &)> &run)
 {
     std::vector<PaletteEntry> entries;
     for (const QString &name : read(u"named"_s).keys())
@@ -139,7 +140,7 @@ void Layouts::askWhich(const QString &question, const std::function<void(const Q
     const auto offer = [entries](const QString &typed, QObject *, const CommandPalette::Found &found) {
         found(entries.empty() ? std::vector<PaletteEntry>{{tr("No layout is saved yet.")}} : fittingEntries(entries, typed));
     };
-    (new CommandPalette(question, {}, offer, m_window))->ask();
+    (new CommandPalette(prompt, {}, offer, m_window))->prompt();
 }
 
 } // namespace mdash::console

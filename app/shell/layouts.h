@@ -2,47 +2,48 @@
 
 #include "shell/commandpalette.h"
 #include "shell/pagetabs.h"
-#include "shell/tablememory.h"
+#include "shell/tablestatestore.h"
 #include "shell/windowmenus.h"
 
 class QSplitter;
 
 namespace mdash::console {
 
-/// How a window is arranged: docks, the width of the navigation, and its tables. Keeps that in `layouts.json`, under names that serve all
-/// clusters, and for each profile as its window was closed, then with size and tabs. A layout of another version is not used.
+/// Saves and restores a window's layout in `layouts.json`: docks, navigation width and tables. Named layouts are shared by all clusters.
+/// Each profile also stores the layout that its window was closed with, including geometry and tabs. Layouts with another format version
+/// are ignored.
 class Layouts final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// The window is as it should be after a reset.
-    Layouts(QMainWindow &window, QSplitter &splitter, PageShelf &shelf, PageTabs &tabs, const QString &folder);
+    /// The window's current layout becomes the default for a reset.
+    Layouts(QMainWindow &window, QSplitter &splitter, PageRegistry &pageRegistry, PageTabs &tabs, const QString &folder);
 
     void connectTo(WindowMenus &menus);
     void restoreWindow(const QString &profileId);
-    /// Does nothing unless the window was restored.
-    void keepWindow();
+    /// Saves the window's layout. Does nothing unless restoreWindow() was called.
+    void saveWindow();
 
 Q_SIGNALS:
-    void failed(const QString &sentence);
+    void failed(const QString &message);
 
 private:
     [[nodiscard]] QJsonObject arrangement() const;
     void arrange(const QJsonObject &layout);
     [[nodiscard]] QJsonObject read(const QString &part) const;
-    /// An empty @p layout is removed.
+    /// An empty @p layout removes the entry.
     void write(const QString &part, const QString &name, const QJsonObject &layout);
-    void askForAName();
-    void askWhich(const QString &question, const std::function<void(const QString &)> &run);
+    void promptForName();
+    void promptForLayout(const QString &prompt, const std::function<void(const QString &)> &run);
 
     QMainWindow &m_window;
     QSplitter &m_splitter;
-    PageShelf &m_shelf;
+    PageRegistry &m_pageRegistry;
     PageTabs &m_tabs;
-    TableMemory m_tables;
+    TableStateStore m_tables;
     QString m_file, m_profileId;
-    QJsonObject m_usual;
+    QJsonObject m_defaults;
 };
 
 } // namespace mdash::console

@@ -20,7 +20,7 @@ LogDock::LogDock(const ClientLog &log, QAction &bundle, QWidget *parent)
     view->sortByColumn(0, Qt::DescendingOrder);
     view->setAccessibleName(windowTitle());
     view->setEmptyText(tr("Connection changes, your changes and failed requests appear here."));
-    auto *bar = new FilterBar(*view, tr("Filter, such as event:! for what failed"), content);
+    auto *bar = new FilterBar(*view, tr("Filter, such as event:! for failures"), content);
     bar->add(&bundle);
     auto *column = new QVBoxLayout(content);
     column->setContentsMargins(6, 0, 6, 0);

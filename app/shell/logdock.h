@@ -6,13 +6,13 @@
 
 namespace mdash::console {
 
-/// Shows the client's log, newest first; makes no rows while it is hidden.
+/// Shows the client log, newest first. Builds no rows while hidden.
 class LogDock final : public QDockWidget
 {
     Q_OBJECT
 
 public:
-    /// @p bundle gets a button.
+    /// @p bundle is shown as a button.
     LogDock(const ClientLog &log, QAction &bundle, QWidget *parent);
 
 protected:
@@ -23,7 +23,7 @@ private:
 
     const ClientLog &m_log;
     KeyedModel m_rows;
-    QTimer m_due; // an act of many orders is listed once
+    QTimer m_due; // coalesces updates, such as from a large batch
 };
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
 #include "shell/mainwindow.h"
 
-#include "client/wholefile.h"
+#include "client/fileio.h"
 #include "languages/language.h"
 #include "models/supportbundle.h"
 #include "models/texts.h"
@@ -10,10 +10,10 @@
 #include "shell/discardprompt.h"
 #include "shell/inspector.h"
 #include "shell/jobsdock.h"
-#include "shell/keysheet.h"
 #include "shell/logdock.h"
 #include "shell/navigation.h"
 #include "shell/organisationbutton.h"
+#include "shell/shortcutsheet.h"
 #include "shell/statusline.h"
 #include "shell/tablecommands.h"
 #include "shell/writebar.h"
@@ -33,40 +33,40 @@ namespace mdash::console {
 
 using Phase = ConnectionState::Phase;
 
-MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterNews &news, Jobs &jobs,
+MainWindow::MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterStatusFeed &statusFeed, Jobs &jobs,
                        Preferences &preferences, PageSource pages)
-    : m_profile(profile), m_client(client), m_news(news), m_jobs(jobs), m_log(client), m_preferences(preferences),
-      m_shelf(std::move(pages)), m_navigation(new Navigation(this)), m_tabs(new PageTabs(m_shelf, this)),
+    : m_profile(profile), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs), m_log(client), m_preferences(preferences),
+      m_pageRegistry(std::move(pages)), m_navigation(new Navigation(this)), m_tabs(new PageTabs(m_pageRegistry, this)),
       m_connect(new ConnectPanel(client, profile, this)), m_notice(new Banner(this)), m_status(new StatusLine(this)),
-      m_menus(*this, preferences, m_shelf.source().ids), m_clock(client, news, m_shelf, *m_tabs, preferences), m_table(*m_tabs),
-      m_search(m_shelf, *m_tabs)
+      m_menus(*this, preferences, m_pageRegistry.source().ids), m_clock(client, statusFeed, m_pageRegistry, *m_tabs, preferences),
+      m_table(*m_tabs), m_search(m_pageRegistry, *m_tabs)
 {
     setWindowTitle(tr("%1 – Metrics Dashboard Console").arg(profile.name));
     if (guard.policy() == WriteGuard::Policy::Never)
-        markReadOnly(*this, tr("This window is read-only, by its profile or by --readonly."));
+        markReadOnly(*this, tr("This window is read-only because of its profile or the --readonly option."));
     if (profile.environment == Environment::Production)
         markProduction(*this);
-    QSplitter &centre = makeCentre(guard, news);
-    makeToolBar(profile, guard, news);
-    makeDocks();
+    QSplitter &centre = createCentre(guard, statusFeed);
+    createToolBar(profile, guard, statusFeed);
+    createDocks();
     setStatusBar(m_status);
     resize(1280, 800);
-    m_layouts = std::make_unique<Layouts>(*this, centre, m_shelf, *m_tabs, preferences.folder());
+    m_layouts = std::make_unique<Layouts>(*this, centre, m_pageRegistry, *m_tabs, preferences.folder());
     m_layouts->connectTo(m_menus);
     connectWindowCommands(guard);
-    connectPlaceCommands();
+    connectNavigationCommands();
     connectTableCommands(m_menus, m_table);
-    listen(news);
+    listen(statusFeed);
     followConnection();
 }
 
-QSplitter &MainWindow::makeCentre(WriteGuard &guard, ClusterNews &news)
+QSplitter &MainWindow::createCentre(WriteGuard &guard, ClusterStatusFeed &statusFeed)
 {
     auto *right = new QWidget(this);
     auto *column = new QVBoxLayout(right);
     column->setContentsMargins({});
     column->setSpacing(0);
-    column->addWidget(new ConnectionBanner(m_client, news, this));
+    column->addWidget(new ConnectionBanner(m_client, statusFeed, this));
     column->addWidget(m_notice);
     m_organisation = new OrganisationButton(m_client, m_jobs, *this);
     column->addWidget(m_organisation->banner());
@@ -83,18 +83,18 @@ QSplitter &MainWindow::makeCentre(WriteGuard &guard, ClusterNews &news)
     return *splitter;
 }
 
-void MainWindow::makeToolBar(const Profile &profile, WriteGuard &guard, ClusterNews &news)
+void MainWindow::createToolBar(const Profile &profile, WriteGuard &guard, ClusterStatusFeed &statusFeed)
 {
-    auto *bar = new ClusterBar(profile, m_client, news, guard, this);
+    auto *bar = new ClusterBar(profile, m_client, statusFeed, guard, this);
     bar->addCommands(m_menus, m_preferences);
     bar->insertWidget(bar->actions().value(1), m_organisation); // after the cluster's name
-    connect(m_organisation, &OrganisationButton::switched, &m_shelf, [this] { renewPages(); });
+    connect(m_organisation, &OrganisationButton::switched, &m_pageRegistry, [this] { renewPages(); });
     addToolBar(bar);
-    connect(&m_clock, &RefreshClock::ticked, bar, &ClusterBar::showHealth);
-    connect(bar, &ClusterBar::clustersWanted, this, &MainWindow::clustersWanted);
+    connect(&m_clock, &RefreshScheduler::ticked, bar, &ClusterBar::showHealth);
+    connect(bar, &ClusterBar::clustersRequested, this, &MainWindow::clustersRequested);
 }
 
-void MainWindow::makeDocks()
+void MainWindow::createDocks()
 {
     const auto add = [this](Qt::DockWidgetArea area, QDockWidget *dock) {
         addDockWidget(area, dock);
@@ -112,9 +112,9 @@ void MainWindow::makeDocks()
     add(Qt::BottomDockWidgetArea, log);
     tabifyDockWidget(jobs, log);
     add(Qt::RightDockWidgetArea, new Inspector(m_table, this));
-    auto *sheet = new KeySheet(m_preferences, *m_tabs, this);
+    auto *sheet = new ShortcutSheet(m_preferences, *m_tabs, this);
     add(Qt::RightDockWidgetArea, sheet);
-    m_menus.on(u"keys"_s, [this, sheet] { // below the inspector it would get two rows
+    m_menus.on(u"keys"_s, [this, sheet] { // below the inspector, the sheet would be only two rows high
         if (sheet->isVisible())
             resizeDocks({sheet}, {height() * 2 / 3}, Qt::Vertical);
     });
@@ -122,11 +122,11 @@ void MainWindow::makeDocks()
 
 void MainWindow::connectWindowCommands(WriteGuard &guard)
 {
-    m_menus.on(u"clusters"_s, [this] { Q_EMIT clustersWanted(); });
-    m_menus.on(u"open-writing"_s, [&guard] { guard.ask(); });
+    m_menus.on(u"clusters"_s, [this] { Q_EMIT clustersRequested(); });
+    m_menus.on(u"open-writing"_s, [&guard] { guard.fetch(); });
     m_menus.on(u"close-writing"_s, [&guard] { guard.close(); });
     for (const QString &id : {u"open-writing"_s, u"close-writing"_s})
-        m_menus.action(id).setVisible(guard.policy() == WriteGuard::Policy::Asks);
+        m_menus.action(id).setVisible(guard.policy() == WriteGuard::Policy::RequiresReason);
     m_menus.on(u"close-window"_s, [this] { close(); });
     m_menus.on(u"quit"_s, &QApplication::quit);
     m_menus.on(u"support-bundle"_s, [this] {
@@ -135,59 +135,59 @@ void MainWindow::connectWindowCommands(WriteGuard &guard)
     });
     m_menus.on(u"refresh"_s, [this] { m_clock.now(); });
     m_menus.action(u"pause"_s).setCheckable(true);
-    connect(&m_menus.action(u"pause"_s), &QAction::toggled, &m_clock, &RefreshClock::setPaused);
+    connect(&m_menus.action(u"pause"_s), &QAction::toggled, &m_clock, &RefreshScheduler::setPaused);
     m_menus.on(u"larger"_s, [this] { m_preferences.step(u"font"_s, 1); });
     m_menus.on(u"smaller"_s, [this] { m_preferences.step(u"font"_s, -1); });
     m_menus.on(u"usual-size"_s, [this] { m_preferences.choose(u"font"_s, u"100"_s); });
 }
 
-void MainWindow::connectPlaceCommands()
+void MainWindow::connectNavigationCommands()
 {
-    const auto returnTo = [this](const std::optional<PageAddress> &place) {
+    const auto returnTo = [this](const std::optional<PageUrl> &place) {
         if (place)
             m_tabs->go(*place);
-        followPlace();
+        followNavigation();
     };
-    m_menus.on(u"back"_s, [this, returnTo] { returnTo(m_history.back(m_tabs->address())); });
-    m_menus.on(u"forward"_s, [this, returnTo] { returnTo(m_history.forward(m_tabs->address())); });
-    m_menus.on(u"new-tab"_s, [this] { m_tabs->open(m_tabs->address()); });
+    m_menus.on(u"back"_s, [this, returnTo] { returnTo(m_history.back(m_tabs->url())); });
+    m_menus.on(u"forward"_s, [this, returnTo] { returnTo(m_history.forward(m_tabs->url())); });
+    m_menus.on(u"new-tab"_s, [this] { m_tabs->open(m_tabs->url()); });
     m_menus.on(u"close-tab"_s, [this] { m_tabs->closeCurrent(); });
     m_menus.on(u"reopen-tab"_s, [this] { m_tabs->reopen(); });
     m_menus.on(u"next-tab"_s, [this] { m_tabs->step(1); });
     m_menus.on(u"previous-tab"_s, [this] { m_tabs->step(-1); });
     m_menus.on(u"search"_s, [this] { m_search.open(); });
-    m_menus.on(u"address"_s, [this] { m_search.open(address().text()); });
+    m_menus.on(u"address"_s, [this] { m_search.open(url().text()); });
     m_menus.on(u"copy-address"_s, [this] {
-        QApplication::clipboard()->setText(address().text());
-        m_status->showMessage(tr("Copied %1").arg(address().text()), 4'000);
+        QApplication::clipboard()->setText(url().text());
+        m_status->showMessage(tr("Copied %1").arg(url().text()), 4'000);
     });
     connect(&m_menus, &WindowMenus::pageChosen, this, &MainWindow::go);
-    connect(&m_search, &WindowSearch::placeChosen, this, &MainWindow::lead);
-    connect(m_navigation, &Navigation::chosen, &m_shelf, [this](const QString &id) { go(id); });
-    connect(m_navigation, &Navigation::badgeChosen, &m_shelf, [this](const QString &id, const QString &filter) {
+    connect(&m_search, &WindowSearch::placeChosen, this, &MainWindow::navigateTo);
+    connect(m_navigation, &Navigation::chosen, &m_pageRegistry, [this](const QString &id) { go(id); });
+    connect(m_navigation, &Navigation::badgeChosen, &m_pageRegistry, [this](const QString &id, const QString &filter) {
         go(id);
-        m_shelf.page(id).showFiltered(filter);
+        m_pageRegistry.page(id).showFiltered(filter);
     });
 }
 
-// What children signal is heard through a member, since they outlive the members.
-void MainWindow::listen(ClusterNews &news)
+// Signals from child widgets use a member as their context, because the children outlive the members.
+void MainWindow::listen(ClusterStatusFeed &statusFeed)
 {
-    connect(m_notice, &Banner::acted, m_notice, &Banner::clear);
+    connect(m_notice, &Banner::actionTriggered, m_notice, &Banner::clear);
     connect(m_connect, &ConnectPanel::failed, this, &MainWindow::notify);
     connect(m_layouts.get(), &Layouts::failed, this, &MainWindow::notify);
-    connect(&m_preferences, &Preferences::notKept, this, &MainWindow::notify);
-    connect(&m_shelf, &PageShelf::made, this, &MainWindow::adopt);
-    connect(m_tabs, &PageTabs::tabsChanged, &m_shelf, [this] { followPlace(); });
-    connect(&m_clock, &RefreshClock::ticked, this, &MainWindow::showStatus);
-    connect(&m_clock, &RefreshClock::badgeRequested, m_navigation, &Navigation::expectBadge);
+    connect(&m_preferences, &Preferences::saveFailed, this, &MainWindow::notify);
+    connect(&m_pageRegistry, &PageRegistry::created, this, &MainWindow::adopt);
+    connect(m_tabs, &PageTabs::tabsChanged, &m_pageRegistry, [this] { followNavigation(); });
+    connect(&m_clock, &RefreshScheduler::ticked, this, &MainWindow::showStatus);
+    connect(&m_clock, &RefreshScheduler::badgeRequested, m_navigation, &Navigation::expectBadge);
     connect(&m_client, &ClusterClient::stateChanged, this, &MainWindow::followConnection);
-    connect(&news, &ClusterNews::changed, this, [this, &news] {
-        if (const MemberReport *node = news.answeringNode())
+    connect(&statusFeed, &ClusterStatusFeed::changed, this, [this, &statusFeed] {
+        if (const MemberReport *node = statusFeed.respondingNode())
             m_status->showVersion(node->version);
         showStatus();
     });
-    connect(&m_client, &ClusterClient::wentOn, this, [this](const QString &from, const QString &to) {
+    connect(&m_client, &ClusterClient::failedOver, this, [this](const QString &from, const QString &to) {
         if (!from.isEmpty() && from != to)
             m_status->showMessage(tr("Switched from %1 to %2 at %3.").arg(from, to, timeText(QDateTime::currentMSecsSinceEpoch())), 10'000);
     });
@@ -201,9 +201,11 @@ void MainWindow::listen(ClusterNews &news)
 
 void MainWindow::adopt(Page *page, int rank)
 {
-    connect(page, &Page::progressChanged, &m_shelf, [this] { showStatus(); });
-    connect(page, &Page::pageWanted, &m_shelf, [this](const QString &id, const QString &object) { lead({{}, id, object}, false); });
-    connect(page, &Page::badgeChanged, &m_shelf, [this, page](const Badge &badge) { m_status->showDrafts(*page, badge.drafts); });
+    connect(page, &Page::progressChanged, &m_pageRegistry, [this] { showStatus(); });
+    connect(page, &Page::pageRequested, &m_pageRegistry, [this](const QString &id, const QString &object) {
+        navigateTo({{}, id, object}, false);
+    });
+    connect(page, &Page::badgeChanged, &m_pageRegistry, [this, page](const Badge &badge) { m_status->showDrafts(*page, badge.drafts); });
     if (rank < 0)
         return;
     if (!m_listedRanks.contains(rank)) {
@@ -212,92 +214,93 @@ void MainWindow::adopt(Page *page, int rank)
         m_menus.addPage(page->place(), rank);
         guardPage(page->place().id, rank);
     }
-    connect(page, &Page::badgeChanged, &m_shelf, [this, id = page->place().id](const Badge &badge) { m_navigation->setBadge(id, badge); });
+    connect(page, &Page::badgeChanged, &m_pageRegistry,
+            [this, id = page->place().id](const Badge &badge) { m_navigation->setBadge(id, badge); });
 }
 
 /// The navigation follows the page's entry in the Go menu, which is disabled while the user lacks the permission.
 void MainWindow::guardPage(const QString &id, int rank)
 {
-    const QString permission = m_shelf.source().permissions.value(id);
+    const QString permission = m_pageRegistry.source().permissions.value(id);
     if (permission.isEmpty())
         return;
     QAction *entry = needsPermission(&m_menus.pageAction(rank), permission);
     const auto follow = [this, id, entry] {
         m_navigation->setForbidden(id, entry->isEnabled() ? QString() : entry->toolTip());
         m_clock.setPermitted(id, entry->isEnabled());
-        if (!entry->isEnabled() && m_isAtDefaultPage && m_tabs->address().page == id) {
+        if (!entry->isEnabled() && m_isAtDefaultPage && m_tabs->url().page == id) {
             m_isAtDefaultPage = false;
-            m_tabs->go({.page = m_shelf.source().fallback});
-            followPlace();
+            m_tabs->go({.page = m_pageRegistry.source().fallback});
+            followNavigation();
         }
     };
-    connect(entry, &QAction::changed, &m_shelf, follow);
+    connect(entry, &QAction::changed, &m_pageRegistry, follow);
     follow();
 }
 
-/// New pages cannot show, or write back, anything of the organisation before.
+/// Recreates the pages, so that they cannot show or write back data from the previous organisation.
 void MainWindow::renewPages()
 {
-    const QString shown = m_tabs->address().page;
-    for (const Page *page : m_shelf.pages())
+    const QString shown = m_tabs->url().page;
+    for (const Page *page : m_pageRegistry.pages())
         m_navigation->setBadge(page->place().id, {});
-    m_shelf.discard();
+    m_pageRegistry.discard();
     m_history = {};
     go(shown);
-    m_shelf.makeByAndBy();
+    m_pageRegistry.createInBackground();
 }
 
-PageAddress MainWindow::address() const
+PageUrl MainWindow::url() const
 {
-    PageAddress here = m_tabs->address();
+    PageUrl here = m_tabs->url();
     here.profile = m_profile.name;
     return here;
 }
 
-void MainWindow::lead(const PageAddress &address, bool inTab)
+void MainWindow::navigateTo(const PageUrl &url, bool inTab)
 {
-    if (!address.profile.isEmpty() && address.profile != m_profile.name)
-        Q_EMIT addressWanted(address);
+    if (!url.profile.isEmpty() && url.profile != m_profile.name)
+        Q_EMIT urlRequested(url);
     else if (inTab)
-        m_tabs->open(address);
+        m_tabs->open(url);
     else
-        visit(address);
+        visit(url);
 }
 
-void MainWindow::visit(const PageAddress &address)
+void MainWindow::visit(const PageUrl &url)
 {
-    const PageAddress before = m_tabs->address();
-    m_isAtDefaultPage = address.page.isEmpty();
-    m_tabs->go(address);
-    if (!before.page.isEmpty() && before != m_tabs->address())
+    const PageUrl before = m_tabs->url();
+    m_isAtDefaultPage = url.page.isEmpty();
+    m_tabs->go(url);
+    if (!before.page.isEmpty() && before != m_tabs->url())
         m_history.leave(before);
-    followPlace();
+    followNavigation();
 }
 
-void MainWindow::followPlace()
+void MainWindow::followNavigation()
 {
-    m_navigation->setCurrent(m_tabs->address().page);
+    m_navigation->setCurrent(m_tabs->url().page);
     m_menus.action(u"back"_s).setEnabled(m_history.canGoBack());
     m_menus.action(u"forward"_s).setEnabled(m_history.canGoForward());
     m_menus.action(u"close-tab"_s).setEnabled(m_tabs->canClose());
     m_menus.action(u"reopen-tab"_s).setEnabled(m_tabs->canReopen());
-    for (const QString &id : {u"next-tab"_s, u"previous-tab"_s}) // else their keys go through the tabs within the page
+    for (const QString &id : {u"next-tab"_s, u"previous-tab"_s}) // while disabled, the shortcuts switch the tabs within the page
         m_menus.action(id).setEnabled(!m_tabs->further().isEmpty());
 }
 
-/// What is missing is asked for in its place, above the page that stays.
+/// Shows the sign-in or certificate prompt above the current page, which stays open.
 void MainWindow::followConnection()
 {
     ConnectionState state = m_client.state();
-    state.latencyMs.reset(); // another one each second is not worth painting
+    state.latencyMs.reset(); // latency changes every second and does not justify a repaint
     if (std::exchange(m_followed, state) == state)
         return;
     m_wasOnline = m_wasOnline || state.phase == Phase::Online;
-    const bool asks =
+    const bool sendsRequest =
         state.phase == Phase::Closed || state.phase == Phase::SignInNeeded || state.phase == Phase::CertificateNeeded || !m_wasOnline;
-    if (!asks && m_connect->isAncestorOf(focusWidget()))
+    if (!sendsRequest && m_connect->isAncestorOf(focusWidget()))
         m_navigation->setFocus();
-    m_connect->setVisible(asks);
+    m_connect->setVisible(sendsRequest);
     m_tabs->setVisible(m_wasOnline);
     showStatus();
 }
@@ -305,35 +308,36 @@ void MainWindow::followConnection()
 void MainWindow::showStatus()
 {
     Page *shown = m_tabs->current();
-    const bool isOutage = m_wasOnline && (m_client.state().phase != Phase::Online || !m_news.databaseFault().isEmpty());
+    const bool isOutage = m_wasOnline && (m_client.state().phase != Phase::Online || !m_statusFeed.databaseFault().isEmpty());
     if (shown) {
         shown->setOutage(isOutage);
-        if (m_clock.isOutdated(shown->answeredAt()))
+        if (m_clock.isOutdated(shown->respondedAt()))
             shown->markStale();
         if (shown->progress() == Page::Progress::Failed)
             m_navigation->markBadgeStale(shown->place().id);
     }
     m_navigation->setOutdated(isOutage || m_clock.isPaused());
     m_status->showConnection(m_client.state());
-    m_status->showAge(shown ? shown->answeredAt() : 0, shown && freshnessOf(*shown) != Freshness::Fresh);
+    m_status->showAge(shown ? shown->respondedAt() : 0, shown && freshnessOf(*shown) != Freshness::Fresh);
 }
 
-void MainWindow::notify(const QString &sentence)
+void MainWindow::notify(const QString &message)
 {
-    m_notice->say(State::Warning, {}, sentence, tr("Dismiss"));
+    m_notice->showMessage(State::Warning, {}, message, tr("Dismiss"));
 }
 
 void MainWindow::saveSupportBundle(const QString &path)
 {
-    if (const auto written = writeWhole(path, supportBundle(m_profile, m_client, m_news, m_log, m_jobs)); !written)
+    if (const auto written = writeAtomically(path, supportBundle(m_profile, m_client, m_statusFeed, m_log, m_jobs)); !written)
         return notify(written.error().detail);
-    m_notice->say(State::Ok, tr("Saved."), tr("%1 has names and addresses, but no password, token or key.").arg(path), tr("Dismiss"));
+    m_notice->showMessage(State::Ok, tr("Saved."), tr("%1 contains names and addresses, but no password, token or key.").arg(path),
+                          tr("Dismiss"));
 }
 
 void MainWindow::showEvent(QShowEvent *event)
 {
     QMainWindow::showEvent(event);
-    m_shelf.makeByAndBy();
+    m_pageRegistry.createInBackground();
     m_clock.now();
     if (m_connect->isVisible())
         m_connect->setFocus();
@@ -348,7 +352,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
     }
     if (!confirmDiscard(*this, losses))
         return event->ignore();
-    m_layouts->keepWindow();
+    m_layouts->saveWindow();
     QMainWindow::closeEvent(event);
     Q_EMIT closed();
 }

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 #include "client/profile.h"
 #include "client/writeguard.h"
 #include "models/clientlog.h"
 #include "models/jobs.h"
+#include "shell/activetable.h"
 #include "shell/history.h"
 #include "shell/layouts.h"
-#include "shell/refreshclock.h"
-#include "shell/tableinuse.h"
+#include "shell/refreshscheduler.h"
 #include "shell/windowsearch.h"
 
 #include <QMainWindow>
@@ -21,35 +21,35 @@ class Navigation;
 class OrganisationButton;
 class StatusLine;
 
-/// The window around the pages: where one goes, how it stands with the cluster, what runs. Knows no page by name.
+/// The window around the pages, with navigation, cluster status and jobs. It does not depend on any specific page.
 class MainWindow final : public QMainWindow
 {
     Q_OBJECT
 
 public:
-    MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterNews &news, Jobs &jobs, Preferences &preferences,
-               PageSource pages);
+    MainWindow(const Profile &profile, ClusterClient &client, WriteGuard &guard, ClusterStatusFeed &statusFeed, Jobs &jobs,
+               Preferences &preferences, PageSource pages);
 
-    /// Shows the page with that id; the first one if there is none.
+    /// Shows the page @p id, or the first page if the id is unknown.
     void go(const QString &id) { visit({.page = id}); }
-    /// Whichever profile @p address names.
-    void visit(const PageAddress &address);
-    [[nodiscard]] PageAddress address() const;
-    /// The one of the navigation; the first if there is none with that id.
-    [[nodiscard]] Page *page(const QString &id) { return &m_shelf.page(id); }
-    [[nodiscard]] PageShelf &shelf() { return m_shelf; }
+    /// Navigates to @p url, ignoring the profile that it names.
+    void visit(const PageUrl &url);
+    [[nodiscard]] PageUrl url() const;
+    /// The navigation's instance of the page @p id, or the first page if the id is unknown.
+    [[nodiscard]] Page *page(const QString &id) { return &m_pageRegistry.page(id); }
+    [[nodiscard]] PageRegistry &pageRegistry() { return m_pageRegistry; }
     [[nodiscard]] WindowSearch &search() { return m_search; }
-    [[nodiscard]] RefreshClock &clock() { return m_clock; }
+    [[nodiscard]] RefreshScheduler &clock() { return m_clock; }
     [[nodiscard]] Layouts &layouts() { return *m_layouts; }
     [[nodiscard]] ConnectPanel &connectPanel() { return *m_connect; }
-    /// Says above the page what went wrong outside the cluster, until it is dismissed.
-    void notify(const QString &sentence);
+    /// Shows a local error above the page until the user dismisses it.
+    void notify(const QString &message);
     void saveSupportBundle(const QString &path);
 
 Q_SIGNALS:
-    void clustersWanted();
-    /// It names another profile.
-    void addressWanted(const mdash::console::PageAddress &address);
+    void clustersRequested();
+    /// Emitted for a link to another profile.
+    void urlRequested(const mdash::console::PageUrl &url);
     void activated();
     void closed();
 
@@ -59,27 +59,27 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    QSplitter &makeCentre(WriteGuard &guard, ClusterNews &news);
-    void makeToolBar(const Profile &profile, WriteGuard &guard, ClusterNews &news);
-    void makeDocks();
+    QSplitter &createCentre(WriteGuard &guard, ClusterStatusFeed &statusFeed);
+    void createToolBar(const Profile &profile, WriteGuard &guard, ClusterStatusFeed &statusFeed);
+    void createDocks();
     void connectWindowCommands(WriteGuard &guard);
-    void connectPlaceCommands();
-    void listen(ClusterNews &news);
+    void connectNavigationCommands();
+    void listen(ClusterStatusFeed &statusFeed);
     void adopt(Page *page, int rank);
     void renewPages();
-    void lead(const PageAddress &address, bool inTab);
+    void navigateTo(const PageUrl &url, bool inTab);
     void guardPage(const QString &id, int rank);
     void followConnection();
-    void followPlace();
+    void followNavigation();
     void showStatus();
 
     Profile m_profile;
     ClusterClient &m_client;
-    ClusterNews &m_news;
+    ClusterStatusFeed &m_statusFeed;
     Jobs &m_jobs;
     ClientLog m_log;
     Preferences &m_preferences;
-    PageShelf m_shelf;
+    PageRegistry m_pageRegistry;
     Navigation *m_navigation;
     PageTabs *m_tabs;
     ConnectPanel *m_connect;
@@ -87,15 +87,15 @@ private:
     OrganisationButton *m_organisation = nullptr;
     StatusLine *m_status;
     WindowMenus m_menus;
-    RefreshClock m_clock;
-    TableInUse m_table;
+    RefreshScheduler m_clock;
+    ActiveTable m_table;
     WindowSearch m_search;
-    PlaceHistory m_history;
-    QSet<int> m_listedRanks; // of the pages that navigation and menus have
-    std::unique_ptr<Layouts> m_layouts; // made when the docks are there
+    NavigationHistory m_history;
+    QSet<int> m_listedRanks; // ranks of the pages already added to the navigation and menus
+    std::unique_ptr<Layouts> m_layouts; // created after the docks
     std::optional<ConnectionState> m_followed;
     bool m_wasOnline = false;
-    bool m_isAtDefaultPage = false; // nobody has chosen the page that is shown
+    bool m_isAtDefaultPage = false; // the current page was not chosen by the user
 };
 
 } // namespace mdash::console

@@ -12,7 +12,7 @@ namespace mdash::console {
 
 namespace {
 
-/// Its rows are lower than those of tables where all pages would otherwise not fit.
+/// Reduces the row height if the pages would not all fit otherwise.
 class NavigationDelegate final : public RowDelegate
 {
 public:
@@ -21,16 +21,16 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         QStyleOptionViewItem row = option;
-        if (!index.siblingAtColumn(0).data(KeyedModel::KeyRole).isValid()) // a heading cannot be chosen, but must be readable
+        if (!index.siblingAtColumn(0).data(KeyedModel::KeyRole).isValid()) // a heading is disabled, but must stay readable
             row.palette.setColor(QPalette::Disabled, QPalette::Text, option.palette.color(QPalette::Active, QPalette::PlaceholderText));
         RowDelegate::paint(painter, row, index);
     }
 
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        const QSize usual = RowDelegate::sizeHint(option, index);
+        const QSize defaultValue = RowDelegate::sizeHint(option, index);
         const int fitting = m_view.viewport()->height() / std::max(1, m_view.topLevelItemCount());
-        return {usual.width(), std::min(usual.height(), std::max(fitting, option.fontMetrics.height() + 6))};
+        return {defaultValue.width(), std::min(defaultValue.height(), std::max(fitting, option.fontMetrics.height() + 6))};
     }
 
 private:
@@ -59,7 +59,7 @@ Navigation::Navigation(QWidget *parent) : QTreeWidget(parent)
             Q_EMIT chosen(item->data(0, KeyedModel::KeyRole).toString());
     };
     connect(this, &QTreeWidget::currentItemChanged, this, choose);
-    connect(this, &QTreeWidget::itemClicked, this, choose); // the current one may be shown in a further tab
+    connect(this, &QTreeWidget::itemClicked, this, choose); // the current page may be shown in an extra tab
     connect(this, &QTreeWidget::itemClicked, this, [this](const QTreeWidgetItem *item, int column) {
         if (column == 1)
             chooseBadge(item);
@@ -86,12 +86,12 @@ void Navigation::keyPressEvent(QKeyEvent *event)
     QTreeWidget::keyPressEvent(event);
 }
 
-void Navigation::add(const PagePlace &place, int rank)
+void Navigation::add(const PagePlacement &place, int rank)
 {
     const QScopedValueRollback following(m_isFollowing, true);
     int row = 0;
     for (int each = topLevelItemCount() - 1; each >= 0; --each) {
-        const QVariant other = topLevelItem(each)->data(0, KeyedModel::OrderRole);
+        const QVariant other = topLevelItem(each)->data(0, KeyedModel::SortRole);
         if (!other.isValid())
             delete takeTopLevelItem(each);
         else if (other.toInt() < rank)
@@ -100,7 +100,7 @@ void Navigation::add(const PagePlace &place, int rank)
     auto *item = new QTreeWidgetItem({place.title});
     item->setData(0, KeyedModel::KeyRole, place.id);
     item->setData(0, KeyedModel::IconRole, place.icon);
-    item->setData(0, KeyedModel::OrderRole, rank);
+    item->setData(0, KeyedModel::SortRole, rank);
     item->setData(0, KeyedModel::ValueRole, place.group);
     insertTopLevelItem(row, item);
     item->setFirstColumnSpanned(true);
@@ -151,9 +151,9 @@ void Navigation::markBadgeStale(const QString &id)
 
 void Navigation::setOutdated(bool isOutdated)
 {
-    constexpr qint64 longestFailoverMs = 10'000; // after which the badges are as current as they ever are
+    constexpr qint64 maxFailoverMs = 10'000; // shorter interruptions do not make the badges stale
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    const bool hasLasted = m_outdatedSince > 0 && now - m_outdatedSince > longestFailoverMs;
+    const bool hasLasted = m_outdatedSince > 0 && now - m_outdatedSince > maxFailoverMs;
     if (!isOutdated || m_outdatedSince == 0)
         m_outdatedSince = isOutdated ? now : 0;
     for (auto each = m_tracked.begin(); each != m_tracked.end(); ++each) {
@@ -188,7 +188,7 @@ void Navigation::drawBadge(const QString &id)
     else
         item->setToolTip(1, tr("Last updated %1 ago").arg(durationText(now - tracked.updatedAt())));
     if (std::exchange(m_badges[id], badge) != badge) { // spanning repaints all rows
-        item->setFirstColumnSpanned(badge.text.isEmpty() && badge.state == console::State::None); // a long title has the room
+        item->setFirstColumnSpanned(badge.text.isEmpty() && badge.state == console::State::None); // leaves room for a long title
         item->setText(1, badge.text);
         item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
         item->setData(1, KeyedModel::StateRole, static_cast<int>(badge.state));

@@ -6,7 +6,7 @@
 
 namespace mdash::console {
 
-/// The pages at the left, under their headings, each with its badge.
+/// The sidebar that lists the pages under their headings, each with its badge.
 class Navigation final : public QTreeWidget
 {
     Q_OBJECT
@@ -14,14 +14,15 @@ class Navigation final : public QTreeWidget
 public:
     explicit Navigation(QWidget *parent = nullptr);
 
-    /// In any order; @p rank is its place among the pages.
-    void add(const PagePlace &place, int rank);
+    /// Pages can be added in any order. @p rank is the page's position in the list.
+    void add(const PagePlacement &place, int rank);
     void setBadge(const QString &id, const Badge &badge);
     void expectBadge(const QString &id);
     void markBadgeStale(const QString &id);
-    /// While the connection is lost or refreshing is paused, badges are drawn as unknown. Call it regularly: it also updates their ages.
+    /// While the connection is lost or refreshing is paused, badges are drawn as unknown. Call this regularly, because it also updates
+    /// their ages.
     void setOutdated(bool isOutdated);
-    /// Disables the page with @p reason as its tool tip; an empty one enables it.
+    /// Disables the page, with @p reason as its tooltip. An empty reason enables it.
     void setForbidden(const QString &id, const QString &reason);
     void setCurrent(const QString &id);
 
@@ -29,7 +30,7 @@ public:
 
 Q_SIGNALS:
     void chosen(const QString &id);
-    /// By a click on a badge that has a filter, or by Enter on its page.
+    /// Emitted when the user clicks a badge that has a filter, or presses Enter on its page.
     void badgeChosen(const QString &id, const QString &filter);
 
 protected:
@@ -42,10 +43,10 @@ private:
     void drawBadge(const QString &id);
     void chooseBadge(const QTreeWidgetItem *item);
 
-    QHash<QString, TrackedBadge> m_tracked; // by page
-    QHash<QString, Badge> m_badges; // as they are drawn
-    qint64 m_outdatedSince = 0; // epoch ms; 0: current
-    bool m_isFollowing = false; // what changes now is no choice of a person
+    QHash<QString, TrackedBadge> m_tracked; // by page id
+    QHash<QString, Badge> m_badges; // as currently drawn
+    qint64 m_outdatedSince = 0; // epoch ms; 0 while up to date
+    bool m_isFollowing = false; // set during changes that the user did not make
 };
 
 } // namespace mdash::console

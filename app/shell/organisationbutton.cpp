@@ -25,7 +25,7 @@ OrganisationButton::OrganisationButton(ClusterClient &client, Jobs &jobs, QWidge
     connect(&m_account, &UserAccount::switched, this, &OrganisationButton::switched);
     connect(&m_account, &UserAccount::permissionsChanged, this, [&window](const QStringList &all) { markPermissions(window, all); });
     connect(m_banner, &Banner::cancelled, this, [this] { m_wanted = 0; });
-    connect(m_banner, &Banner::acted, this, [this] { m_wanted ? switchTo(m_wanted) : m_banner->clear(); });
+    connect(m_banner, &Banner::actionTriggered, this, [this] { m_wanted ? switchTo(m_wanted) : m_banner->clear(); });
     follow();
 }
 
@@ -44,8 +44,8 @@ void OrganisationButton::follow()
         return;
     m_wanted = 0;
     if (hasLostAccess)
-        m_banner->say(State::Down, tr("No access to the organisation."),
-                      tr("You are not a member of it, or it was deleted. Choose another one in the tool bar."));
+        m_banner->showMessage(State::Down, tr("No access to the organisation."),
+                              tr("You are not a member of it, or it was deleted. Choose another one in the tool bar."));
     else
         m_banner->clear();
 }
@@ -69,17 +69,17 @@ void OrganisationButton::choose(const MembershipReport &organisation)
     if (unsaved.isEmpty() || m_jobs.running() > 0)
         return switchTo(organisation.orgId);
     m_wanted = organisation.orgId;
-    m_banner->ask(tr("Switch to %1?").arg(organisation.name), tr("These unsaved changes will be lost: %1.").arg(unsaved.join(u"; "_s)),
-                  tr("Discard and switch"));
+    m_banner->confirm(tr("Switch to %1?").arg(organisation.name), tr("These unsaved changes will be lost: %1.").arg(unsaved.join(u"; "_s)),
+                      tr("Discard and switch"));
 }
 
-/// The rest of a running job would go to the other organisation, or end with its page.
+/// Does not switch while a job runs. The rest of the job would go to the other organisation, or be destroyed with its page.
 void OrganisationButton::switchTo(qint64 orgId)
 {
     m_wanted = 0;
     if (m_jobs.running() > 0)
-        return m_banner->say(State::Warning, tr("The organisation was not switched."),
-                             tr("A job is still running. Wait until it ends, or cancel it."), tr("Close"));
+        return m_banner->showMessage(State::Warning, tr("The organisation was not switched."),
+                                     tr("A job is still running. Wait until it ends, or cancel it."), tr("Close"));
     m_banner->clear();
     m_account.switchTo(orgId);
 }

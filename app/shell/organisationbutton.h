@@ -9,7 +9,7 @@ namespace mdash::console {
 
 class Banner;
 
-/// Names the organisation of a window and switches it. Also disables the window's actions that the user has no permission for.
+/// Shows and switches the window's organisation. Also disables the window's actions that the user has no permission for.
 class OrganisationButton final : public QToolButton
 {
     Q_OBJECT
@@ -17,11 +17,11 @@ class OrganisationButton final : public QToolButton
 public:
     OrganisationButton(ClusterClient &client, Jobs &jobs, QWidget &window);
 
-    /// For its questions and warnings; the window places it above the page.
+    /// The banner for this button's prompts and warnings. The window places it above the page.
     [[nodiscard]] Banner *banner() const { return m_banner; }
 
 Q_SIGNALS:
-    /// The pages show another organisation than requests go to.
+    /// The organisation has changed, and the pages still show the previous one.
     void switched();
 
 private:
@@ -35,7 +35,7 @@ private:
     QWidget &m_window;
     UserAccount m_account;
     Banner *m_banner;
-    qint64 m_wanted = 0; // while the banner asks
+    qint64 m_wanted = 0; // the organisation to switch to, while the banner asks for confirmation
     bool m_hadLostAccess = false;
 };
 

@@ -1,10 +1,10 @@
-#include "shell/pageshelf.h"
+#include "shell/pageregistry.h"
 
 using namespace std::chrono_literals;
 
 namespace mdash::console {
 
-PageShelf::PageShelf(PageSource source) : m_source(std::move(source)), m_pages(m_source.ids.size(), nullptr)
+PageRegistry::PageRegistry(PageSource source) : m_source(std::move(source)), m_pages(m_source.ids.size(), nullptr)
 {
     m_next.setInterval(5ms);
     connect(&m_next, &QTimer::timeout, this, [this] {
@@ -15,42 +15,42 @@ PageShelf::PageShelf(PageSource source) : m_source(std::move(source)), m_pages(m
     });
 }
 
-Page &PageShelf::page(const QString &id)
+Page &PageRegistry::page(const QString &id)
 {
     const qsizetype rank = std::max<qsizetype>(0, m_source.ids.indexOf(id));
     if (Page *known = m_pages[rank])
         return *known;
-    Page *fresh = m_pages[rank] = m_source.make(m_source.ids[rank]);
-    Q_EMIT made(fresh, static_cast<int>(rank));
+    Page *fresh = m_pages[rank] = m_source.create(m_source.ids[rank]);
+    Q_EMIT created(fresh, static_cast<int>(rank));
     return *fresh;
 }
 
-Page &PageShelf::another(const QString &id)
+Page &PageRegistry::another(const QString &id)
 {
-    Page *fresh = m_source.make(m_source.ids.contains(id) ? id : m_source.ids.first());
-    Q_EMIT made(fresh, -1);
+    Page *fresh = m_source.create(m_source.ids.contains(id) ? id : m_source.ids.first());
+    Q_EMIT created(fresh, -1);
     return *fresh;
 }
 
-QList<Page *> PageShelf::pages() const
+QList<Page *> PageRegistry::pages() const
 {
     QList<Page *> there = m_pages;
     there.removeAll(nullptr);
     return there;
 }
 
-void PageShelf::makeByAndBy()
+void PageRegistry::createInBackground()
 {
     m_next.start();
 }
 
-void PageShelf::discard()
+void PageRegistry::discard()
 {
     m_pages.fill(nullptr);
     Q_EMIT discarded();
 }
 
-void PageShelf::makeAll()
+void PageRegistry::createAll()
 {
     for (const QString &id : std::as_const(m_source.ids))
         std::ignore = page(id);
@@ -58,4 +58,4 @@ void PageShelf::makeAll()
 
 } // namespace mdash::console
 
-#include "moc_pageshelf.cpp"
+#include "moc_pageregistry.cpp"

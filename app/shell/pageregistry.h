@@ -5,61 +5,61 @@
 
 namespace mdash::console {
 
-/// What Ctrl+K finds in the cluster, and the page that shows it.
-struct ThingKind
+/// Finds one kind of cluster object for the Ctrl+K search, and names the page that shows it.
+struct SearchProvider
 {
-    struct Thing
+    struct SearchResult
     {
         QString object, title, detail;
     };
-    using Found = std::function<void(const Result<std::vector<Thing>> &)>;
-    QChar prefix; // that searches only this kind; may be null
+    using Found = std::function<void(const Result<std::vector<SearchResult>> &)>;
+    QChar prefix; // restricts the search to this kind; may be null
     QString page, icon;
     std::function<void(const QString &typed, QObject *context, const Found &)> find;
-    QString title = {}; // of one thing: "User"
+    QString title = {}; // singular name of the kind, such as "User"
 };
 
-/// All that a window is told of its pages.
+/// Everything that a window needs to create and list its pages.
 struct PageSource
 {
-    QStringList ids; // in the order of the navigation
-    std::function<Page *(const QString &id)> make;
-    std::vector<ThingKind> things;
-    QStringList urgent = {}; // pages whose badges are requested at every refresh, not in turn
-    QHash<QString, QString> permissions = {}; // by page: what a user needs to open it
-    QString fallback = {}; // where a user lands who may not open the first page
+    QStringList ids; // in navigation order
+    std::function<Page *(const QString &id)> create;
+    std::vector<SearchProvider> objects;
+    QStringList urgent = {}; // pages whose badges are requested at every refresh instead of round-robin
+    QHash<QString, QString> permissions = {}; // the permission required to open a page, by page id
+    QString fallback = {}; // the page for users who may not open the first one
 };
 
-/// The pages of one window. Each is made when it is first asked for, or in its turn after makeByAndBy().
-class PageShelf final : public QObject
+/// The pages of one window. Each page is created on first use, or incrementally after createInBackground().
+class PageRegistry final : public QObject
 {
     Q_OBJECT
 
 public:
-    explicit PageShelf(PageSource source);
+    explicit PageRegistry(PageSource source);
 
     [[nodiscard]] const PageSource &source() const { return m_source; }
-    /// The one that the navigation shows; the first page if @p id is none.
+    /// The navigation's instance of the page @p id, or the first page if the id is unknown.
     [[nodiscard]] Page &page(const QString &id);
-    /// A further one, for a tab.
+    /// Creates an additional instance for a tab.
     [[nodiscard]] Page &another(const QString &id);
-    /// Of the navigation, as far as they are there.
+    /// The navigation's pages that have been created so far.
     [[nodiscard]] QList<Page *> pages() const;
-    /// One in each turn of the event loop.
-    void makeByAndBy();
-    void makeAll();
-    /// Drops all pages; they are made again when they are asked for.
+    /// Creates the remaining pages, one per event loop iteration.
+    void createInBackground();
+    void createAll();
+    /// Discards all pages. They are recreated on demand.
     void discard();
 
 Q_SIGNALS:
-    /// Somebody has to give it a parent. @p rank is its place in the navigation; -1 for a tab's.
-    void made(mdash::console::Page *page, int rank);
-    /// Whoever gave the pages a parent has to delete them.
+    /// The receiver must give the page a parent. @p rank is its position in the navigation, or -1 for a tab's page.
+    void created(mdash::console::Page *page, int rank);
+    /// The receiver that gave the pages a parent must delete them.
     void discarded();
 
 private:
     PageSource m_source;
-    QList<Page *> m_pages; // by rank; null: not made yet
+    QList<Page *> m_pages; // by rank; null if not created yet
     QTimer m_next;
 };
 

@@ -13,8 +13,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-// No QStackedWidget: that is as large as the largest of all its pages, and lays out the hidden ones to know it.
-PageTabs::PageTabs(PageShelf &shelf, QWidget *parent) : QWidget(parent), m_shelf(shelf), m_bar(new QTabBar(this))
+// QStackedWidget is not used, because it takes the size of its largest page and lays out hidden pages to compute it.
+PageTabs::PageTabs(PageRegistry &pageRegistry, QWidget *parent) : QWidget(parent), m_pageRegistry(pageRegistry), m_bar(new QTabBar(this))
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins({});
@@ -30,13 +30,13 @@ PageTabs::PageTabs(PageShelf &shelf, QWidget *parent) : QWidget(parent), m_shelf
     m_bar->setAutoHide(true);
     connect(m_bar, &QTabBar::currentChanged, this, &PageTabs::showCurrent);
     connect(m_bar, &QTabBar::tabCloseRequested, this, &PageTabs::closeTab);
-    connect(&shelf, &PageShelf::made, this, &PageTabs::adopt);
-    connect(&shelf, &PageShelf::discarded, this, &PageTabs::deletePages);
+    connect(&pageRegistry, &PageRegistry::created, this, &PageTabs::adopt);
+    connect(&pageRegistry, &PageRegistry::discarded, this, &PageTabs::deletePages);
 }
 
 PageTabs::~PageTabs()
 {
-    for (const QObject *child : children()) // they outlive the members
+    for (const QObject *child : children()) // the children outlive the members
         child->disconnect(this);
 }
 
@@ -45,7 +45,7 @@ void PageTabs::adopt(Page *page)
     page->hide();
     static_cast<QVBoxLayout *>(layout())->addWidget(page, 1);
     connect(page, &Page::objectChanged, this, [this, page](const QString &object, const QString &title) {
-        m_standing.insert(page, {object, title});
+        m_active.insert(page, {object, title});
         name(page);
     });
 }
@@ -58,7 +58,7 @@ void PageTabs::deletePages()
         page->deleteLater();
     }
     m_tabs = {nullptr};
-    m_standing.clear();
+    m_active.clear();
     m_shown = m_closed = nullptr;
     while (m_bar->count() > 1)
         m_bar->removeTab(1);
@@ -69,54 +69,54 @@ void PageTabs::name(Page *page)
     const int tab = static_cast<int>(m_tabs.indexOf(page));
     if (tab < 0)
         return;
-    const QString title = tab == 0 ? QString() : m_standing.value(page).title.simplified();
+    const QString title = tab == 0 ? QString() : m_active.value(page).title.simplified();
     const QString shortened = fontMetrics().elidedText(title, Qt::ElideRight, 30 * fontMetrics().averageCharWidth());
     m_bar->setTabText(tab, plainCaption(title.isEmpty() ? page->place().title : shortened));
     m_bar->setTabToolTip(tab, title.isEmpty() ? QString() : plainTip(u"%1: %2"_s.arg(page->place().title, title)));
     m_bar->setTabIcon(tab, icon(page->place().icon));
 }
 
-PageAddress PageTabs::addressOf(const Page *page) const
+PageUrl PageTabs::urlOf(const Page *page) const
 {
     if (!page)
         return {};
     const auto *bar = page->findChild<FilterBar *>();
-    return {.page = page->place().id, .object = m_standing.value(page).object, .filter = bar ? bar->text() : QString()};
+    return {.page = page->place().id, .object = m_active.value(page).object, .filter = bar ? bar->text() : QString()};
 }
 
-PageAddress PageTabs::address() const
+PageUrl PageTabs::url() const
 {
-    return addressOf(m_shown);
+    return urlOf(m_shown);
 }
 
-QList<PageAddress> PageTabs::further() const
+QList<PageUrl> PageTabs::further() const
 {
-    QList<PageAddress> addresses;
+    QList<PageUrl> addresses;
     for (const Page *page : m_tabs.sliced(1))
-        addresses.append(addressOf(page));
+        addresses.append(urlOf(page));
     return addresses;
 }
 
-void PageTabs::place(Page &page, const PageAddress &address)
+void PageTabs::place(Page &page, const PageUrl &url)
 {
-    if (address.object.isEmpty() && address.filter.isEmpty())
+    if (url.object.isEmpty() && url.filter.isEmpty())
         return;
     if (auto *bar = page.findChild<FilterBar *>())
-        bar->setText(address.filter); // an older one might hide the object
-    else if (!address.filter.isEmpty())
-        page.showFiltered(address.filter);
-    if (address.object.isEmpty())
+        bar->setText(url.filter); // a previous filter could hide the object
+    else if (!url.filter.isEmpty())
+        page.showFiltered(url.filter);
+    if (url.object.isEmpty())
         return;
-    if (m_standing.value(&page).object != address.object)
-        m_standing.insert(&page, {address.object, address.object}); // until the page has its data
-    page.showObject(address.object);
+    if (m_active.value(&page).object != url.object)
+        m_active.insert(&page, {url.object, url.object}); // placeholder title until the page has loaded
+    page.showObject(url.object);
 }
 
-void PageTabs::go(const PageAddress &address)
+void PageTabs::go(const PageUrl &url)
 {
-    Page &page = m_shelf.page(address.page);
+    Page &page = m_pageRegistry.page(url.page);
     m_tabs.first() = &page;
-    place(page, address);
+    place(page, url);
     name(&page);
     m_bar->setCurrentIndex(0);
     showCurrent();
@@ -130,16 +130,16 @@ void PageTabs::append(Page &page)
     Q_EMIT tabsChanged();
 }
 
-void PageTabs::add(const PageAddress &address)
+void PageTabs::add(const PageUrl &url)
 {
-    Page &page = m_shelf.another(address.page);
-    place(page, address);
+    Page &page = m_pageRegistry.another(url.page);
+    place(page, url);
     append(page);
 }
 
-void PageTabs::open(const PageAddress &address)
+void PageTabs::open(const PageUrl &url)
 {
-    add(address);
+    add(url);
     m_bar->setCurrentIndex(m_bar->count() - 1);
 }
 
@@ -169,7 +169,7 @@ void PageTabs::closeTab(int tab)
     m_tabs.removeAt(tab);
     if (Page *older = unsaved.isEmpty() ? std::exchange(m_closed, closing.data()) : closing.data()) {
         older->disconnect(this);
-        m_standing.remove(older);
+        m_active.remove(older);
         older->deleteLater();
     }
     m_bar->removeTab(tab);
@@ -192,7 +192,7 @@ void PageTabs::showCurrent()
     Page *before = std::exchange(m_shown, page);
     const bool hadFocus = before && before->isAncestorOf(QApplication::focusWidget());
     if (hadFocus)
-        setFocus(); // else hiding hands it on through the old page, which forgets where it was
+        setFocus(); // otherwise hide() moves the focus through the old page, which loses its focus widget
     if (before)
         before->hide();
     page->show();

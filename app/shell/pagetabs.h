@@ -1,38 +1,38 @@
 #pragma once
 
-#include "client/pageaddress.h"
-#include "shell/pageshelf.h"
+#include "client/pageurl.h"
+#include "shell/pageregistry.h"
 
 class QTabBar;
 
 namespace mdash::console {
 
-/// Shows one page. The first tab has whichever the navigation chose; each further one has a page of its own, which stands at an object.
-/// Addresses here have no profile.
+/// Shows one page at a time. The first tab shows the page selected in the navigation. Each extra tab has its own page instance, opened at
+/// an object. URLs in this class have no profile.
 class PageTabs final : public QWidget
 {
     Q_OBJECT
 
 public:
-    PageTabs(PageShelf &shelf, QWidget *parent);
+    PageTabs(PageRegistry &pageRegistry, QWidget *parent);
     ~PageTabs() override;
 
     /// Null before the first go().
     [[nodiscard]] Page *current() const { return m_shown; }
-    [[nodiscard]] PageAddress address() const;
-    /// Of all tabs but the first.
-    [[nodiscard]] QList<PageAddress> further() const;
+    [[nodiscard]] PageUrl url() const;
+    /// The URLs of all tabs except the first.
+    [[nodiscard]] QList<PageUrl> further() const;
     [[nodiscard]] bool canClose() const;
     [[nodiscard]] bool canReopen() const { return m_closed != nullptr; }
 
-    /// In the first tab. Without object and filter, the page stays as it was left.
-    void go(const PageAddress &address);
-    /// In a new tab, behind the others.
-    void add(const PageAddress &address);
-    void open(const PageAddress &address);
+    /// Opens @p url in the first tab. Without an object or filter, the page keeps its previous state.
+    void go(const PageUrl &url);
+    /// Adds a tab at the end without activating it.
+    void add(const PageUrl &url);
+    void open(const PageUrl &url);
     void step(int steps);
     void closeCurrent();
-    /// The one that was closed last, unless its changes were discarded.
+    /// Reopens the last closed tab, unless its changes were discarded.
     void reopen();
 
 Q_SIGNALS:
@@ -40,24 +40,24 @@ Q_SIGNALS:
     void tabsChanged();
 
 private:
-    struct Standing
+    struct TabState
     {
         QString object, title;
     };
 
     void adopt(Page *page);
     void deletePages();
-    void place(Page &page, const PageAddress &address);
+    void place(Page &page, const PageUrl &url);
     void append(Page &page);
     void closeTab(int tab);
     void showCurrent();
     void name(Page *page);
-    [[nodiscard]] PageAddress addressOf(const Page *page) const;
+    [[nodiscard]] PageUrl urlOf(const Page *page) const;
 
-    PageShelf &m_shelf;
+    PageRegistry &m_pageRegistry;
     QTabBar *m_bar;
     QList<Page *> m_tabs{nullptr};
-    QHash<const Page *, Standing> m_standing;
+    QHash<const Page *, TabState> m_active;
     Page *m_shown = nullptr, *m_closed = nullptr;
 };
 

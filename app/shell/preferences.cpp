@@ -56,7 +56,7 @@ Preferences::Preferences(QString folder)
 {
     for (const Preference &each : m_all) {
         const QString kept = m_file.value(each.id).toString();
-        m_values.insert(each.id, std::ranges::count(each.choices, kept, &Preference::Choice::value) > 0 ? kept : each.usual);
+        m_values.insert(each.id, std::ranges::count(each.choices, kept, &Preference::Choice::value) > 0 ? kept : each.defaultValue);
     }
     readKeys();
 }
@@ -71,7 +71,7 @@ void Preferences::write()
 {
     m_file.sync();
     if (m_file.status() == QSettings::AccessError)
-        Q_EMIT notKept(tr("%1 cannot be written.").arg(m_file.fileName()));
+        Q_EMIT saveFailed(tr("%1 cannot be written.").arg(m_file.fileName()));
 }
 
 void Preferences::choose(const QString &id, const QString &value)
@@ -93,9 +93,9 @@ void Preferences::step(const QString &id, int steps)
     if (preference == m_all.end())
         return;
     const auto &choices = preference->choices;
-    const auto place = std::ranges::find(choices, value(id), &Preference::Choice::value) - choices.begin() + steps;
-    if (place >= 0 && place < std::ssize(choices))
-        choose(id, choices[static_cast<std::size_t>(place)].value);
+    const auto it = std::ranges::find(choices, value(id), &Preference::Choice::value) - choices.begin() + steps;
+    if (it >= 0 && it < std::ssize(choices))
+        choose(id, choices[static_cast<std::size_t>(it)].value);
 }
 
 Result<void> Preferences::setKeys(const QString &command, const QKeySequence &keys)
@@ -108,10 +108,10 @@ Result<void> Preferences::setKeys(const QString &command, const QKeySequence &ke
     const QString text = keys.toString(QKeySequence::NativeText);
     for (const FixedKeys &other : taken) {
         if (!keys.isEmpty() && other.keys.contains(keys))
-            return fail(ErrorCode::Conflict, tr("%1 is taken by \"%2\".").arg(text, other.title));
+            return fail(ErrorCode::Conflict, tr("%1 is already assigned to \"%2\".").arg(text, other.title));
     }
     if (!keys.isEmpty() && isForTyping(keys))
-        return fail(ErrorCode::InvalidInput, tr("%1 is needed for typing. Expected other keys with Ctrl or Alt, or F1 to F12.").arg(text));
+        return fail(ErrorCode::InvalidInput, tr("%1 is needed for typing. Use a combination with Ctrl or Alt, or F1 to F12.").arg(text));
     m_keys.insert(command, keys);
     m_file.setValue(u"keys/"_s + command, keys.toString());
     write();

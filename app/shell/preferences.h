@@ -9,7 +9,7 @@
 
 namespace mdash::console {
 
-/// One thing that a person chooses for the whole program.
+/// An application-wide user preference.
 struct Preference
 {
     struct Choice
@@ -17,12 +17,12 @@ struct Preference
         QString value, title;
     };
     QString id; // look, density, font, language, zone or refresh
-    QString title; // with its mnemonic
-    QString usual;
+    QString title; // including the mnemonic
+    QString defaultValue;
     std::vector<Choice> choices;
 };
 
-/// What was chosen, and the keys of the window's commands; kept in `console.ini`. A value there that is no choice counts as the usual one.
+/// The user's preferences and keyboard shortcuts, stored in `console.ini`. An invalid stored value is replaced by the default.
 class Preferences final : public QObject
 {
     Q_OBJECT
@@ -36,20 +36,20 @@ public:
     [[nodiscard]] QString value(const QString &id) const { return m_values.value(id); }
     void choose(const QString &id, const QString &value);
     void chooseForThisRun(const QString &id, const QString &value);
-    /// The choice that stands @p steps further, if there is one.
+    /// Selects the choice @p steps positions away, if it exists.
     void step(const QString &id, int steps);
 
-    /// Of the WindowCommand @p command.
+    /// The shortcut of the WindowCommand with the id @p command.
     [[nodiscard]] QKeySequence keys(const QString &command) const { return m_keys.value(command); }
-    /// Empty: none. Fails if they do something else already, or are needed for typing.
+    /// An empty sequence removes the shortcut. Fails if @p keys are already in use or are needed for typing.
     [[nodiscard]] Result<void> setKeys(const QString &command, const QKeySequence &keys);
     void resetKeys();
 
 Q_SIGNALS:
     void changed(const QString &id);
     void keysChanged();
-    /// The choice holds until the program ends.
-    void notKept(const QString &sentence);
+    /// Saving failed. The choice still applies until the program exits.
+    void saveFailed(const QString &message);
 
 private:
     void readKeys();

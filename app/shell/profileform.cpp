@@ -25,7 +25,7 @@ ProfileForm::ProfileForm(QWidget *parent)
                               {tr("None"), environmentText(Environment::Test), environmentText(Environment::Production)})),
       m_colour(addChoice(u"colour"_s, tr("&Colour"), {tr("Default"), tr("Red"), tr("Orange"), tr("Green"), tr("Blue"), tr("Purple")})),
       m_kind(addChoice(u"kind"_s, tr("Sign in &with"), {tr("Password"), tr("Service account token")})),
-      m_authority(addFile(u"authority"_s, tr("C&A certificate"), tr("System CAs"))),
+      m_caField(addFile(u"authority"_s, tr("C&A certificate"), tr("System CAs"))),
       m_certificate(addFile(u"certificate"_s, tr("C&lient certificate"), tr("None"))),
       m_key(addFile(u"key"_s, tr("Private ke&y"), tr("In the certificate file"))),
       m_passphrase(addText(u"passphrase"_s, tr("Key passphrase"), tr("Only for an encrypted key"))),
@@ -41,7 +41,7 @@ ProfileForm::ProfileForm(QWidget *parent)
     connect(m_kind, &QComboBox::currentIndexChanged, this, &ProfileForm::showKind);
 }
 
-/// The fields that are added after this are shown by the button.
+/// Starts the "Advanced" section. The returned button shows and hides all fields added after this call.
 QToolButton *ProfileForm::startAdvanced()
 {
     auto *button = new QToolButton(this);
@@ -143,7 +143,7 @@ void ProfileForm::adopt(const Profile &profile)
     m_user->setText(profile.user);
     m_secret->setPlaceholderText(profile.keepsSecret ? tr("From the keychain") : QString());
     m_keeps->setChecked(profile.keepsSecret);
-    m_authority->setText(profile.authorityFile);
+    m_caField->setText(profile.caFile);
     m_certificate->setText(profile.certificateFile);
     m_key->setText(profile.keyFile);
     m_readOnly->setChecked(profile.isReadOnly);
@@ -162,7 +162,7 @@ Profile ProfileForm::profile() const
             .usesToken = m_kind->currentIndex() == 1,
             .user = m_user->text().trimmed(),
             .keepsSecret = m_keeps->isChecked(),
-            .authorityFile = m_authority->text().trimmed(),
+            .caFile = m_caField->text().trimmed(),
             .certificateFile = m_certificate->text().trimmed(),
             .keyFile = m_key->text().trimmed(),
             .isReadOnly = m_readOnly->isChecked(),

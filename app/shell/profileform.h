@@ -13,7 +13,7 @@ class QToolButton;
 
 namespace mdash::console {
 
-/// The address and the credentials of a cluster, and the other fields of its profile under "Advanced".
+/// Form for a cluster's address and credentials, with the other profile fields under "Advanced".
 class ProfileForm final : public QWidget
 {
     Q_OBJECT
@@ -21,14 +21,14 @@ class ProfileForm final : public QWidget
 public:
     explicit ProfileForm(QWidget *parent = nullptr);
 
-    /// Empties the secrets.
+    /// Shows @p profile and clears the secret fields.
     void setProfile(const Profile &profile);
-    /// The same, but the secrets stay.
+    /// Like setProfile(), but keeps the secret fields.
     void adopt(const Profile &profile);
-    /// As it was typed. Without a name, it is named after its first address.
+    /// The profile as entered. Without a name, it is named after its first address.
     [[nodiscard]] Profile profile() const;
     [[nodiscard]] Credentials credentials() const;
-    /// Of the client certificate's key; empty unless it was typed.
+    /// The passphrase of the client certificate's key, or an empty secret if none was entered.
     [[nodiscard]] Secret passphrase() const;
     void focusPassphrase();
     void showAdvanced();
@@ -45,14 +45,14 @@ private:
     void showKind();
 
     QFormLayout *m_basic;
-    QFormLayout *m_layout; // to which fields are added
+    QFormLayout *m_layout; // the layout that receives new fields
     QString m_id;
     QLineEdit *m_nodes, *m_user, *m_secret;
     QCheckBox *m_keeps;
     QToolButton *m_advanced;
     QLineEdit *m_name;
     QComboBox *m_environment, *m_colour, *m_kind;
-    QLineEdit *m_authority, *m_certificate, *m_key, *m_passphrase;
+    QLineEdit *m_caField, *m_certificate, *m_key, *m_passphrase;
     QCheckBox *m_readOnly, *m_watched;
 };
 

@@ -1,4 +1,4 @@
-#include "shell/picture.h"
+#include "shell/screenshot.h"
 
 #include <QCoreApplication>
 
@@ -7,18 +7,18 @@ using namespace std::chrono_literals;
 
 namespace mdash::console {
 
-Picture::Picture(MainWindow &window, ClusterClient &client, Page &page, QString file, std::function<void(const Result<void> &)> done)
+Screenshot::Screenshot(MainWindow &window, ClusterClient &client, Page &page, QString file, std::function<void(const Result<void> &)> done)
     : QObject(&window), m_window(window), m_client(client), m_page(page), m_file(std::move(file)), m_done(std::move(done))
 {
-    connect(&client, &ClusterClient::stateChanged, this, &Picture::look);
-    connect(&page, &Page::progressChanged, this, &Picture::look);
+    connect(&client, &ClusterClient::stateChanged, this, &Screenshot::checkReady);
+    connect(&page, &Page::progressChanged, this, &Screenshot::checkReady);
     QTimer::singleShot(20s, this, [this] {
         const QString problem = m_client.state().problem;
         end(fail(ErrorCode::Timeout, problem.isEmpty() ? tr("The page had no data after 20 s.") : problem));
     });
 }
 
-void Picture::look()
+void Screenshot::checkReady()
 {
     const ConnectionState &state = m_client.state();
     using Phase = ConnectionState::Phase;
@@ -30,22 +30,22 @@ void Picture::look()
     if (m_page.progress() == Page::Progress::Failed)
         return end(tl::unexpected(m_page.error()));
     if (m_page.progress() == Page::Progress::Ready && !std::exchange(m_isOver, true)) {
-        m_window.shelf().makeAll();
-        QTimer::singleShot(50ms, this, &Picture::save); // what just came takes its place in the layout first
+        m_window.pageRegistry().createAll();
+        QTimer::singleShot(50ms, this, &Screenshot::save); // let the layout adjust to the new data first
     }
 }
 
-void Picture::save()
+void Screenshot::save()
 {
     m_isOver = false;
-    for (int depth = 0; depth < 10; ++depth) // each layout that changes asks the one around it
+    for (int depth = 0; depth < 10; ++depth) // each changed layout posts a request to its parent
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     if (m_window.grab().save(m_file, "PNG"))
         return end({});
     end(fail(ErrorCode::Internal, tr("%1 cannot be written.").arg(m_file)));
 }
 
-void Picture::end(const Result<void> &result)
+void Screenshot::end(const Result<void> &result)
 {
     if (!std::exchange(m_isOver, true))
         m_done(result);
@@ -53,4 +53,4 @@ void Picture::end(const Result<void> &result)
 
 } // namespace mdash::console
 
-#include "moc_picture.cpp"
+#include "moc_screenshot.cpp"

@@ -4,17 +4,17 @@
 
 namespace mdash::console {
 
-/// Saves the window as a picture as soon as the page in it has its data, for reports and documentation, and calls @p done once: with
-/// an error if there is no connection, no data or no file within 20 s.
-class Picture final : public QObject
+/// Saves a screenshot of the window as soon as its page has loaded, for reports and documentation. Calls @p done once, with an error if
+/// connecting, loading or saving fails or takes more than 20 s.
+class Screenshot final : public QObject
 {
     Q_OBJECT
 
 public:
-    Picture(MainWindow &window, ClusterClient &client, Page &page, QString file, std::function<void(const Result<void> &)> done);
+    Screenshot(MainWindow &window, ClusterClient &client, Page &page, QString file, std::function<void(const Result<void> &)> done);
 
 private:
-    void look();
+    void checkReady();
     void end(const Result<void> &result);
     void save();
 

@@ -1,4 +1,4 @@
-#include "shell/keysheet.h"
+#include "shell/shortcutsheet.h"
 
 #include "shell/commands.h"
 #include "widgets/rowsview.h"
@@ -9,20 +9,20 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-KeySheet::KeySheet(const Preferences &preferences, const PageTabs &tabs, QWidget *parent)
-    : QDockWidget(tr("Keys"), parent), m_preferences(preferences), m_tabs(tabs),
-      m_rows({{u"command"_s, tr("Command")}, {u"keys"_s, tr("Keys")}})
+ShortcutSheet::ShortcutSheet(const Preferences &preferences, const PageTabs &tabs, QWidget *parent)
+    : QDockWidget(tr("Shortcuts"), parent), m_preferences(preferences), m_tabs(tabs),
+      m_rows({{u"command"_s, tr("Command")}, {u"keys"_s, tr("Shortcuts")}})
 {
     setObjectName(u"keys"_s);
     auto *view = new RowsView(m_rows, this);
     view->setWideColumn(0);
     view->setAccessibleName(tr("Keyboard shortcuts"));
     setWidget(view);
-    connect(&preferences, &Preferences::keysChanged, this, &KeySheet::list);
-    connect(&tabs, &PageTabs::currentChanged, this, &KeySheet::list);
+    connect(&preferences, &Preferences::keysChanged, this, &ShortcutSheet::list);
+    connect(&tabs, &PageTabs::currentChanged, this, &ShortcutSheet::list);
 }
 
-void KeySheet::list()
+void ShortcutSheet::list()
 {
     if (!isVisible())
         return;
@@ -45,7 +45,7 @@ void KeySheet::list()
     m_rows.setRows(rows);
 }
 
-void KeySheet::showEvent(QShowEvent *event)
+void ShortcutSheet::showEvent(QShowEvent *event)
 {
     QDockWidget::showEvent(event);
     list();
@@ -53,4 +53,4 @@ void KeySheet::showEvent(QShowEvent *event)
 
 } // namespace mdash::console
 
-#include "moc_keysheet.cpp"
+#include "moc_shortcutsheet.cpp"

@@ -7,13 +7,13 @@
 
 namespace mdash::console {
 
-/// Which keys do what: those of the page that is shown, then those of the window.
-class KeySheet final : public QDockWidget
+/// Lists the keyboard shortcuts of the current page, followed by those of the window.
+class ShortcutSheet final : public QDockWidget
 {
     Q_OBJECT
 
 public:
-    KeySheet(const Preferences &preferences, const PageTabs &tabs, QWidget *parent);
+    ShortcutSheet(const Preferences &preferences, const PageTabs &tabs, QWidget *parent);
 
 protected:
     void showEvent(QShowEvent *event) override;

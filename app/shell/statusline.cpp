@@ -26,11 +26,11 @@ StatusLine::StatusLine(QWidget *parent)
 void StatusLine::showConnection(const ConnectionState &state)
 {
     if (state.phase != ConnectionState::Phase::Online)
-        m_node->say(State::Degraded, tr("Not connected"));
+        m_node->showMessage(State::Degraded, tr("Not connected"));
     else if (!state.problem.isEmpty() || !state.databaseFault.isEmpty())
-        m_node->say(State::Down, tr("%1 is not ready").arg(state.nodeName));
+        m_node->showMessage(State::Down, tr("%1 is not ready").arg(state.nodeName));
     else
-        m_node->say(State::Ok, state.nodeName + (state.latencyMs ? u" %L1 ms"_s.arg(*state.latencyMs) : QString()));
+        m_node->showMessage(State::Ok, state.nodeName + (state.latencyMs ? u" %L1 ms"_s.arg(*state.latencyMs) : QString()));
     m_user->setText(state.user);
 }
 
@@ -46,27 +46,27 @@ void StatusLine::showDrafts(const QObject &page, int count)
     if (!m_draftsByPage.contains(&page)) {
         connect(&page, &QObject::destroyed, this, [this](const QObject *gone) {
             m_draftsByPage.remove(gone);
-            sumUpDrafts();
+            summariseDrafts();
         });
     }
     m_draftsByPage.insert(&page, count);
-    sumUpDrafts();
+    summariseDrafts();
 }
 
-void StatusLine::sumUpDrafts()
+void StatusLine::summariseDrafts()
 {
     const int all = std::accumulate(m_draftsByPage.cbegin(), m_draftsByPage.cend(), 0);
-    m_drafts->say(all > 0 ? State::Info : State::None, all > 0 ? tr("Unsaved drafts: %1").arg(all) : QString());
+    m_drafts->showMessage(all > 0 ? State::Info : State::None, all > 0 ? tr("Unsaved drafts: %1").arg(all) : QString());
 }
 
-void StatusLine::showAge(qint64 answeredAt, bool isStale)
+void StatusLine::showAge(qint64 respondedAt, bool isStale)
 {
     const QDateTime now = QDateTime::currentDateTime();
-    const qint64 age = now.toMSecsSinceEpoch() - answeredAt;
-    if (answeredAt > 0 && isStale)
-        m_age->say(State::Warning, tr("Data is %1 old").arg(durationText(age / 1000 * 1000)));
+    const qint64 age = now.toMSecsSinceEpoch() - respondedAt;
+    if (respondedAt > 0 && isStale)
+        m_age->showMessage(State::Warning, tr("Data is %1 old").arg(durationText(age / 1000 * 1000)));
     else
-        m_age->say(State::None, answeredAt > 0 ? tr("Updated at %1").arg(timeText(answeredAt)) : QString());
+        m_age->showMessage(State::None, respondedAt > 0 ? tr("Updated at %1").arg(timeText(respondedAt)) : QString());
     m_zone->setText(now.timeZoneAbbreviation());
 }
 

@@ -10,7 +10,7 @@ namespace mdash::console {
 
 class StateLabel;
 
-/// Which node answers, to whom, how old the page's data is, and in which zone times are.
+/// Shows the current node, the signed-in user, the age of the page's data and the time zone.
 class StatusLine final : public QStatusBar
 {
     Q_OBJECT
@@ -20,13 +20,13 @@ public:
 
     void showConnection(const ConnectionState &state);
     void showVersion(const QString &version);
-    /// @p answeredAt: epoch ms, 0 for never.
-    void showAge(qint64 answeredAt, bool isStale);
-    /// Those of all pages are added up; those of a @p page that goes, go with it.
+    /// @p respondedAt is in epoch ms, or 0 for never.
+    void showAge(qint64 respondedAt, bool isStale);
+    /// Sets the number of drafts on @p page. The total over all pages is shown. A page's count is removed when the page is destroyed.
     void showDrafts(const QObject &page, int count);
 
 private:
-    void sumUpDrafts();
+    void summariseDrafts();
 
     StateLabel *m_node, *m_age, *m_drafts;
     QLabel *m_version, *m_user, *m_zone;

@@ -12,12 +12,12 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// For the keyboard, which does not reach a table's head.
-void offerColumns(RowsView &view)
+/// For keyboard users, because a table header cannot take focus.
+void showColumnMenu(RowsView &view)
 {
     auto *menu = new QMenu(&view);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    view.columnChoice().offerIn(*menu);
+    view.columnChoice().addToMenu(*menu);
     menu->addSeparator();
     QMenu *order = menu->addMenu(WindowMenus::tr("&Sort by"));
     order->setEnabled(view.isSortingEnabled());
@@ -32,14 +32,14 @@ void offerColumns(RowsView &view)
 
 } // namespace
 
-void connectTableCommands(WindowMenus &menus, const TableInUse &table)
+void connectTableCommands(WindowMenus &menus, const ActiveTable &table)
 {
     const auto add = [&](const QString &id, bool needsRows, const std::function<void(RowsView &)> &run) {
         menus.on(id, [&table, run] {
             if (RowsView *view = table.view())
                 run(*view);
         });
-        QObject::connect(&table, &TableInUse::changed, &menus, [&table, needsRows, action = &menus.action(id)] {
+        QObject::connect(&table, &ActiveTable::changed, &menus, [&table, needsRows, action = &menus.action(id)] {
             const RowsView *view = table.view();
             action->setEnabled(view && (!needsRows || view->selectionModel()->hasSelection()));
         });
@@ -47,7 +47,7 @@ void connectTableCommands(WindowMenus &menus, const TableInUse &table)
     add(u"copy-tsv"_s, true, [](RowsView &view) { view.copy(RowsFormat::Tsv); });
     add(u"copy-json"_s, true, [](RowsView &view) { view.copy(RowsFormat::Json); });
     add(u"copy-markdown"_s, true, [](RowsView &view) { view.copy(RowsFormat::Markdown); });
-    add(u"columns"_s, false, offerColumns);
+    add(u"columns"_s, false, showColumnMenu);
 }
 
 } // namespace mdash::console

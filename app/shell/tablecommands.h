@@ -1,11 +1,11 @@
 #pragma once
 
-#include "shell/tableinuse.h"
+#include "shell/activetable.h"
 #include "shell/windowmenus.h"
 
 namespace mdash::console {
 
-/// Has the commands that copy rows, choose columns and sort act on the table in use.
-void connectTableCommands(WindowMenus &menus, const TableInUse &table);
+/// Connects the copy, column and sort commands to the active table.
+void connectTableCommands(WindowMenus &menus, const ActiveTable &table);
 
 } // namespace mdash::console

@@ -1,4 +1,4 @@
-#include "shell/tablememory.h"
+#include "shell/tablestatestore.h"
 
 #include "widgets/columnchoice.h"
 #include "widgets/filterbar.h"
@@ -11,7 +11,7 @@ namespace {
 
 struct NamedTable
 {
-    QString name; // the same in each run and language
+    QString name; // stable across runs and languages
     RowsView &view;
     FilterBar *bar = nullptr;
 
@@ -39,14 +39,14 @@ std::vector<NamedTable> tablesOf(const Page &page)
 
 } // namespace
 
-TableMemory::TableMemory(PageShelf &shelf) : m_shelf(shelf)
+TableStateStore::TableStateStore(PageRegistry &pageRegistry) : m_pageRegistry(pageRegistry)
 {
-    connect(&shelf, &PageShelf::made, this, &TableMemory::take);
+    connect(&pageRegistry, &PageRegistry::created, this, &TableStateStore::setResult);
 }
 
-void TableMemory::take(Page *page, int rank)
+void TableStateStore::setResult(Page *page, int rank)
 {
-    if (rank < 0) { // a tab begins with the columns of the navigation's page, and the filter of its address
+    if (rank < 0) { // a tab starts with the columns of the navigation's page, and the filter from its URL
         const QJsonObject now = state();
         for (const NamedTable &table : tablesOf(*page)) {
             if (now.contains(table.name))
@@ -55,15 +55,15 @@ void TableMemory::take(Page *page, int rank)
         return;
     }
     for (const NamedTable &table : tablesOf(*page))
-        m_usual.insert(table.name, table.state());
+        m_defaults.insert(table.name, table.state());
     apply(*page, m_wanted);
 }
 
-void TableMemory::apply(const Page &page, const QJsonObject &state) const
+void TableStateStore::apply(const Page &page, const QJsonObject &state) const
 {
     for (const NamedTable &table : tablesOf(page)) {
-        const QJsonObject wanted = (state.contains(table.name) ? state : m_usual)[table.name].toObject();
-        if (!m_usual.contains(table.name) || wanted == table.state())
+        const QJsonObject wanted = (state.contains(table.name) ? state : m_defaults)[table.name].toObject();
+        if (!m_defaults.contains(table.name) || wanted == table.state())
             continue;
         table.view.columnChoice().restore(wanted);
         if (table.bar)
@@ -71,12 +71,12 @@ void TableMemory::apply(const Page &page, const QJsonObject &state) const
     }
 }
 
-QJsonObject TableMemory::state() const
+QJsonObject TableStateStore::state() const
 {
     QJsonObject all = m_wanted;
-    for (const Page *page : m_shelf.pages()) {
+    for (const Page *page : m_pageRegistry.pages()) {
         for (const NamedTable &table : tablesOf(*page)) {
-            if (m_usual.contains(table.name) && m_usual[table.name] != table.state())
+            if (m_defaults.contains(table.name) && m_defaults[table.name] != table.state())
                 all.insert(table.name, table.state());
             else
                 all.remove(table.name);
@@ -85,10 +85,10 @@ QJsonObject TableMemory::state() const
     return all;
 }
 
-void TableMemory::restore(const QJsonObject &state)
+void TableStateStore::restore(const QJsonObject &state)
 {
     m_wanted = state;
-    for (const Page *page : m_shelf.pages())
+    for (const Page *page : m_pageRegistry.pages())
         apply(*page, state);
 }
 

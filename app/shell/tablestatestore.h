@@ -1,28 +1,28 @@
 #pragma once
 
-#include "shell/pageshelf.h"
+#include "shell/pageregistry.h"
 
 #include <QJsonObject>
 
 namespace mdash::console {
 
-/// Columns, order and filter of each table of a window's pages, also of those that are not made yet.
-class TableMemory final : public QObject
+/// Stores the columns, sort order and filter of each table in a window's pages, including pages that are not created yet.
+class TableStateStore final : public QObject
 {
 public:
-    explicit TableMemory(PageShelf &shelf);
+    explicit TableStateStore(PageRegistry &pageRegistry);
 
-    /// Only of the tables that are not as their pages make them.
+    /// Includes only the tables that differ from their defaults.
     [[nodiscard]] QJsonObject state() const;
-    /// Tables that @p state does not name become as their pages make them.
+    /// Tables missing from @p state are reset to their defaults.
     void restore(const QJsonObject &state);
 
 private:
-    void take(Page *page, int rank);
+    void setResult(Page *page, int rank);
     void apply(const Page &page, const QJsonObject &state) const;
 
-    PageShelf &m_shelf;
-    QJsonObject m_usual, m_wanted; // by the names of tables
+    PageRegistry &m_pageRegistry;
+    QJsonObject m_defaults, m_wanted; // by table name
 };
 
 } // namespace mdash::console

@@ -1,4 +1,4 @@
-#include "shell/looks.h"
+#include "shell/thememanager.h"
 
 #include <QApplication>
 #include <QDBusConnection>
@@ -17,7 +17,7 @@ const auto interface = u"org.freedesktop.portal.Settings"_s;
 const auto area = u"org.freedesktop.appearance"_s;
 const auto setting = u"color-scheme"_s;
 
-/// The portal answers with a variant within a variant.
+/// The portal returns a variant nested in a variant.
 QVariant innermost(QVariant value)
 {
     while (value.canConvert<QDBusVariant>())
@@ -27,55 +27,55 @@ QVariant innermost(QVariant value)
 
 } // namespace
 
-Looks::Looks(QObject *parent) : QObject(parent)
+ThemeManager::ThemeManager(QObject *parent) : QObject(parent)
 {
     const QPalette palette = QApplication::palette();
-    m_desktop = palette.color(QPalette::Window).lightnessF() < 0.5F ? Look::Dark : Look::Light;
-    if (qEnvironmentVariableIsSet("DBUS_SESSION_BUS_ADDRESS")) // without one the library would look for a bus, and wait
-        askDesktop();
+    m_desktop = palette.color(QPalette::Window).lightnessF() < 0.5F ? ColourTheme::Dark : ColourTheme::Light;
+    if (qEnvironmentVariableIsSet("DBUS_SESSION_BUS_ADDRESS")) // without the variable, D-Bus would block while searching for a bus
+        queryDesktop();
     apply();
 }
 
-void Looks::askDesktop()
+void ThemeManager::queryDesktop()
 {
     QDBusConnection bus = QDBusConnection::sessionBus();
     bus.connect(service, object, interface, u"SettingChanged"_s, this, SLOT(onDesktopSetting(QString, QString, QDBusVariant)));
-    QDBusMessage question = QDBusMessage::createMethodCall(service, object, interface, u"Read"_s);
-    question << area << setting;
-    auto *answer = new QDBusPendingCallWatcher(bus.asyncCall(question, 2'000), this);
-    connect(answer, &QDBusPendingCallWatcher::finished, this, [this, answer] {
-        const QDBusPendingReply<QDBusVariant> reply = *answer;
+    QDBusMessage prompt = QDBusMessage::createMethodCall(service, object, interface, u"Read"_s);
+    prompt << area << setting;
+    auto *response = new QDBusPendingCallWatcher(bus.asyncCall(prompt, 2'000), this);
+    connect(response, &QDBusPendingCallWatcher::finished, this, [this, response] {
+        const QDBusPendingReply<QDBusVariant> reply = *response;
         if (!reply.isError())
             onDesktopSetting(area, setting, reply.value());
-        answer->deleteLater();
+        response->deleteLater();
     });
 }
 
-void Looks::onDesktopSetting(const QString &changedArea, const QString &name, const QDBusVariant &value)
+void ThemeManager::onDesktopSetting(const QString &changedArea, const QString &name, const QDBusVariant &value)
 {
     if (changedArea != area || name != setting)
         return;
     const uint wanted = innermost(value.variant()).toUInt(); // 0: no preference, 1: dark, 2: light
     if (wanted > 0)
-        m_desktop = wanted == 1 ? Look::Dark : Look::Light;
+        m_desktop = wanted == 1 ? ColourTheme::Dark : ColourTheme::Light;
     apply();
 }
 
-void Looks::choose(Choice choice)
+void ThemeManager::choose(Choice choice)
 {
     m_choice = choice;
     apply();
 }
 
-void Looks::apply()
+void ThemeManager::apply()
 {
-    const Look look = m_choice == Choice::Light      ? Look::Light
-                      : m_choice == Choice::Dark     ? Look::Dark
-                      : m_choice == Choice::Contrast ? Look::Contrast
-                                                     : m_desktop;
-    QApplication::setPalette(paletteOf(look));
+    const ColourTheme theme = m_choice == Choice::Light      ? ColourTheme::Light
+                              : m_choice == Choice::Dark     ? ColourTheme::Dark
+                              : m_choice == Choice::Contrast ? ColourTheme::Contrast
+                                                             : m_desktop;
+    QApplication::setPalette(paletteOf(theme));
 }
 
 } // namespace mdash::console
 
-#include "moc_looks.cpp"
+#include "moc_thememanager.cpp"

@@ -7,8 +7,8 @@
 
 namespace mdash::console {
 
-/// Light, dark, strong contrast, or as the desktop has it; changed while the program runs.
-class Looks final : public QObject
+/// Applies the light, dark, high-contrast or system theme. The theme can change at run time.
+class ThemeManager final : public QObject
 {
     Q_OBJECT
 
@@ -16,7 +16,7 @@ public:
     enum class Choice { System, Light, Dark, Contrast };
     Q_ENUM(Choice)
 
-    explicit Looks(QObject *parent = nullptr);
+    explicit ThemeManager(QObject *parent = nullptr);
 
     void choose(Choice choice);
     [[nodiscard]] Choice choice() const { return m_choice; }
@@ -25,11 +25,11 @@ private Q_SLOTS:
     void onDesktopSetting(const QString &area, const QString &name, const QDBusVariant &value);
 
 private:
-    void askDesktop();
+    void queryDesktop();
     void apply();
 
     Choice m_choice = Choice::System;
-    Look m_desktop = Look::Light;
+    ColourTheme m_desktop = ColourTheme::Light;
 };
 
 } // namespace mdash::console

@@ -18,12 +18,12 @@ void TrackedBadge::expect(qint64 now)
 
 Badge TrackedBadge::shown(qint64 now, bool isOutdated) const
 {
-    constexpr qint64 patienceMs = 8'000;
-    const bool isUnanswered = m_isPolled && m_expectedSince > 0 && now - m_expectedSince > patienceMs;
-    const bool isRecentProblem = m_badge.state != State::None && m_badge.state != State::Ok && now - m_updatedAt < patienceMs;
+    constexpr qint64 timeoutMs = 8'000;
+    const bool hasNoResponse = m_isPolled && m_expectedSince > 0 && now - m_expectedSince > timeoutMs;
+    const bool isRecentProblem = m_badge.state != State::None && m_badge.state != State::Ok && now - m_updatedAt < timeoutMs;
     const bool claimsSomething = m_isPolled || !m_badge.text.isEmpty() || m_badge.state != State::None;
     Badge badge = m_badge;
-    if ((m_isStale || isOutdated || isUnanswered) && claimsSomething && !isRecentProblem && m_badge.drafts == 0)
+    if ((m_isStale || isOutdated || hasNoResponse) && claimsSomething && !isRecentProblem && m_badge.drafts == 0)
         badge.state = State::Unknown;
     return badge;
 }

@@ -9,7 +9,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// Some desktops read markup in messages and some show escapes as they are, so there is none of either.
+/// Some desktops interpret markup in notifications and others show escapes literally, so the characters are replaced instead.
 QString withoutMarkup(QString text)
 {
     return text.replace(u'<', u'‹').replace(u'>', u'›').replace(u'&', u'＆');
@@ -19,40 +19,40 @@ QString withoutMarkup(QString text)
 
 Tray::Tray() : m_icon(programIcon())
 {
-    connect(m_menu.addAction(tr("&Clusters…")), &QAction::triggered, this, &Tray::clustersWanted);
+    connect(m_menu.addAction(tr("&Clusters…")), &QAction::triggered, this, &Tray::clustersRequested);
     connect(m_menu.addAction(tr("&Quit and stop monitoring")), &QAction::triggered, this, &QApplication::quit);
     m_icon.setContextMenu(&m_menu);
-    connect(&m_icon, &QSystemTrayIcon::messageClicked, this, &Tray::clustersWanted);
+    connect(&m_icon, &QSystemTrayIcon::messageClicked, this, &Tray::clustersRequested);
     connect(&m_icon, &QSystemTrayIcon::activated, this, [this](QSystemTrayIcon::ActivationReason reason) {
         if (reason == QSystemTrayIcon::Trigger)
-            Q_EMIT clustersWanted();
+            Q_EMIT clustersRequested();
     });
 }
 
-bool Tray::setWanted(bool isWanted)
+bool Tray::setRequested(bool isWanted)
 {
     const bool isSeen = isWanted && QSystemTrayIcon::isSystemTrayAvailable();
     m_icon.setVisible(isSeen);
     return isSeen;
 }
 
-void Tray::ring(const Ring &ring)
+void Tray::notification(const DesktopNotification &notification)
 {
-    const bool isOver = ring.state == State::Ok;
-    m_icon.showMessage(withoutMarkup(ring.title), withoutMarkup(ring.text),
+    const bool isOver = notification.state == State::Ok;
+    m_icon.showMessage(withoutMarkup(notification.title), withoutMarkup(notification.text),
                        isOver ? QSystemTrayIcon::Information : QSystemTrayIcon::Critical, isOver ? 10'000 : 600'000);
     if (!isOver)
         QApplication::beep();
 }
 
-void Tray::showStanding(const std::vector<Ring> &standing)
+void Tray::showActiveProblems(const std::vector<DesktopNotification> &active)
 {
     QStringList lines;
-    for (const Ring &ring : standing)
-        lines.append(withoutMarkup(tr("%1: %2").arg(ring.title, ring.text)));
+    for (const DesktopNotification &notification : active)
+        lines.append(withoutMarkup(tr("%1: %2").arg(notification.title, notification.text)));
     if (const QString tip = lines.isEmpty() ? tr("All monitored clusters are healthy.") : lines.join(u'\n'); tip != m_icon.toolTip())
         m_icon.setToolTip(tip);
-    if (const State state = standing.empty() ? State::None : standing.front().state; std::exchange(m_state, state) != state)
+    if (const State state = active.empty() ? State::None : active.front().state; std::exchange(m_state, state) != state)
         m_icon.setIcon(programIcon(state));
 }
 

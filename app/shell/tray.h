@@ -1,13 +1,13 @@
 #pragma once
 
-#include "models/alarms.h"
+#include "models/traynotifier.h"
 
 #include <QMenu>
 #include <QSystemTrayIcon>
 
 namespace mdash::console {
 
-/// The program's icon in the desktop's tray: marked while a cluster is in trouble, and what rings.
+/// The system tray icon. It is marked while a cluster has a problem, and shows desktop notifications.
 class Tray final : public QObject
 {
     Q_OBJECT
@@ -15,13 +15,13 @@ class Tray final : public QObject
 public:
     Tray();
 
-    /// Whether it is seen: it is wanted, and the desktop has a tray.
-    bool setWanted(bool isWanted);
-    void ring(const Ring &ring);
-    void showStanding(const std::vector<Ring> &standing);
+    /// Returns whether the icon is visible, which also requires the desktop to have a tray.
+    bool setRequested(bool isWanted);
+    void notification(const DesktopNotification &notification);
+    void showActiveProblems(const std::vector<DesktopNotification> &active);
 
 Q_SIGNALS:
-    void clustersWanted();
+    void clustersRequested();
 
 private:
     QMenu m_menu;

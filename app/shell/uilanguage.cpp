@@ -1,4 +1,4 @@
-#include "shell/spokenlanguage.h"
+#include "shell/uilanguage.h"
 
 #include "shell/preferences.h"
 
@@ -12,8 +12,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// Not by Preferences, whose texts are to be in that language.
-QString keptLanguage()
+/// Reads the file directly, because Preferences needs the language to translate its own texts.
+QString savedLanguage()
 {
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation);
     return QSettings(Preferences::fileIn(folder), QSettings::IniFormat).value(u"language"_s).toString();
@@ -21,14 +21,14 @@ QString keptLanguage()
 
 } // namespace
 
-SpokenLanguage::SpokenLanguage(const QString &asked) : m_language(QStringList{asked, keptLanguage()} + QLocale::system().uiLanguages())
+UiLanguage::UiLanguage(const QString &requested) : m_language(QStringList{requested, savedLanguage()} + QLocale::system().uiLanguages())
 {
     if (m_qtTexts.load(QLocale(m_language.tag()), u"qtbase"_s, u"_"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
         QCoreApplication::installTranslator(&m_qtTexts);
     QCoreApplication::installTranslator(&m_language.translator());
     const QLocale chosen(m_language.tag());
     const QLocale::Language desktop = m_localeBefore.language() == QLocale::C ? QLocale::English : m_localeBefore.language();
-    if (chosen.language() != desktop) // otherwise the desktop's region is the better guide, such as Swiss German
+    if (chosen.language() != desktop) // otherwise keep the desktop's regional variant, such as Swiss German
         QLocale::setDefault(chosen);
 }
 

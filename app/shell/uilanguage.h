@@ -6,13 +6,13 @@
 
 namespace mdash::console {
 
-/// While it lives, the application's texts and Qt's own are in one language, and numbers and dates follow it.
-class SpokenLanguage
+/// While this object exists, application and Qt texts are translated into one language, and numbers and dates use its locale.
+class UiLanguage
 {
 public:
-    /// @p asked, else what was kept, else the desktop's.
-    explicit SpokenLanguage(const QString &asked);
-    ~SpokenLanguage() { QLocale::setDefault(m_localeBefore); }
+    /// Uses @p requested, else the saved language, else the desktop's.
+    explicit UiLanguage(const QString &requested);
+    ~UiLanguage() { QLocale::setDefault(m_localeBefore); }
 
 private:
     Language m_language;

@@ -20,10 +20,10 @@ WindowMenus::WindowMenus(QMainWindow &window, Preferences &preferences, const QS
                                         {Menu::View, bar.addMenu(tr("&View"))}, {Menu::Layouts, new QMenu(tr("&Layouts"), &window)},
                                         {Menu::Go, bar.addMenu(tr("&Go"))},     {Menu::Help, bar.addMenu(tr("&Help"))}};
     for (const WindowCommand &command : windowCommands()) {
-        QAction *made = menus.at(command.menu)->addAction(command.icon.isEmpty() ? QIcon() : icon(command.icon), command.title);
-        made->setObjectName(command.id);
-        window.addAction(made);
-        m_commands.insert(command.id, made);
+        QAction *created = menus.at(command.menu)->addAction(command.icon.isEmpty() ? QIcon() : icon(command.icon), command.title);
+        created->setObjectName(command.id);
+        window.addAction(created);
+        m_commands.insert(command.id, created);
         if (command.endsGroup)
             menus.at(command.menu)->addSeparator();
     }
@@ -71,7 +71,7 @@ void WindowMenus::addChoices(QMenu &view, const Preference &preference)
     }
 }
 
-void WindowMenus::addPage(const PagePlace &place, int rank)
+void WindowMenus::addPage(const PagePlacement &place, int rank)
 {
     m_pages[rank]->setText(place.title);
     m_pages[rank]->setIcon(icon(place.icon));
@@ -81,7 +81,7 @@ void WindowMenus::followKeys()
 {
     for (auto command = m_commands.cbegin(); command != m_commands.cend(); ++command) {
         QList<QKeySequence> keys{m_preferences.keys(command.key())};
-        if (keys.first() == QKeySequence(u"Ctrl++"_s)) // many keyboards have + on that key, with Shift
+        if (keys.first() == QKeySequence(u"Ctrl++"_s)) // on many keyboards, + is Shift and =
             keys.append(QKeySequence(u"Ctrl+="_s));
         command.value()->setShortcuts(keys);
     }

@@ -8,7 +8,7 @@ class QMenu;
 
 namespace mdash::console {
 
-/// The menus of one window: an action for each WindowCommand, with the keys that were chosen; the preferences; the pages.
+/// The menus of one window: an action for each WindowCommand with its configured shortcut, the preferences, and the pages.
 class WindowMenus final : public QObject
 {
     Q_OBJECT
@@ -16,13 +16,13 @@ class WindowMenus final : public QObject
 public:
     WindowMenus(QMainWindow &window, Preferences &preferences, const QStringList &pages);
 
-    /// Of the WindowCommand with that id.
+    /// The action of the WindowCommand @p id.
     [[nodiscard]] QAction &action(const QString &id) const;
     void on(const QString &id, std::function<void()> run);
-    /// The choices of the Preference with that id.
+    /// The menu with the choices of the Preference @p id.
     [[nodiscard]] QMenu *choices(const QString &id) const { return m_choices.value(id); }
-    void addPage(const PagePlace &place, int rank);
-    /// Its entry in the Go menu.
+    void addPage(const PagePlacement &place, int rank);
+    /// The page's entry in the Go menu.
     [[nodiscard]] QAction &pageAction(int rank) const { return *m_pages.at(rank); }
 
 Q_SIGNALS:

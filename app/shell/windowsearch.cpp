@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 namespace mdash::console {
 namespace {
 
-/// An action with a menu stands for the entries of that.
+/// An action with a menu is replaced by the menu's entries.
 void listActions(const QList<QAction *> &actions, const QString &above, std::vector<PaletteEntry> &entries)
 {
     for (QAction *action : actions) {
@@ -35,8 +35,8 @@ void listActions(const QList<QAction *> &actions, const QString &above, std::vec
     }
 }
 
-/// Other names under which people look for a place.
-std::vector<std::pair<QString, PageAddress>> searchAliases()
+/// Alternative search terms for pages.
+std::vector<std::pair<QString, PageUrl>> searchAliases()
 {
     return {{WindowSearch::tr("License"), {.page = u"licence"_s}},
             {WindowSearch::tr("Organizations"), {.page = u"organisations"_s}},
@@ -51,14 +51,14 @@ std::vector<std::pair<QString, PageAddress>> searchAliases()
 }
 
 /// The responses of one search, by kind.
-struct ThingResults
+struct PendingSearch
 {
     std::vector<std::vector<PaletteEntry>> entries;
     qsizetype outstanding = 0;
     QString failure = {};
 };
 
-std::vector<PaletteEntry> mergedEntries(const std::vector<PaletteEntry> &local, const QString &typed, const ThingResults &results)
+std::vector<PaletteEntry> mergedEntries(const std::vector<PaletteEntry> &local, const QString &typed, const PendingSearch &results)
 {
     const auto loose = std::ranges::find_if_not(local, [&typed](const PaletteEntry &entry) { return fitsClosely(entry.title, typed); });
     std::vector<PaletteEntry> all(local.begin(), loose);
@@ -74,70 +74,71 @@ std::vector<PaletteEntry> mergedEntries(const std::vector<PaletteEntry> &local, 
 
 } // namespace
 
-WindowSearch::WindowSearch(PageShelf &shelf, PageTabs &tabs) : m_shelf(shelf), m_tabs(tabs) {}
+WindowSearch::WindowSearch(PageRegistry &pageRegistry, PageTabs &tabs) : m_pageRegistry(pageRegistry), m_tabs(tabs) {}
 
 void WindowSearch::open(const QString &typed)
 {
-    m_shelf.makeAll();
+    m_pageRegistry.createAll();
     auto *palette = new CommandPalette(tr("Search or run…"),
                                        tr("Only actions: >    users: @    dashboards: #    nodes: !    Ctrl+Enter opens a new tab"),
                                        std::bind_front(&WindowSearch::find, this), *m_tabs.window());
-    palette->ask(typed);
+    palette->prompt(typed);
 }
 
 void WindowSearch::find(const QString &typed, QObject *context, const CommandPalette::Found &found)
 {
-    if (isPageAddress(typed)) {
-        const auto address = parsePageAddress(typed, m_shelf.source().ids);
-        return found({address ? leadingTo(*address, {tr("Go to this link"), address->profile, icon(u"arrow-right"_s)})
-                              : PaletteEntry{address.error().detail}});
+    if (isPageUrl(typed)) {
+        const auto url = parsePageUrl(typed, m_pageRegistry.source().ids);
+        return found(
+            {url ? entryFor(*url, {tr("Go to this link"), url->profile, icon(u"arrow-right"_s)}) : PaletteEntry{url.error().detail}});
     }
     if (typed.startsWith(u'>'))
         return found(fittingEntries(actions(), typed.mid(1)));
-    QList<const ThingKind *> kinds;
-    for (const ThingKind &kind : m_shelf.source().things) {
+    QList<const SearchProvider *> kinds;
+    for (const SearchProvider &kind : m_pageRegistry.source().objects) {
         if (!kind.prefix.isNull() && typed.startsWith(kind.prefix))
-            return findThings({&kind}, typed.mid(1).trimmed(), {}, context, found);
+            return searchCluster({&kind}, typed.mid(1).trimmed(), {}, context, found);
         if (!typed.trimmed().isEmpty())
             kinds.append(&kind);
     }
-    findThings(kinds, typed.trimmed(), fittingEntries(everything(typed), typed), context, found);
+    searchCluster(kinds, typed.trimmed(), fittingEntries(everything(typed), typed), context, found);
 }
 
-void WindowSearch::findThings(const QList<const ThingKind *> &kinds, const QString &typed, const std::vector<PaletteEntry> &local,
-                              QObject *context, const CommandPalette::Found &found)
+void WindowSearch::searchCluster(const QList<const SearchProvider *> &kinds, const QString &typed, const std::vector<PaletteEntry> &local,
+                                 QObject *context, const CommandPalette::Found &found)
 {
-    const auto results = std::make_shared<ThingResults>(ThingResults{std::vector<std::vector<PaletteEntry>>(kinds.size()), kinds.size()});
+    const auto results = std::make_shared<PendingSearch>(PendingSearch{std::vector<std::vector<PaletteEntry>>(kinds.size()), kinds.size()});
     found(mergedEntries(local, typed, *results));
     const bool isOneKind = kinds.size() == 1;
-    for (std::size_t place = 0; const ThingKind *kind : kinds) {
-        const auto take = [=, this](const Result<std::vector<ThingKind::Thing>> &things) {
-            if (things)
-                results->entries[place] = entriesOf(*kind, *things, isOneKind ? things->size() : 6);
-            else if (isOneKind || things.error().code != ErrorCode::Forbidden)
-                results->failure = things.error().detail;
+    for (std::size_t position = 0; const SearchProvider *kind : kinds) {
+        const auto take = [=, this](const Result<std::vector<SearchProvider::SearchResult>> &objects) {
+            if (objects)
+                results->entries[position] = entriesOf(*kind, *objects, isOneKind ? objects->size() : 6);
+            else if (isOneKind || objects.error().code != ErrorCode::Forbidden)
+                results->failure = objects.error().detail;
             if (--results->outstanding == 0)
                 found(mergedEntries(local, typed, *results));
         };
-        QTimer::singleShot(120ms, context, [=] { kind->find(typed, context, take); }); // not for each key of a word
-        ++place;
+        QTimer::singleShot(120ms, context, [=] { kind->find(typed, context, take); }); // debounces typing
+        ++position;
     }
 }
 
-std::vector<PaletteEntry> WindowSearch::entriesOf(const ThingKind &kind, const std::vector<ThingKind::Thing> &things, std::size_t most)
+std::vector<PaletteEntry> WindowSearch::entriesOf(const SearchProvider &kind, const std::vector<SearchProvider::SearchResult> &objects,
+                                                  std::size_t limit)
 {
     std::vector<PaletteEntry> entries;
-    for (const ThingKind::Thing &thing : std::span(things).first(std::min(most, things.size()))) {
-        const QString detail = thing.detail.isEmpty() ? kind.title : u"%1 · %2"_s.arg(kind.title, thing.detail);
-        entries.push_back(leadingTo({.page = kind.page, .object = thing.object}, {thing.title, detail, icon(kind.icon)}));
+    for (const SearchProvider::SearchResult &object : std::span(objects).first(std::min(limit, objects.size()))) {
+        const QString detail = object.detail.isEmpty() ? kind.title : u"%1 · %2"_s.arg(kind.title, object.detail);
+        entries.push_back(entryFor({.page = kind.page, .object = object.object}, {object.title, detail, icon(kind.icon)}));
     }
     return entries;
 }
 
-PaletteEntry WindowSearch::leadingTo(const PageAddress &address, PaletteEntry entry)
+PaletteEntry WindowSearch::entryFor(const PageUrl &url, PaletteEntry entry)
 {
-    entry.run = [this, address] { Q_EMIT placeChosen(address, false); };
-    entry.runInTab = [this, address] { Q_EMIT placeChosen(address, true); };
+    entry.run = [this, url] { Q_EMIT placeChosen(url, false); };
+    entry.runInTab = [this, url] { Q_EMIT placeChosen(url, true); };
     return entry;
 }
 
@@ -162,11 +163,11 @@ std::vector<PaletteEntry> WindowSearch::actions() const
     return entries;
 }
 
-/// Each opens its page first.
+/// Each entry opens its page before it runs the action.
 std::vector<PaletteEntry> WindowSearch::otherPagesActions()
 {
     std::vector<PaletteEntry> entries;
-    for (const Page *page : m_shelf.pages()) {
+    for (const Page *page : m_pageRegistry.pages()) {
         const std::size_t first = entries.size();
         if (page != m_tabs.current())
             listActions(page->pageActions(), {}, entries);
@@ -184,20 +185,20 @@ std::vector<PaletteEntry> WindowSearch::otherPagesActions()
 std::vector<PaletteEntry> WindowSearch::everything(const QString &typed)
 {
     std::vector<PaletteEntry> entries;
-    for (const Page *page : m_shelf.pages())
-        entries.push_back(leadingTo({.page = page->place().id}, {page->place().title, page->place().group, icon(page->place().icon)}));
+    for (const Page *page : m_pageRegistry.pages())
+        entries.push_back(entryFor({.page = page->place().id}, {page->place().title, page->place().group, icon(page->place().icon)}));
     for (const QString &name : m_clusters ? m_clusters() : QStringList())
         entries.push_back({name, tr("Cluster"), icon(u"layers"_s), [this, name] { Q_EMIT clusterChosen(name); }});
     std::ranges::move(actions(), std::back_inserter(entries));
     if (typed.trimmed().isEmpty())
         return entries;
     std::ranges::move(otherPagesActions(), std::back_inserter(entries));
-    for (const auto &[title, address] : searchAliases()) {
-        if (!fitsClosely(title, typed) || !m_shelf.source().ids.contains(address.page))
+    for (const auto &[title, url] : searchAliases()) {
+        if (!fitsClosely(title, typed) || !m_pageRegistry.source().ids.contains(url.page))
             continue;
-        const PagePlace &place = m_shelf.page(address.page).place();
+        const PagePlacement &place = m_pageRegistry.page(url.page).place();
         if (!fitsClosely(place.title, typed))
-            entries.push_back(leadingTo(address, {title, place.title, icon(place.icon)}));
+            entries.push_back(entryFor(url, {title, place.title, icon(place.icon)}));
     }
     return entries;
 }

@@ -15,17 +15,17 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 WriteBar::WriteBar(WriteGuard &guard, const Jobs &jobs, QString cluster, QWidget *parent)
-    : QWidget(parent), m_guard(guard), m_jobs(jobs), m_cluster(std::move(cluster)), m_banner(new Banner(this)),
-      m_question(new QWidget(this)), m_reason(new QLineEdit(m_question))
+    : QWidget(parent), m_guard(guard), m_jobs(jobs), m_cluster(std::move(cluster)), m_banner(new Banner(this)), m_prompt(new QWidget(this)),
+      m_reason(new QLineEdit(m_prompt))
 {
     m_reason->setObjectName(u"reason"_s);
-    m_reason->setMaxLength(WriteGuard::longestReason);
+    m_reason->setMaxLength(WriteGuard::maxReasonLength);
     m_reason->setPlaceholderText(tr("For example, a ticket number"));
-    auto *label = new QLabel(tr("Reas&on"), m_question);
+    auto *label = new QLabel(tr("Reas&on"), m_prompt);
     label->setBuddy(m_reason);
-    auto *open = primary(new QPushButton(tr("Enable write access for 15 minutes"), m_question));
-    auto *cancel = new QPushButton(tr("Cancel"), m_question);
-    auto *row = new QHBoxLayout(m_question);
+    auto *open = primary(new QPushButton(tr("Enable write access for 15 minutes"), m_prompt));
+    auto *cancel = new QPushButton(tr("Cancel"), m_prompt);
+    auto *row = new QHBoxLayout(m_prompt);
     row->setContentsMargins(10, 8, 10, 0);
     for (QWidget *part : std::initializer_list<QWidget *>{label, m_reason, cancel, open})
         row->addWidget(part);
@@ -34,41 +34,42 @@ WriteBar::WriteBar(WriteGuard &guard, const Jobs &jobs, QString cluster, QWidget
     layout->setContentsMargins({});
     layout->setSpacing(0);
     layout->addWidget(m_banner);
-    layout->addWidget(m_question);
+    layout->addWidget(m_prompt);
     connect(open, &QPushButton::clicked, this, [this] { m_guard.open(m_reason->text()); });
     connect(m_reason, &QLineEdit::returnPressed, open, &QPushButton::click);
     connect(cancel, &QPushButton::clicked, &guard, &WriteGuard::decline);
-    connect(m_banner, &Banner::acted, &guard, &WriteGuard::close);
+    connect(m_banner, &Banner::actionTriggered, &guard, &WriteGuard::close);
     connect(&guard, &WriteGuard::changed, this, &WriteBar::follow);
     follow();
 }
 
-QString WriteBar::question() const
+QString WriteBar::prompt() const
 {
-    if (!m_guard.hasWaitingOrders())
+    if (!m_guard.hasPendingWrites())
         return tr("Enter a reason to enable write access.");
     QStringList titles = m_guard.waitingTitles();
-    if (titles.isEmpty() && !m_jobs.all().empty() && m_jobs.all().back().state == State::Info) // a page that sends without a ticket
+    // fallback for pages that send without a ticket
+    if (titles.isEmpty() && !m_jobs.all().empty() && m_jobs.all().back().state == State::Info)
         titles.append(m_jobs.all().back().title);
-    return titles.isEmpty() ? tr("Your change waits for a reason and has not been made.")
-                            : tr("Your change waits for a reason and has not been made: %1.").arg(titles.join(u"; "_s));
+    return titles.isEmpty() ? tr("Your change has not been applied yet. Enter a reason first.")
+                            : tr("Your change has not been applied yet: %1. Enter a reason first.").arg(titles.join(u"; "_s));
 }
 
 void WriteBar::follow()
 {
-    const bool begins = m_guard.isAsking() && m_question->isHidden();
-    m_question->setVisible(m_guard.isAsking());
-    setVisible(m_guard.isAsking() || m_guard.isOpen());
+    const bool begins = m_guard.isFetching() && m_prompt->isHidden();
+    m_prompt->setVisible(m_guard.isFetching());
+    setVisible(m_guard.isFetching() || m_guard.isOpen());
     const QString keeper = m_guard.isAlone()
                                ? tr("With a token or an older node, only the console enforces this, and the reason is not recorded.")
                                : tr("The reason is recorded in the audit log with each change.");
     if (!m_guard.problem().isEmpty()) {
-        m_banner->say(State::Down, tr("Write access was not enabled."), m_guard.problem());
-    } else if (m_guard.isAsking()) {
-        m_banner->say(State::Warning, tr("%1 is production.").arg(m_cluster), question() + u' ' + keeper);
+        m_banner->showMessage(State::Down, tr("Write access was not enabled."), m_guard.problem());
+    } else if (m_guard.isFetching()) {
+        m_banner->showMessage(State::Warning, tr("%1 is a production cluster.").arg(m_cluster), prompt() + u' ' + keeper);
     } else if (m_guard.isOpen()) {
-        m_banner->say(State::Warning, tr("Write access is enabled until %1.").arg(timeText(m_guard.closesAt())),
-                      tr("Reason: \"%1\". %2").arg(m_guard.reason(), keeper), tr("Disable write access"));
+        m_banner->showMessage(State::Warning, tr("Write access is enabled until %1.").arg(timeText(m_guard.closesAt())),
+                              tr("Reason: \"%1\". %2").arg(m_guard.reason(), keeper), tr("Disable write access"));
     }
     if (begins) {
         m_reason->setFocus();
@@ -78,7 +79,7 @@ void WriteBar::follow()
 
 void WriteBar::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Escape && m_guard.isAsking())
+    if (event->key() == Qt::Key_Escape && m_guard.isFetching())
         m_guard.decline();
     else
         QWidget::keyPressEvent(event);

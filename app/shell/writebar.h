@@ -11,7 +11,8 @@ namespace mdash::console {
 
 class Banner;
 
-/// Asks above the page why production is to be changed, and says until when writing is open. Not seen otherwise.
+/// Bar above the page that asks for the reason to change a production cluster, and shows until when write access is enabled. Hidden
+/// otherwise.
 class WriteBar final : public QWidget
 {
     Q_OBJECT
@@ -24,13 +25,13 @@ protected:
 
 private:
     void follow();
-    [[nodiscard]] QString question() const;
+    [[nodiscard]] QString prompt() const;
 
     WriteGuard &m_guard;
     const Jobs &m_jobs;
     QString m_cluster;
     Banner *m_banner;
-    QWidget *m_question;
+    QWidget *m_prompt;
     QLineEdit *m_reason;
 };
 

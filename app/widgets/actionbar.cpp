@@ -97,7 +97,7 @@ void ActionBar::arrange()
 
 bool ActionBar::event(QEvent *event)
 {
-    if (event->type() == QEvent::LayoutRequest) // a button has another text
+    if (event->type() == QEvent::LayoutRequest) // a button's text has changed
         updateGeometry();
     if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Resize || event->type() == QEvent::Show)
         arrange();

@@ -7,7 +7,7 @@ class QToolButton;
 
 namespace mdash::console {
 
-/// A row of buttons, aligned to the right. The last ones move into the menu "More" when the row is too narrow.
+/// A right-aligned row of buttons. The last ones move into the "More" menu when the row is too narrow.
 class ActionBar final : public QWidget
 {
     Q_OBJECT

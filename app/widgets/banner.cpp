@@ -22,17 +22,17 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 Banner::Banner(QWidget *parent)
-    : QFrame(parent), m_text(new QLabel(this)), m_cancel(new QPushButton(tr("Cancel"), this)), m_act(new QPushButton(this))
+    : QFrame(parent), m_text(new QLabel(this)), m_cancel(new QPushButton(tr("Cancel"), this)), m_actionButton(new QPushButton(this))
 {
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(40, 8, 10, 8);
     layout->addWidget(m_text, 1);
     layout->addWidget(m_cancel);
-    layout->addWidget(m_act);
+    layout->addWidget(m_actionButton);
     m_text->setWordWrap(true);
     m_text->setTextFormat(Qt::RichText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    connect(m_act, &QPushButton::clicked, this, &Banner::acted);
+    connect(m_actionButton, &QPushButton::clicked, this, &Banner::actionTriggered);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         clear();
         Q_EMIT cancelled();
@@ -41,44 +41,44 @@ Banner::Banner(QWidget *parent)
     hide();
 }
 
-void Banner::say(State state, const QString &word, const QString &sentence, const QString &act)
+void Banner::showMessage(State state, const QString &word, const QString &message, const QString &actionText)
 {
-    present(state, word, sentence, act, nullptr);
+    present(state, word, message, actionText, nullptr);
 }
 
-void Banner::sayError(State state, const QString &word, const Error &error, const QString &act)
+void Banner::showError(State state, const QString &word, const Error &error, const QString &actionText)
 {
-    present(state, word, error.detail, act, &error);
+    present(state, word, error.detail, actionText, &error);
 }
 
-void Banner::offerDetails(const Error *error)
+void Banner::addDetailsButton(const Error *error)
 {
     m_details = error ? errorDetails(*error) : QString();
     if (error && !m_copy) {
         m_copy = new QPushButton(tr("Copy details"), this);
         layout()->addWidget(m_copy);
-        setTabOrder(m_act, m_copy);
+        setTabOrder(m_actionButton, m_copy);
         connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_details); });
     }
     if (m_copy)
         m_copy->setVisible(error != nullptr);
 }
 
-void Banner::present(State state, const QString &word, const QString &sentence, const QString &act, const Error *error)
+void Banner::present(State state, const QString &word, const QString &message, const QString &actionText, const Error *error)
 {
-    const QString text = word.isEmpty() ? sentence.toHtmlEscaped() : u"<b>%1</b> %2"_s.arg(word.toHtmlEscaped(), sentence.toHtmlEscaped());
-    const QString place = error ? errorPlace(*error) : QString();
-    const bool isNew = accessibleName() != word + u' ' + sentence || isHidden();
+    const QString text = word.isEmpty() ? message.toHtmlEscaped() : u"<b>%1</b> %2"_s.arg(word.toHtmlEscaped(), message.toHtmlEscaped());
+    const QString place = error ? errorLocation(*error) : QString();
+    const bool isNew = accessibleName() != word + u' ' + message || isHidden();
     requireName({});
-    offerDetails(error);
+    addDetailsButton(error);
     m_state = state;
     m_text->setText(place.isEmpty() ? text : u"%1<br><small>%2</small>"_s.arg(text, place.toHtmlEscaped()));
     setAccessibleDescription(place);
     m_cancel->hide();
-    setEmphasis(*m_act, Emphasis::Normal);
-    m_act->setText(act);
-    m_act->setVisible(!act.isEmpty());
-    setAccessibleName(word + u' ' + sentence);
+    setEmphasis(*m_actionButton, Emphasis::Normal);
+    m_actionButton->setText(actionText);
+    m_actionButton->setVisible(!actionText.isEmpty());
+    setAccessibleName(word + u' ' + message);
     show();
     update();
     if (isNew) {
@@ -87,22 +87,26 @@ void Banner::present(State state, const QString &word, const QString &sentence, 
     }
 }
 
-void Banner::ask(const QString &question, const QString &impact, const QString &act)
+void Banner::confirm(const QString &prompt, const QString &impact, const QString &actionText)
 {
-    const bool hadFocus = m_cancel->hasFocus();
-    say(State::Warning, question, impact, act);
-    primary(m_act);
+    const bool isUpdate = !isHidden() && !m_cancel->isHidden() && !prompt.isEmpty() && prompt == m_prompt;
+    const bool takesFocus = !isUpdate || m_cancel->hasFocus();
+    m_prompt = prompt;
+    showMessage(State::Warning, prompt, impact, actionText);
+    primary(m_actionButton);
     m_cancel->show();
-    if (hadFocus)
+    if (takesFocus)
         m_cancel->setFocus();
 }
 
-void Banner::askToDestroy(const QString &question, const QString &impact, const QString &act, const QString &name)
+void Banner::confirmDestructive(const QString &prompt, const QString &impact, const QString &actionText, const QString &name)
 {
-    const QString wanted = standsInProduction(*this) ? name.simplified() : QString();
+    const QString wanted = isInProduction(*this) ? name.simplified() : QString();
     const QString typed = m_typed && !isHidden() && wanted == m_name ? m_typed->text() : QString();
-    ask(question, wanted.isEmpty() ? impact : (impact + u' ' + tr("This is production: type %1 to continue.").arg(wanted)).trimmed(), act);
-    destructive(m_act);
+    confirm(prompt,
+            wanted.isEmpty() ? impact : (impact + u' ' + tr("This is a production cluster. Type %1 to confirm.").arg(wanted)).trimmed(),
+            actionText);
+    destructive(m_actionButton);
     requireName(wanted);
     if (!wanted.isEmpty()) {
         m_typed->setText(typed);
@@ -119,20 +123,15 @@ void Banner::requireName(const QString &name)
         m_typed->setAccessibleName(tr("Name to confirm"));
         static_cast<QHBoxLayout *>(layout())->insertWidget(1, m_typed);
         setTabOrder(m_typed, m_cancel);
-        setTabOrder(m_cancel, m_act);
-        connect(m_typed, &QLineEdit::textChanged, this, [this](const QString &text) { m_act->setEnabled(text.simplified() == m_name); });
-        connect(m_typed, &QLineEdit::returnPressed, m_act, &QPushButton::click);
+        setTabOrder(m_cancel, m_actionButton);
+        connect(m_typed, &QLineEdit::textChanged, this,
+                [this](const QString &text) { m_actionButton->setEnabled(text.simplified() == m_name); });
+        connect(m_typed, &QLineEdit::returnPressed, m_actionButton, &QPushButton::click);
     }
     m_name = name;
     m_typed->clear();
     m_typed->setVisible(!name.isEmpty());
-    m_act->setEnabled(name.isEmpty());
-}
-
-void Banner::focusCancel()
-{
-    if (m_name.isEmpty())
-        m_cancel->setFocus();
+    m_actionButton->setEnabled(name.isEmpty());
 }
 
 void Banner::clear()
@@ -157,7 +156,7 @@ void Banner::paintEvent(QPaintEvent *)
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF frame = QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5);
     painter.setPen(outline);
-    painter.setBrush(colours.ground);
+    painter.setBrush(colours.background);
     painter.drawRoundedRect(frame, 4, 4);
     drawState(painter, QRectF(16, height() / 2.0 - 7, 14, 14), state, palette());
     painter.setClipRect(0, 0, 4, height());

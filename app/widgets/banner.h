@@ -11,7 +11,7 @@ class QPushButton;
 
 namespace mdash::console {
 
-/// A sentence in its place on the page, with the shape and colour of a state and at most one act. Says it to screen readers, too.
+/// An inline message with the icon and colour of a state, and at most one action. It is also announced to screen readers.
 class Banner final : public QFrame
 {
     Q_OBJECT
@@ -19,20 +19,19 @@ class Banner final : public QFrame
 public:
     explicit Banner(QWidget *parent = nullptr);
 
-    /// @p word stands first and strong, such as "Degraded."; @p act is the button's word, none if empty.
-    void say(State state, const QString &word, const QString &sentence, const QString &act = {});
-    /// The same of @p error, with the node, endpoint, time and id of its request below, and a button that copies all of it.
-    void sayError(State state, const QString &word, const Error &error, const QString &act = {});
-    /// Asks for a confirmation, with the buttons Cancel and @p act. Cancel and Esc clear the banner.
-    void ask(const QString &question, const QString &impact, const QString &act);
-    /// The same before something is destroyed. In a window of production the act waits until @p name is typed.
-    void askToDestroy(const QString &question, const QString &impact, const QString &act, const QString &name);
-    /// After a question, so that Enter does no harm. A name that has to be typed keeps the focus.
-    void focusCancel();
+    /// @p word is shown first, in bold, such as "Degraded.". @p actionText is the button text. If it is empty, there is no button.
+    void showMessage(State state, const QString &word, const QString &message, const QString &actionText = {});
+    /// Like showMessage(), for @p error. Adds the request's node, endpoint, time and id, and a button that copies the details.
+    void showError(State state, const QString &word, const Error &error, const QString &actionText = {});
+    /// Asks for confirmation, with the buttons Cancel and @p actionText. Cancel and Esc clear the banner. A new question moves the focus to
+    /// Cancel, so that Enter is harmless.
+    void confirm(const QString &prompt, const QString &impact, const QString &actionText);
+    /// Like confirm(), for a destructive action. In a production window, the user must first type @p name.
+    void confirmDestructive(const QString &prompt, const QString &impact, const QString &actionText, const QString &name);
     void clear();
 
 Q_SIGNALS:
-    void acted();
+    void actionTriggered();
     void cancelled();
 
 protected:
@@ -40,17 +39,18 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    void present(State state, const QString &word, const QString &sentence, const QString &act, const Error *error);
-    void offerDetails(const Error *error);
+    void present(State state, const QString &word, const QString &message, const QString &actionText, const Error *error);
+    void addDetailsButton(const Error *error);
     void requireName(const QString &name);
 
     State m_state = State::None;
     QLabel *m_text;
-    QLineEdit *m_typed = nullptr; // made when it is first needed
-    QString m_name; // to be typed; empty: none
+    QLineEdit *m_typed = nullptr; // created on first use
+    QString m_prompt;
+    QString m_name; // the name that the user must type; empty if none is required
     QPushButton *m_cancel;
-    QPushButton *m_act;
-    QPushButton *m_copy = nullptr; // made when it is first needed
+    QPushButton *m_actionButton;
+    QPushButton *m_copy = nullptr; // created on first use
     QString m_details;
 };
 

@@ -11,10 +11,10 @@ enum class Emphasis { Normal, Primary, Destructive };
 
 /// @p action is a QAction or a button.
 void setEmphasis(QObject &action, Emphasis emphasis);
-/// That of a button, or else of its default action. @p widget may be null.
+/// The emphasis of a button, or else of its default action. @p widget may be null.
 [[nodiscard]] Emphasis emphasisOf(const QWidget *widget);
 
-/// Marks the one action that a page or a form is for.
+/// Marks the main action of a page or form.
 template<class Action>
 Action *primary(Action *action)
 {
@@ -30,8 +30,8 @@ Action *destructive(Action *action)
     return action;
 }
 
-/// The end of every form: Cancel and then @p confirm, at the right. @p confirm becomes primary unless it is destructive. Other buttons
-/// go to the left with insertWidget(0, …).
+/// Creates the standard button row of a form: Cancel, then @p confirm, aligned right. @p confirm becomes primary unless it is destructive.
+/// Add other buttons on the left with insertWidget(0, …).
 [[nodiscard]] QHBoxLayout *buttonRow(QAbstractButton *confirm, QAbstractButton *cancel);
 
 } // namespace mdash::console

@@ -5,7 +5,7 @@
 
 namespace mdash::console {
 
-/// The title of a page, a section or a card. It follows the program's text size.
+/// The title of a page, section or card. It scales with the application's text size.
 class Heading final : public QLabel
 {
     Q_OBJECT
@@ -24,7 +24,7 @@ private:
     Level m_level;
 };
 
-/// A wrapping explanation in the secondary text colour. Its text is plain.
+/// Creates a word-wrapped plain-text hint in the secondary text colour.
 [[nodiscard]] QLabel *hintLabel(const QString &text, QWidget *parent = nullptr);
 
 /// A framed surface that groups related widgets, with an optional title.

@@ -1,6 +1,6 @@
 #include "widgets/chart.h"
 
-#include "client/wholefile.h"
+#include "client/fileio.h"
 #include "models/texts.h"
 #include "widgets/chartcursor.h"
 #include "widgets/chartlegend.h"
@@ -36,7 +36,7 @@ void Chart::setCanvas(QWidget *canvas)
     m_stack->addWidget(canvas);
     m_cursor = new ChartCursor(
         m_visible, [this] { return plotArea(); }, canvas);
-    connect(m_cursor, &ChartCursor::zoomWanted, this, &Chart::zoom);
+    connect(m_cursor, &ChartCursor::zoomRequested, this, &Chart::zoom);
 }
 
 void Chart::link(const std::vector<Chart *> &charts)
@@ -46,7 +46,7 @@ void Chart::link(const std::vector<Chart *> &charts)
             if (other == chart)
                 continue;
             connect(chart->m_cursor, &ChartCursor::pointed, other->m_cursor, &ChartCursor::showTime);
-            connect(chart->m_cursor, &ChartCursor::zoomWanted, other, &Chart::zoom);
+            connect(chart->m_cursor, &ChartCursor::zoomRequested, other, &Chart::zoom);
         }
     }
 }
@@ -64,11 +64,11 @@ void Chart::show(const ChartContent &content)
 void Chart::zoom(qint64 from, qint64 to)
 {
     constexpr qint64 narrowest = 100;
-    const bool isWhole = from >= to || (from <= m_whole.from && to >= m_whole.to);
-    if (!isWhole && to - from < narrowest)
+    const bool isFull = from >= to || (from <= m_whole.from && to >= m_whole.to);
+    if (!isFull && to - from < narrowest)
         return;
-    m_zoomFrom = isWhole ? 0 : std::max(from, m_whole.from);
-    m_zoomTo = isWhole ? 0 : std::min(to, m_whole.to);
+    m_zoomFrom = isFull ? 0 : std::max(from, m_whole.from);
+    m_zoomTo = isFull ? 0 : std::min(to, m_whole.to);
     redraw();
 }
 
@@ -94,12 +94,12 @@ void Chart::redraw()
 
 void Chart::showTable(bool isShown)
 {
-    constexpr int mostCells = 5'000;
+    constexpr int maxCells = 5'000;
     if (!isShown)
         return m_stack->setCurrentWidget(m_canvas);
     if (!m_table) {
         m_table = new QTableWidget(this);
-        m_table->setAccessibleName(ChartCursor::tr("Values of the chart"));
+        m_table->setAccessibleName(ChartCursor::tr("Chart values"));
         m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
         m_table->setTabKeyNavigation(false);
         m_stack->addWidget(m_table);
@@ -110,7 +110,7 @@ void Chart::showTable(bool isShown)
         names.append(line.name);
     const auto columns = static_cast<int>(names.size());
     m_table->setColumnCount(columns);
-    m_table->setRowCount(std::min(static_cast<int>(rows.size()), mostCells / std::max(1, columns)));
+    m_table->setRowCount(std::min(static_cast<int>(rows.size()), maxCells / std::max(1, columns)));
     for (auto row = rows.rbegin(); times.size() < m_table->rowCount(); ++row) {
         for (std::size_t column = 0; column < row->second.size(); ++column) {
             const QString text = chartValueText(m_visible, m_visible.lines[column], row->second[column]);
@@ -130,16 +130,16 @@ Result<void> Chart::saveAs(const QString &path)
     if (path.endsWith(".csv"_L1, Qt::CaseInsensitive)) {
         file.setData(chartCsv(m_visible));
     } else if (path.endsWith(".svg"_L1, Qt::CaseInsensitive)) {
-        QSvgGenerator picture;
-        picture.setOutputDevice(&file);
-        picture.setViewBox(rect());
-        picture.setResolution(logicalDpiX());
-        QPainter painter(&picture);
+        QSvgGenerator image;
+        image.setOutputDevice(&file);
+        image.setViewBox(rect());
+        image.setResolution(logicalDpiX());
+        QPainter painter(&image);
         render(&painter);
     } else {
         grab().save(&file, "PNG");
     }
-    return writeWhole(path, file.data().toStdString());
+    return writeAtomically(path, file.data().toStdString());
 }
 
 void Chart::chooseFile(const QString &ending)
@@ -161,7 +161,7 @@ void Chart::contextMenuEvent(QContextMenuEvent *event)
         connect(action, &QAction::toggled, this, switched);
         to.addAction(action);
     };
-    menu->addAction(tr("Reset zoom"), this, [this] { Q_EMIT m_cursor->zoomWanted(0, 0); })->setEnabled(m_zoomFrom < m_zoomTo);
+    menu->addAction(tr("Reset zoom"), this, [this] { Q_EMIT m_cursor->zoomRequested(0, 0); })->setEnabled(m_zoomFrom < m_zoomTo);
     auto *lines = new QMenu(tr("Lines"), menu);
     menu->addMenu(lines);
     for (const ChartLine &line : m_whole.lines)

@@ -22,11 +22,11 @@ class ChartLegend;
 struct ChartLine
 {
     QString name;
-    QString colour; // as panelColour() takes it
-    std::vector<QPointF> points; // epoch ms, value; a NaN is a gap
+    QString colour; // in the format of panelColour()
+    std::vector<QPointF> points; // x is epoch ms and y the value; NaN is a gap
     double width = 1.5;
-    double fill = 0; // 0…1: how dense the ground below it is
-    view::Series style = {}; // of a panel's line: axis, unit, stacking, dashes and so on. Its name, colour and values are not read
+    double fill = 0; // opacity of the area below the line, 0 to 1
+    view::Series style = {}; // panel series options such as axis, unit, stacking and dashes; its name, colour and values are ignored
     QString legendValues = {}; // such as `Mean: 3 s`
     friend bool operator==(const ChartLine &, const ChartLine &) = default;
 };
@@ -36,41 +36,41 @@ struct ChartContent
     qint64 from = 0, to = 0; // epoch ms
     std::vector<ChartLine> lines;
     Unit unit;
-    std::optional<double> min, max; // of the values' axis; absent: as the lines need it
+    std::optional<double> min, max; // limits of the value axis; automatic if unset
     bool hasLegend = false;
-    std::vector<view::Axis> axes = {}; // of a panel, in place of unit, min and max; at most one is shown on each side
+    std::vector<view::Axis> axes = {}; // panel axes, which replace unit, min and max; at most one is shown per side
     std::vector<view::ThresholdBand> thresholds = {};
     std::vector<view::TimeRegion> regions = {}, annotations = {};
     friend bool operator==(const ChartContent &, const ChartContent &) = default;
 };
 
-/// Values over time, with a read-out, zoom, lines that can be hidden, a table and exports. What draws it stands in one source file, so
-/// that another library can take its place.
+/// A time series chart with a read-out, zoom, hideable lines, a table view and exports. The drawing code is in one source file, so that the
+/// chart library can be replaced.
 class Chart : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// Never animates; keeps what is drawn until it is called again. Zoom and hidden lines stay.
+    /// Shows @p content without animation until the next call. The zoom and the hidden lines are kept.
     void show(const ChartContent &content);
     using QWidget::show;
 
-    /// What is seen of it.
+    /// The content after applying the zoom and removing hidden lines.
     [[nodiscard]] const ChartContent &visible() const { return m_visible; }
-    /// As SVG or CSV if @p path ends so, else as PNG. Fails with a sentence that names it.
+    /// Saves as SVG or CSV, depending on the extension of @p path, and otherwise as PNG. An error names the path.
     [[nodiscard]] Result<void> saveAs(const QString &path);
 
-    /// From now on they have one crosshair and one zoom.
+    /// Makes @p charts share one crosshair and one zoom.
     static void link(const std::vector<Chart *> &charts);
-    [[nodiscard]] static Chart *make(QWidget *parent = nullptr);
+    [[nodiscard]] static Chart *build(QWidget *parent = nullptr);
 
 protected:
     explicit Chart(QWidget *parent);
 
-    /// Once, by the constructor of what draws.
+    /// Must be called once, by the subclass constructor.
     void setCanvas(QWidget *canvas);
     virtual void draw(const ChartContent &content) = 0;
-    /// Between the axes, on the canvas.
+    /// The area between the axes, in canvas coordinates.
     [[nodiscard]] virtual QRectF plotArea() const = 0;
 
     void contextMenuEvent(QContextMenuEvent *event) override;

@@ -20,12 +20,12 @@ ChartCursor::ChartCursor(const ChartContent &content, std::function<QRectF()> pl
 {
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
-    setAccessibleName(tr("Values of the chart"));
+    setAccessibleName(tr("Chart values"));
     m_reset->setIcon(icon(u"zoom-out"_s));
     m_reset->setText(Chart::tr("Reset zoom"));
     m_reset->setToolTip(m_reset->text());
     m_reset->hide();
-    connect(m_reset, &QToolButton::clicked, this, [this] { Q_EMIT zoomWanted(0, 0); });
+    connect(m_reset, &QToolButton::clicked, this, [this] { Q_EMIT zoomRequested(0, 0); });
     canvas->installEventFilter(this);
 }
 
@@ -58,19 +58,19 @@ double ChartCursor::placeOf(qint64 time) const
                              static_cast<double>(std::max<qint64>(1, m_content.to - m_content.from));
 }
 
-/// The time, a line for each of the first lines, and how many are left out.
-QStringList ChartCursor::readOut(qint64 time, std::size_t mostLines) const
+/// Returns the time, the values of the first @p maxLines lines, and the number of omitted lines.
+QStringList ChartCursor::readOut(qint64 time, std::size_t maxLines) const
 {
     QStringList texts{timeText(time)};
-    const double reach = static_cast<double>(m_content.to - m_content.from) / 10;
-    for (std::size_t i = 0; i < std::min(mostLines, m_content.lines.size()); ++i) {
+    const double connectivity = static_cast<double>(m_content.to - m_content.from) / 10;
+    for (std::size_t i = 0; i < std::min(maxLines, m_content.lines.size()); ++i) {
         const auto near = pointNear(m_content.lines[i], static_cast<double>(time));
-        const bool isNear = near && std::abs(near->x() - static_cast<double>(time)) <= reach;
+        const bool isNear = near && std::abs(near->x() - static_cast<double>(time)) <= connectivity;
         texts.append(
             u"%1: %2"_s.arg(m_content.lines[i].name, chartValueText(m_content, m_content.lines[i], isNear ? near->y() : double{NAN})));
     }
-    if (m_content.lines.size() > mostLines)
-        texts.append(tr("and %1 more").arg(m_content.lines.size() - mostLines));
+    if (m_content.lines.size() > maxLines)
+        texts.append(tr("and %1 more").arg(m_content.lines.size() - maxLines));
     return texts;
 }
 
@@ -112,8 +112,8 @@ void ChartCursor::paintReadOut(QPainter &painter, qint64 time) const
 {
     constexpr int margin = 4, sample = 14;
     const QFontMetrics metrics = fontMetrics();
-    const auto room = static_cast<std::size_t>(std::max(2, (height() - 3 * margin) / metrics.height() - 1));
-    const std::size_t count = m_content.lines.size() > room ? room - 1 : m_content.lines.size();
+    const auto remaining = static_cast<std::size_t>(std::max(2, (height() - 3 * margin) / metrics.height() - 1));
+    const std::size_t count = m_content.lines.size() > remaining ? remaining - 1 : m_content.lines.size();
     const QStringList texts = readOut(time, count);
     int wide = 0;
     for (const QString &text : texts)
@@ -152,13 +152,13 @@ void ChartCursor::mouseReleaseEvent(QMouseEvent *event)
     const auto start = std::exchange(m_dragStart, std::nullopt);
     const qint64 end = timeAt(event->position().x());
     if (start && std::abs(placeOf(*start) - placeOf(end)) > 6)
-        Q_EMIT zoomWanted(std::min(*start, end), std::max(*start, end));
+        Q_EMIT zoomRequested(std::min(*start, end), std::max(*start, end));
     update();
 }
 
 void ChartCursor::mouseDoubleClickEvent(QMouseEvent *)
 {
-    Q_EMIT zoomWanted(0, 0);
+    Q_EMIT zoomRequested(0, 0);
 }
 
 void ChartCursor::leaveEvent(QEvent *)
@@ -179,9 +179,9 @@ void ChartCursor::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Right: return point(std::min(m_content.to, at + span / 50));
     case Qt::Key_Home: return point(m_content.from);
     case Qt::Key_End: return point(m_content.to);
-    case Qt::Key_Plus: return Q_EMIT zoomWanted(at - span / 4, at + span / 4);
-    case Qt::Key_Minus: return Q_EMIT zoomWanted(at - span, at + span);
-    case Qt::Key_Escape: return m_reset->isHidden() ? event->ignore() : Q_EMIT zoomWanted(0, 0);
+    case Qt::Key_Plus: return Q_EMIT zoomRequested(at - span / 4, at + span / 4);
+    case Qt::Key_Minus: return Q_EMIT zoomRequested(at - span, at + span);
+    case Qt::Key_Escape: return m_reset->isHidden() ? event->ignore() : Q_EMIT zoomRequested(0, 0);
     default: QWidget::keyPressEvent(event);
     }
 }

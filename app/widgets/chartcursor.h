@@ -6,25 +6,25 @@ class QToolButton;
 
 namespace mdash::console {
 
-/// Lies over what a chart draws and takes mouse and keys: the crosshair with its read-out, and the range that is dragged.
+/// Overlay on a chart that handles mouse and keyboard input. Draws the crosshair with its read-out, and the dragged range.
 class ChartCursor final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// @p content outlives it.
+    /// @p content must outlive the cursor.
     ChartCursor(const ChartContent &content, std::function<QRectF()> plotArea, QWidget *canvas);
 
-    /// The content has changed.
+    /// Call this when the content has changed.
     void follow(bool isZoomed);
-    /// Puts the crosshair there; none outside the range.
+    /// Moves the crosshair to @p time, or hides it if the time is outside the range.
     void showTime(std::optional<qint64> time);
 
 Q_SIGNALS:
-    /// By mouse or keys.
+    /// The user moved the crosshair with the mouse or keyboard.
     void pointed(std::optional<qint64> time);
-    /// Both 0: the whole range.
-    void zoomWanted(qint64 from, qint64 to);
+    /// If both values are 0, the zoom is reset.
+    void zoomRequested(qint64 from, qint64 to);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -40,7 +40,7 @@ protected:
 private:
     [[nodiscard]] qint64 timeAt(double x) const;
     [[nodiscard]] double placeOf(qint64 time) const;
-    [[nodiscard]] QStringList readOut(qint64 time, std::size_t mostLines) const;
+    [[nodiscard]] QStringList readOut(qint64 time, std::size_t maxLines) const;
     void paintReadOut(QPainter &painter, qint64 time) const;
     void point(std::optional<qint64> time);
 

@@ -17,8 +17,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// All axes go from 0 to 1, and carry texts of ours at round places.
-QCategoryAxis *makeAxis(QChart &chart, Qt::Alignment side)
+/// Every axis ranges from 0 to 1, with custom labels at round values.
+QCategoryAxis *createAxis(QChart &chart, Qt::Alignment side)
 {
     auto *axis = new QCategoryAxis(&chart);
     axis->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
@@ -34,7 +34,7 @@ void setTicks(QCategoryAxis &axis, const drawing::Scale &scale)
     for (const QString &label : axis.categoriesLabels())
         axis.remove(label);
     axis.setStartValue(-1e-3);
-    QString unique; // the axis knows its texts by their names
+    QString unique; // QCategoryAxis requires unique labels
     for (const drawing::Tick &tick : scale.ticks) {
         const bool isTaken = axis.categoriesLabels().contains(tick.text.toHtmlEscaped());
         unique += isTaken ? u"\u200b"_s : QString();
@@ -71,13 +71,13 @@ public:
         m_chart->setMargins({0, 8, 8, 0});
         m_chart->setBackgroundRoundness(0);
         m_chart->layout()->setContentsMargins(0, 0, 0, 0);
-        m_time = makeAxis(*m_chart, Qt::AlignBottom);
-        m_left = makeAxis(*m_chart, Qt::AlignLeft);
-        m_right = makeAxis(*m_chart, Qt::AlignRight);
+        m_time = createAxis(*m_chart, Qt::AlignBottom);
+        m_left = createAxis(*m_chart, Qt::AlignLeft);
+        m_right = createAxis(*m_chart, Qt::AlignRight);
         m_time->setGridLineVisible(false);
         m_right->hide();
         setMinimumSize(120, 80);
-        paintAnew();
+        repaintAll();
     }
 
 protected:
@@ -100,12 +100,12 @@ protected:
     void changeEvent(QEvent *event) override
     {
         if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
-            paintAnew();
+            repaintAll();
         Chart::changeEvent(event);
     }
 
 private:
-    /// The series stay unless the ends of an axis have changed.
+    /// The series are rebuilt only if an axis range has changed.
     void layOut()
     {
         if (m_content.to <= m_content.from)
@@ -117,32 +117,32 @@ private:
         if (std::ranges::equal(before.scales, m_geometry.scales, {}, ends, ends))
             return;
         m_chart->removeAllSeries();
-        for (const ChartStretch &stretch : m_geometry.stretches)
-            addStretch(stretch);
-        paintAnew();
+        for (const ChartSegment &segment : m_geometry.segments)
+            addSegment(segment);
+        repaintAll();
     }
-    void addStretch(const ChartStretch &stretch)
+    void addSegment(const ChartSegment &segment)
     {
         const auto lineThrough = [this](const QPolygonF &points) {
             auto *series = new QLineSeries(m_chart);
             series->replace(points);
             return series;
         };
-        if (!stretch.base.isEmpty()) {
-            auto *area = new QAreaSeries(lineThrough(stretch.top), lineThrough(stretch.base));
+        if (!segment.base.isEmpty()) {
+            auto *area = new QAreaSeries(lineThrough(segment.top), lineThrough(segment.base));
             area->upperSeries()->setParent(area);
             area->lowerSeries()->setParent(area);
             area->setPen(Qt::NoPen);
-            attach(area, stretch);
+            attach(area, segment);
         }
-        QLineSeries *line = lineThrough(stretch.top);
-        line->setPointsVisible(stretch.showsPoints);
-        attach(line, stretch);
+        QLineSeries *line = lineThrough(segment.top);
+        line->setPointsVisible(segment.showsPoints);
+        attach(line, segment);
     }
-    void attach(QAbstractSeries *series, const ChartStretch &stretch)
+    void attach(QAbstractSeries *series, const ChartSegment &segment)
     {
-        series->setName(m_content.lines[stretch.line].name);
-        series->setProperty("line", static_cast<qulonglong>(stretch.line));
+        series->setName(m_content.lines[segment.line].name);
+        series->setProperty("line", static_cast<qulonglong>(segment.line));
         m_chart->addSeries(series);
         series->attachAxis(m_time);
         series->attachAxis(m_left);
@@ -160,14 +160,15 @@ private:
         }
     }
     [[nodiscard]] drawing::Scale timeScale() const { return {static_cast<double>(m_content.from), static_cast<double>(m_content.to)}; }
-    /// Without one whose text would stand out at the right.
+    /// Omits a tick whose label would overflow on the right.
     void placeTimeTicks()
     {
         drawing::Scale time = timeScale();
         time.ticks = drawing::timeTicks(m_content.from, m_content.to, std::clamp(width() / 75, 1, 10));
         std::erase_if(time.ticks, [&](const drawing::Tick &tick) {
-            const double room = (1 - time.share(tick.at)) * width() * 0.8 + m_chart->margins().right(); // the values' axis takes the rest
-            return room < fontMetrics().horizontalAdvance(tick.text) / 2.0;
+            const double remaining =
+                (1 - time.share(tick.at)) * width() * 0.8 + m_chart->margins().right(); // the value axis takes the remaining width
+            return remaining < fontMetrics().horizontalAdvance(tick.text) / 2.0;
         });
         setTicks(*m_time, time);
     }
@@ -186,7 +187,7 @@ private:
         }
         drawing::drawTimeMarks(canvas, {plotArea(), time, height}, m_content.regions);
     }
-    void paintAnew()
+    void repaintAll()
     {
         const QPalette palette = this->palette();
         m_chart->setBackgroundBrush(palette.color(QPalette::Base));
@@ -203,17 +204,17 @@ private:
         }
         for (QAbstractSeries *series : m_chart->series()) {
             const ChartLine &line = m_content.lines.at(series->property("line").toULongLong());
-            const QColor ink = panelColour(palette, line.colour, true);
+            const QColor textColour = panelColour(palette, line.colour, true);
             if (auto *path = qobject_cast<QLineSeries *>(series)) {
-                path->setPen(drawing::strokeOf(ink, line.width, line.style.dash));
+                path->setPen(drawing::strokeOf(textColour, line.width, line.style.dash));
                 path->setMarkerSize(line.style.pointSize.value_or(5) / 2);
             } else if (auto *area = qobject_cast<QAreaSeries *>(series)) {
-                area->setBrush(drawing::faded(ink, line.fill));
+                area->setBrush(drawing::faded(textColour, line.fill));
             }
         }
     }
 
-    QChart *m_chart; // the view owns it
+    QChart *m_chart; // owned by the view
     MarkedChartView *m_view;
     QCategoryAxis *m_time = nullptr, *m_left = nullptr, *m_right = nullptr;
     ChartContent m_content;
@@ -222,7 +223,7 @@ private:
 
 } // namespace
 
-Chart *Chart::make(QWidget *parent)
+Chart *Chart::build(QWidget *parent)
 {
     return new QtChart(parent);
 }

@@ -7,7 +7,7 @@
 namespace mdash::console {
 namespace {
 
-/// Of a chart that is no panel: from 0 where that is near enough.
+/// The axis for a chart that is not a panel. It starts at 0 if the lowest value is close enough to 0.
 view::Axis plainAxisOf(const ChartContent &content, const drawing::Extent &extent)
 {
     view::Axis axis{.unit = ValueFormat(content.unit.id, content.unit.decimals).unit(), .min = content.min, .max = content.max};
@@ -30,9 +30,9 @@ std::vector<drawing::Layer> layersOfLines(const std::vector<ChartLine> &lines)
     return drawing::stacked(all, count);
 }
 
-void addStretches(ChartGeometry &geometry, const ChartContent &content, std::size_t place, const drawing::Layer &layer, int width)
+void addSegments(ChartGeometry &geometry, const ChartContent &content, std::size_t position, const drawing::Layer &layer, int width)
 {
-    const ChartLine &line = content.lines[place];
+    const ChartLine &line = content.lines[position];
     const auto own = std::ranges::find(geometry.scales, line.style.axis, [](const drawing::Scale &scale) { return scale.axis.id; });
     const drawing::Scale time{static_cast<double>(content.from), static_cast<double>(content.to)};
     const drawing::Plot shares{QRectF(0, 1, 1, -1), time, own == geometry.scales.end() ? geometry.scales.front() : *own};
@@ -40,9 +40,9 @@ void addStretches(ChartGeometry &geometry, const ChartContent &content, std::siz
     std::ranges::transform(line.points, std::back_inserter(x), &QPointF::x);
     const bool isSparse = !content.axes.empty() && width > 16 * std::ssize(x);
     for (const drawing::Run &run : drawing::runsOf(line.style, x, layer.top)) {
-        geometry.stretches.push_back({place, drawing::pathOf(shares, x, layer.top, run, line.style.interpolation),
-                                      line.fill > 0 ? drawing::pathOf(shares, x, layer.base, run, line.style.interpolation) : QPolygonF(),
-                                      line.style.points == "always" || (line.style.points == "auto" && (isSparse || run.size() == 1))});
+        geometry.segments.push_back({position, drawing::pathOf(shares, x, layer.top, run, line.style.interpolation),
+                                     line.fill > 0 ? drawing::pathOf(shares, x, layer.base, run, line.style.interpolation) : QPolygonF(),
+                                     line.style.points == "always" || (line.style.points == "auto" && (isSparse || run.size() == 1))});
     }
 }
 
@@ -58,7 +58,7 @@ ChartGeometry chartGeometry(const ChartContent &content, QSize size)
     for (const view::Axis &axis : content.axes.empty() ? std::vector{plainAxisOf(content, extents[{}])} : content.axes)
         geometry.scales.push_back(drawing::valueScale(QTimeZone::systemTimeZone(), axis, extents[axis.id], size.height() / 40.0));
     for (std::size_t i = 0; i < layers.size(); ++i)
-        addStretches(geometry, content, i, layers[i], size.width());
+        addSegments(geometry, content, i, layers[i], size.width());
     return geometry;
 }
 

@@ -5,19 +5,19 @@
 
 namespace mdash::console {
 
-/// One stretch of a line without a gap. Points are shares of the plot, from 0 to 1, rightwards and upwards.
-struct ChartStretch
+/// A gap-free segment of a line. Coordinates are fractions of the plot area from 0 to 1, increasing rightwards and upwards.
+struct ChartSegment
 {
-    std::size_t line = 0; // place among the content's lines
+    std::size_t line = 0; // index into the content's lines
     QPolygonF top, base; // the area between them is filled
     bool showsPoints = false;
 };
 
-/// Where a chart's lines are drawn: stacked, on axes with round ticks, by the same code as a node's pictures.
+/// The geometry of a chart's lines, stacked and scaled to axes with round ticks. Uses the same code as server-rendered images.
 struct ChartGeometry
 {
     std::vector<drawing::Scale> scales; // at least one
-    std::vector<ChartStretch> stretches;
+    std::vector<ChartSegment> segments;
 };
 
 [[nodiscard]] ChartGeometry chartGeometry(const ChartContent &content, QSize size);

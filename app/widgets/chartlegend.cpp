@@ -66,7 +66,7 @@ void ChartLegend::paintSamples()
 
 void ChartLegend::fitHeight()
 {
-    constexpr int mostRows = 3, sampleRoom = 30;
+    constexpr int maxRows = 3, sampleRoom = 30;
     const int rowHeight = fontMetrics().height() + 2;
     int rows = 1, x = 0;
     for (int row = 0; row < count(); ++row) {
@@ -78,7 +78,7 @@ void ChartLegend::fitHeight()
         }
         x += wide;
     }
-    setFixedHeight(std::min(rows, std::clamp(parentWidget()->height() / 3 / rowHeight, 1, mostRows)) * rowHeight + 2);
+    setFixedHeight(std::min(rows, std::clamp(parentWidget()->height() / 3 / rowHeight, 1, maxRows)) * rowHeight + 2);
 }
 
 void ChartLegend::changeEvent(QEvent *event)

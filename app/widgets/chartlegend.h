@@ -6,7 +6,8 @@
 
 namespace mdash::console {
 
-/// The lines of a chart by colour and name. A click or Space toggles one; hidden ones are struck out. Scrolls beyond three rows.
+/// Lists a chart's lines by colour and name. A click or Space toggles a line, and hidden lines are struck through. Scrolls if there are
+/// more than three rows.
 class ChartLegend final : public QListWidget
 {
     Q_OBJECT

@@ -57,9 +57,9 @@ ChartContent partOfChart(const ChartContent &content, const QSet<QString> &hidde
 
 QString chartSummary(const ChartContent &content)
 {
-    QStringList sentences{Chart::tr("Chart from %1 to %2.").arg(timeText(content.from), timeText(content.to))};
+    QStringList messages{Chart::tr("Chart from %1 to %2.").arg(timeText(content.from), timeText(content.to))};
     for (const ChartLine &line : content.lines) {
-        if (sentences.size() > 8)
+        if (messages.size() > 8)
             break;
         double low = NAN, high = NAN, last = NAN;
         for (const QPointF &point : line.points) {
@@ -67,13 +67,13 @@ QString chartSummary(const ChartContent &content)
             high = std::fmax(high, point.y());
             last = std::isnan(point.y()) ? last : point.y();
         }
-        sentences.append(Chart::tr("%1: lowest %2, highest %3, last %4.")
-                             .arg(line.name, chartValueText(content, line, low), chartValueText(content, line, high),
-                                  chartValueText(content, line, last)));
+        messages.append(Chart::tr("%1: lowest %2, highest %3, last %4.")
+                            .arg(line.name, chartValueText(content, line, low), chartValueText(content, line, high),
+                                 chartValueText(content, line, last)));
     }
-    if (const qsizetype more = std::ssize(content.lines) - (sentences.size() - 1); more > 0)
-        sentences.append(Chart::tr("Further lines: %1.").arg(more));
-    return sentences.join(u' ');
+    if (const qsizetype more = std::ssize(content.lines) - (messages.size() - 1); more > 0)
+        messages.append(Chart::tr("More series: %1.").arg(more));
+    return messages.join(u' ');
 }
 
 std::map<qint64, std::vector<double>> chartRows(const ChartContent &content)
@@ -90,15 +90,17 @@ std::map<qint64, std::vector<double>> chartRows(const ChartContent &content)
 
 QByteArray chartCsv(const ChartContent &content)
 {
-    QString text = u"time"_s;
+    QStringList header{u"time"_s};
     for (const ChartLine &line : content.lines)
-        text += u',' + csvCell(line.name);
+        header.append(line.name);
+    QString text = csvRowText(header, 1);
     for (const auto &[time, values] : chartRows(content)) {
-        text += u"\r\n"_s + QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(Qt::ISODateWithMs);
+        QStringList cells{QDateTime::fromMSecsSinceEpoch(time, Qt::UTC).toString(Qt::ISODateWithMs)};
         for (const double value : values)
-            text += u',' + (std::isfinite(value) ? QString::number(value, 'g', QLocale::FloatingPointShortest) : QString());
+            cells.append(std::isfinite(value) ? QString::number(value, 'g', QLocale::FloatingPointShortest) : QString());
+        text += csvRowText(cells, cells.size());
     }
-    return text.toUtf8() + "\r\n";
+    return text.toUtf8();
 }
 
 } // namespace mdash::console

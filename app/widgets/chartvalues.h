@@ -6,19 +6,19 @@
 
 namespace mdash::console {
 
-/// What a chart says in words and numbers.
+/// Functions that present a chart's content as text and numbers.
 
-/// The point of @p line that is nearest to @p time; none if it has no points.
+/// The point of @p line nearest to @p time. Empty if the line has no points.
 [[nodiscard]] std::optional<QPointF> pointNear(const ChartLine &line, double time);
-/// In the unit of @p line, or else the chart's; `–` for a gap.
+/// Formats @p value in the unit of @p line, or else of the chart. Returns `–` for a gap.
 [[nodiscard]] QString chartValueText(const ChartContent &content, const ChartLine &line, double value);
-/// Without @p hidden lines and, if @p from is before @p to, with the points of that range and one neighbour at each side.
+/// Returns @p content without the @p hidden lines. If @p from is before @p to, keeps only the points in that range, plus one on each side.
 [[nodiscard]] ChartContent partOfChart(const ChartContent &content, const QSet<QString> &hidden, qint64 from, qint64 to);
-/// The range, and the lowest, highest and last value of the first lines.
+/// Describes the time range, and the minimum, maximum and last value of the first lines.
 [[nodiscard]] QString chartSummary(const ChartContent &content);
-/// For each time within the range, the value of each line; NaN where it has none.
+/// The value of each line at each timestamp in the range, or NaN where a line has none.
 [[nodiscard]] std::map<qint64, std::vector<double>> chartRows(const ChartContent &content);
-/// Times in UTC and numbers without their unit. No name is taken for a formula.
+/// Exports times in UTC and numbers without units. Names are escaped so that spreadsheets do not treat them as formulas.
 [[nodiscard]] QByteArray chartCsv(const ChartContent &content);
 
 } // namespace mdash::console

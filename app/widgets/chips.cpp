@@ -20,9 +20,9 @@ QSize sizeOfChip(const QFontMetrics &font, const QString &text)
 
 int widthOfChips(const QFontMetrics &font, const QStringList &chips)
 {
-    constexpr int widestUseful = 2'000;
+    constexpr int maxUsefulWidth = 2'000;
     int width = 0;
-    for (qsizetype i = 0; i < chips.size() && width < widestUseful; ++i)
+    for (qsizetype i = 0; i < chips.size() && width < maxUsefulWidth; ++i)
         width += sizeOfChip(font, chips[i]).width() + chipGap;
     return width;
 }
@@ -53,10 +53,10 @@ void drawChipLine(QPainter &painter, const QRect &place, const QStringList &chip
     const auto counter = [&chips](qsizetype first) { return u"+%1"_s.arg(chips.size() - first); };
     for (qsizetype i = 0; i < chips.size(); ++i) {
         const int reserved = i + 1 < chips.size() ? sizeOfChip(font, counter(i + 1)).width() + chipGap : 0;
-        const int room = place.right() + 1 - left - reserved, wanted = sizeOfChip(font, chips[i]).width();
-        if (wanted > room && (i > 0 || room < 4 * chipPadding))
+        const int remaining = place.right() + 1 - left - reserved, wanted = sizeOfChip(font, chips[i]).width();
+        if (wanted > remaining && (i > 0 || remaining < 4 * chipPadding))
             return draw(counter(i), sizeOfChip(font, counter(i)).width());
-        draw(chips[i], std::min(wanted, room));
+        draw(chips[i], std::min(wanted, remaining));
     }
 }
 

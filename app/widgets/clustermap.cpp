@@ -29,11 +29,11 @@ void ClusterMap::show(const ClusterReport &cluster, const Cell &database)
     const bool isTaller = cluster.nodes.size() != m_cluster.nodes.size();
     m_cluster = cluster;
     m_database = database;
-    QStringList said;
+    QStringList text;
     for (const MemberReport &node : cluster.nodes)
-        said.append(node.name + u": "_s + stateCell(node, cluster.now).text);
-    said.append(tr("Database: %1").arg(database.text));
-    setAccessibleName(said.join(u", "_s));
+        text.append(node.name + u": "_s + stateCell(node, cluster.now).text);
+    text.append(tr("Database: %1").arg(database.text));
+    setAccessibleName(text.join(u", "_s));
     if (isTaller)
         updateGeometry();
     update();

@@ -7,7 +7,7 @@
 
 namespace mdash::console {
 
-/// The nodes at the left, their database at the right, and a line for each that reaches it.
+/// Diagram with the nodes on the left, the database on the right, and a line for each node that is connected to it.
 class ClusterMap final : public QWidget
 {
     Q_OBJECT
@@ -15,7 +15,7 @@ class ClusterMap final : public QWidget
 public:
     explicit ClusterMap(QWidget *parent = nullptr);
 
-    /// @p database is the state of the database, and the line below its name.
+    /// @p database provides the database's state and the text below its name.
     void show(const ClusterReport &cluster, const Cell &database);
     using QWidget::show;
     [[nodiscard]] QSize sizeHint() const override;

@@ -11,15 +11,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr std::array<std::string_view, 3> lookNames{"light", "dark", "contrast"};
+constexpr std::array<std::string_view, 3> themeNames{"light", "dark", "contrast"};
 constexpr std::array<std::string_view, 11> stateNames{"unknown", "ok",   "degraded", "warning", "down",   "unknown",
                                                       "info",    "down", "unknown",  "info",    "unknown"};
 
 using drawing::tokens;
 
-std::string_view nameOf(Look look)
+std::string_view nameOf(ColourTheme theme)
 {
-    return lookNames[static_cast<std::size_t>(look)];
+    return themeNames[static_cast<std::size_t>(theme)];
 }
 
 QColor colourIn(const JsonValue &value)
@@ -27,17 +27,17 @@ QColor colourIn(const JsonValue &value)
     return QColor(value.text());
 }
 
-const QHash<QString, QColor> &coloursOf(Look look)
+const QHash<QString, QColor> &coloursOf(ColourTheme theme)
 {
     static const auto all = [] {
-        std::array<QHash<QString, QColor>, 3> looks;
-        for (std::size_t i = 0; i < looks.size(); ++i) {
-            for (const auto &[name, value] : tokens()["colour"][lookNames[i]].members())
-                looks[i].insert(QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())), colourIn(value));
+        std::array<QHash<QString, QColor>, 3> themes;
+        for (std::size_t i = 0; i < themes.size(); ++i) {
+            for (const auto &[name, value] : tokens()["colour"][themeNames[i]].members())
+                themes[i].insert(QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())), colourIn(value));
         }
-        return looks;
+        return themes;
     }();
-    return all[static_cast<std::size_t>(look)];
+    return all[static_cast<std::size_t>(theme)];
 }
 
 struct RoleName
@@ -69,9 +69,9 @@ constexpr std::array roles{RoleName{"Window", QPalette::Window},
 
 } // namespace
 
-QPalette paletteOf(Look look)
+QPalette paletteOf(ColourTheme theme)
 {
-    const auto &colours = coloursOf(look);
+    const auto &colours = coloursOf(theme);
     QPalette palette;
     for (const auto &[name, token] : tokens()["console"]["qpalette"].members()) {
         const bool isDisabled = name.starts_with("Disabled.");
@@ -87,36 +87,36 @@ QPalette paletteOf(Look look)
     return palette;
 }
 
-Look lookOf(const QPalette &palette)
+ColourTheme themeOf(const QPalette &palette)
 {
     const QColor window = palette.color(QPalette::Active, QPalette::Window);
-    for (const Look look : {Look::Light, Look::Dark, Look::Contrast}) {
-        if (coloursOf(look).value(u"canvas"_s) == window)
-            return look;
+    for (const ColourTheme theme : {ColourTheme::Light, ColourTheme::Dark, ColourTheme::Contrast}) {
+        if (coloursOf(theme).value(u"canvas"_s) == window)
+            return theme;
     }
-    return Look::Light;
+    return ColourTheme::Light;
 }
 
 QColor colour(const QPalette &palette, const QString &name)
 {
-    return coloursOf(lookOf(palette)).value(name);
+    return coloursOf(themeOf(palette)).value(name);
 }
 
 StateColours stateColours(const QPalette &palette, State state)
 {
-    const JsonValue colours = tokens()["state"][stateNames[static_cast<std::size_t>(state)]][nameOf(lookOf(palette))];
+    const JsonValue colours = tokens()["state"][stateNames[static_cast<std::size_t>(state)]][nameOf(themeOf(palette))];
     return {colourIn(colours["fg"]), colourIn(colours["tint"]), colourIn(colours["on"])};
 }
 
 QColor seriesColour(const QPalette &palette, int number)
 {
-    const auto all = tokens()["series"][nameOf(lookOf(palette))].elements();
+    const auto all = tokens()["series"][nameOf(themeOf(palette))].elements();
     return colourIn(all[static_cast<std::size_t>(number) % all.size()]);
 }
 
 drawing::Theme drawingTheme(const QPalette &palette)
 {
-    return drawing::Theme(nameOf(lookOf(palette)));
+    return drawing::Theme(nameOf(themeOf(palette)));
 }
 
 QColor panelColour(const QPalette &palette, const QString &name, bool isText)

@@ -7,30 +7,30 @@
 
 namespace mdash::console {
 
-/// The project's colours (resources/tokens.json). Everything asks by the palette it is drawn with, so a change of the program's palette
-/// changes all of it at once.
-enum class Look { Light, Dark, Contrast };
+/// The project's colours, from resources/tokens.json. Colours are always looked up by the palette in use, so changing the application
+/// palette updates everything at once.
+enum class ColourTheme { Light, Dark, Contrast };
 
-[[nodiscard]] QPalette paletteOf(Look look);
-/// Which look @p palette belongs to; Light for a foreign one.
-[[nodiscard]] Look lookOf(const QPalette &palette);
+[[nodiscard]] QPalette paletteOf(ColourTheme theme);
+/// The theme that @p palette belongs to, or Light for an unknown palette.
+[[nodiscard]] ColourTheme themeOf(const QPalette &palette);
 
-/// A colour by its name in the tokens, such as `accent` or `border`.
+/// Looks up a colour by token name, such as `accent` or `border`.
 [[nodiscard]] QColor colour(const QPalette &palette, const QString &name);
 
 struct StateColours
 {
-    QColor text, ground, onText; // onText: what is readable on `text` as ground
+    QColor text, background, onText; // `onText` is readable on a background in the `text` colour
 };
 [[nodiscard]] StateColours stateColours(const QPalette &palette, State state);
 
-/// The colour of the @p number-th line of a chart, from 0.
+/// The colour of the chart line with the zero-based index @p number.
 [[nodiscard]] QColor seriesColour(const QPalette &palette, int number);
 
-/// The same colours for shared/drawing.
+/// The palette's colours as a theme for shared/drawing.
 [[nodiscard]] drawing::Theme drawingTheme(const QPalette &palette);
 
-/// What a panel view calls a colour: `green`, `series-3`, `text`, `transparent` or `#rrggbb[aa]`.
+/// Resolves a colour name of a panel view: `green`, `series-3`, `text`, `transparent` or `#rrggbb[aa]`.
 [[nodiscard]] QColor panelColour(const QPalette &palette, const QString &name, bool isText = false);
 
 } // namespace mdash::console

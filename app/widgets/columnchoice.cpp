@@ -22,7 +22,7 @@ ColumnChoice::ColumnChoice(QTreeView &view, const std::vector<Column> &columns) 
     connect(header, &QWidget::customContextMenuRequested, this, [this, header](const QPoint &place) {
         auto *menu = new QMenu(&m_view);
         menu->setAttribute(Qt::WA_DeleteOnClose);
-        offerIn(*menu);
+        addToMenu(*menu);
         menu->popup(header->mapToGlobal(place));
     });
     connect(header, &QHeaderView::sectionResized, this, [this](int column, int, int size) {
@@ -35,7 +35,7 @@ ColumnChoice::ColumnChoice(QTreeView &view, const std::vector<Column> &columns) 
     });
 }
 
-/// Only a width that is dragged is a choice; the table sets the others.
+/// Only widths that the user drags are stored. The table computes the others.
 bool ColumnChoice::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::MouseButtonPress) {
@@ -53,7 +53,7 @@ int ColumnChoice::width(int column) const
     return std::clamp(m_widths[m_ids.value(column)].toInt(), 0, 4'000);
 }
 
-void ColumnChoice::offerIn(QMenu &menu)
+void ColumnChoice::addToMenu(QMenu &menu)
 {
     const QHeaderView &header = *m_view.header();
     for (int column = 0; column < header.count(); ++column) {
@@ -92,8 +92,8 @@ QJsonObject ColumnChoice::state() const
 {
     const QHeaderView &header = *m_view.header();
     QJsonArray order;
-    for (int place = 0; place < header.count(); ++place)
-        order.append(m_ids.value(header.logicalIndex(place)));
+    for (int position = 0; position < header.count(); ++position)
+        order.append(m_ids.value(header.logicalIndex(position)));
     return {{u"order"_s, order},
             {u"hidden"_s, QJsonArray::fromStringList(m_hidden)},
             {u"widths"_s, m_widths},
@@ -104,10 +104,10 @@ QJsonObject ColumnChoice::state() const
 void ColumnChoice::restore(const QJsonObject &state)
 {
     QHeaderView &header = *m_view.header();
-    int place = 0;
+    int position = 0;
     for (const QJsonValue id : state[u"order"].toArray()) {
-        if (const int column = columnOf(id); column >= 0 && place < header.count())
-            header.moveSection(header.visualIndex(column), place++);
+        if (const int column = columnOf(id); column >= 0 && position < header.count())
+            header.moveSection(header.visualIndex(column), position++);
     }
     const QJsonArray hidden = state[u"hidden"].toArray();
     for (int column = 0; column < header.count(); ++column)

@@ -9,7 +9,7 @@ class QTreeView;
 
 namespace mdash::console {
 
-/// What a person chose of a table's columns: which, in what order, how wide, and by which it is sorted. Belongs to the table.
+/// The user's column settings for a table: visibility, order, widths and sort column. Owned by the table.
 class ColumnChoice final : public QObject
 {
     Q_OBJECT
@@ -17,15 +17,15 @@ class ColumnChoice final : public QObject
 public:
     ColumnChoice(QTreeView &view, const std::vector<Column> &columns);
 
-    /// To which it was dragged; 0: it was not.
+    /// The width that the user dragged the column to, or 0.
     [[nodiscard]] int width(int column) const;
     /// Adds a check box for each column.
-    void offerIn(QMenu &menu);
+    void addToMenu(QMenu &menu);
 
-    /// The same for tables with the same columns, in any language.
+    /// A key that is equal for tables with the same columns, in any language.
     [[nodiscard]] QString kind() const { return m_ids.join(u','); }
     [[nodiscard]] QJsonObject state() const;
-    /// Columns that the table does not have are left out.
+    /// Columns that the table does not have are ignored.
     void restore(const QJsonObject &state);
 
 Q_SIGNALS:
@@ -39,8 +39,8 @@ private:
     [[nodiscard]] int columnOf(const QJsonValue &id) const;
 
     QTreeView &m_view;
-    QStringList m_ids, m_hidden; // not those that the page hides
-    QJsonObject m_widths; // by id
+    QStringList m_ids, m_hidden; // `m_hidden` excludes columns that the page hides
+    QJsonObject m_widths; // by column id
     int m_dragged = -1;
 };
 

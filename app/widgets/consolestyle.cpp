@@ -36,10 +36,10 @@ QSize toolButtonSize(const QStyleOptionToolButton &button, const QSize &content)
     return {content.width() + menu + 14, controlHeight(button.fontMetrics)};
 }
 
-QSize headerSize(const QStyleOption &option, const QSize &usual)
+QSize headerSize(const QStyleOption &option, const QSize &defaultValue)
 {
     const auto *header = qstyleoption_cast<const QStyleOptionHeader *>(&option);
-    const int width = header ? option.fontMetrics.horizontalAdvance(header->text) + StylePainter::arrowWidth + 12 : usual.width();
+    const int width = header ? option.fontMetrics.horizontalAdvance(header->text) + StylePainter::arrowWidth + 12 : defaultValue.width();
     return {width, std::max(26, option.fontMetrics.height() + 10)};
 }
 
@@ -52,7 +52,7 @@ void ConsoleStyle::polish(QWidget *widget)
     QProxyStyle::polish(widget);
     if (auto *tabs = qobject_cast<QTabBar *>(widget))
         tabs->setExpanding(false);
-    if (isFormLabel(*widget)) // else QFormLayout puts it above the middle of its field
+    if (isFormLabel(*widget)) // otherwise QFormLayout places the label above the centre of its field
         widget->setMinimumHeight(controlHeight(widget->fontMetrics()));
 }
 
@@ -102,7 +102,7 @@ void ConsoleStyle::drawControl(ControlElement element, const QStyleOption *optio
     case CE_Splitter: return draw().splitter();
     case CE_MenuBarItem:
         painter->save();
-        painter->setClipRect(option->rect.adjusted(0, 0, 0, -1), Qt::IntersectClip); // without Fusion's line below it
+        painter->setClipRect(option->rect.adjusted(0, 0, 0, -1), Qt::IntersectClip); // clips Fusion's bottom line
         QProxyStyle::drawControl(element, option, painter, widget);
         return painter->restore();
     case CE_DockWidgetTitle: draw().strip("sunken", Qt::TopEdge); break;
@@ -128,18 +128,18 @@ void ConsoleStyle::drawComplexControl(ComplexControl control, const QStyleOption
 
 QSize ConsoleStyle::sizeFromContents(ContentsType type, const QStyleOption *option, const QSize &size, const QWidget *widget) const
 {
-    const QSize usual = QProxyStyle::sizeFromContents(type, option, size, widget);
+    const QSize defaultValue = QProxyStyle::sizeFromContents(type, option, size, widget);
     if (const auto *button = qstyleoption_cast<const QStyleOptionToolButton *>(option); button && type == CT_ToolButton)
         return toolButtonSize(*button, size);
     switch (type) {
     case CT_PushButton: return {size.width() + 26, controlHeight(option->fontMetrics)};
     case CT_LineEdit:
     case CT_ComboBox:
-    case CT_SpinBox: return {usual.width() + 10, controlHeight(option->fontMetrics)};
-    case CT_HeaderSection: return headerSize(*option, usual);
-    case CT_TabBarTab: return {usual.width(), controlHeight(option->fontMetrics) + 2};
-    case CT_MenuItem: return usual.height() >= option->fontMetrics.height() ? usual + QSize(8, 6) : usual;
-    default: return usual;
+    case CT_SpinBox: return {defaultValue.width() + 10, controlHeight(option->fontMetrics)};
+    case CT_HeaderSection: return headerSize(*option, defaultValue);
+    case CT_TabBarTab: return {defaultValue.width(), controlHeight(option->fontMetrics) + 2};
+    case CT_MenuItem: return defaultValue.height() >= option->fontMetrics.height() ? defaultValue + QSize(8, 6) : defaultValue;
+    default: return defaultValue;
     }
 }
 
@@ -147,25 +147,25 @@ QRect ConsoleStyle::subControlRect(ComplexControl control, const QStyleOptionCom
 {
     const auto *bar = control == CC_ScrollBar ? qstyleoption_cast<const QStyleOptionSlider *>(option) : nullptr;
     if (!bar) {
-        const QRect usual = QProxyStyle::subControlRect(control, option, part, widget);
+        const QRect defaultValue = QProxyStyle::subControlRect(control, option, part, widget);
         const bool isText =
             (control == CC_ComboBox && part == SC_ComboBoxEditField) || (control == CC_SpinBox && part == SC_SpinBoxEditField);
-        return isText ? usual.adjusted(4, 0, 0, 0) : usual;
+        return isText ? defaultValue.adjusted(4, 0, 0, 0) : defaultValue;
     }
     if (part == SC_ScrollBarAddLine || part == SC_ScrollBarSubLine)
         return {};
     const bool isHorizontal = bar->orientation == Qt::Horizontal;
     const int extent = pixelMetric(PM_ScrollBarExtent, option, widget);
-    QStyleOptionSlider longer = *bar; // its arrow buttons lie outside
+    QStyleOptionSlider longer = *bar; // moves the arrow buttons outside the visible area
     longer.rect.setSize(bar->rect.size() + (isHorizontal ? QSize(2 * extent, 0) : QSize(0, 2 * extent)));
     return QProxyStyle::subControlRect(control, &longer, part, widget).translated(isHorizontal ? -extent : 0, isHorizontal ? 0 : -extent);
 }
 
 QRect ConsoleStyle::subElementRect(SubElement element, const QStyleOption *option, const QWidget *widget) const
 {
-    const QRect usual = QProxyStyle::subElementRect(element, option, widget);
+    const QRect defaultValue = QProxyStyle::subElementRect(element, option, widget);
     const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
-    return element == SE_LineEditContents && frame && frame->lineWidth > 0 ? usual.adjusted(4, 0, -4, 0) : usual;
+    return element == SE_LineEditContents && frame && frame->lineWidth > 0 ? defaultValue.adjusted(4, 0, -4, 0) : defaultValue;
 }
 
 QIcon ConsoleStyle::standardIcon(StandardPixmap name, const QStyleOption *option, const QWidget *widget) const
@@ -182,7 +182,7 @@ QIcon ConsoleStyle::standardIcon(StandardPixmap name, const QStyleOption *option
 int ConsoleStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const
 {
     switch (metric) {
-    case PM_HeaderMargin: return 7; // that of a cell
+    case PM_HeaderMargin: return 7; // same as a cell's margin
     case PM_DefaultFrameWidth: return 2; // room for the rounded corners
     case PM_ScrollBarExtent: return 11;
     case PM_SplitterWidth: return 10;

@@ -4,7 +4,7 @@
 
 namespace mdash::console {
 
-/// The flat style of the whole console, in the colours of resources/tokens.json. Fusion lays out what is not drawn here.
+/// The console's flat style, in the colours of resources/tokens.json. Fusion handles everything that is not drawn here.
 class ConsoleStyle final : public QProxyStyle
 {
     Q_OBJECT

@@ -78,7 +78,7 @@ QSplitter *listAndDetail(QWidget *list, QWidget *detail)
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(list);
     splitter->addWidget(detail);
-    splitter->setSizes({2'000, 1'000}); // scaled to the real width
+    splitter->setSizes({2'000, 1'000}); // scaled to the actual width
     splitter->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     return splitter;
 }

@@ -10,7 +10,7 @@ namespace mdash::console {
 
 class ActionBar;
 
-/// The selected row of a list: title, facts, and then the page's own widgets. It scrolls, and never makes the window larger.
+/// Shows the selected row of a list: title, facts and the page's own widgets. It scrolls, and never enlarges the window.
 class DetailPane final : public Card
 {
     Q_OBJECT
@@ -21,11 +21,11 @@ public:
 
     void setDetail(const QString &title, const std::vector<Fact> &facts);
     void clear();
-    /// A button below the title.
+    /// Adds a button below the title.
     void addDetailAction(QAction *action);
-    /// Below the facts. A widget with @p stretch takes the height that is left.
+    /// Adds @p widget below the facts. A widget with @p stretch takes the remaining height.
     void addSection(QWidget *widget, int stretch = 0);
-    /// The same with a heading.
+    /// Adds a section with a heading.
     void addSection(const QString &heading, QWidget *widget, int stretch = 0);
 
     [[nodiscard]] QSize sizeHint() const override { return {360, 200}; }
@@ -43,7 +43,7 @@ private:
     FactList *m_facts;
 };
 
-/// @p list at the left with two thirds of the width, @p detail at the right.
+/// Creates a splitter with @p list in the left two thirds and @p detail on the right.
 [[nodiscard]] QSplitter *listAndDetail(QWidget *list, QWidget *detail);
 
 } // namespace mdash::console

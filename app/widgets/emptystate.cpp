@@ -12,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// Grey bars where rows will be. They do not move: an animation would cost CPU for as long as an outage lasts.
+/// Draws grey placeholder bars. They are not animated, because that would use CPU for the whole duration of an outage.
 void drawSkeleton(QPainter &painter, const QRect &place, const QPalette &palette)
 {
     constexpr int pitch = 28;
@@ -31,14 +31,14 @@ void drawSkeleton(QPainter &painter, const QRect &place, const QPalette &palette
 
 void paintEmptyState(QWidget &widget, const QString &text, const QString &iconName)
 {
-    constexpr int iconSize = 28, iconGap = 10, widestText = 440;
+    constexpr int iconSize = 28, iconGap = 10, maxTextWidth = 440;
     const Freshness freshness = freshnessOf(widget);
     const QString shown = freshness == Freshness::Fresh ? text : absenceText(freshness);
     if (shown.isEmpty())
         return;
     QPainter painter(&widget);
     const QRect place = widget.rect().adjusted(16, 8, -16, -8);
-    QRect textPlace(0, 0, std::min(place.width(), widestText), 0);
+    QRect textPlace(0, 0, std::min(place.width(), maxTextWidth), 0);
     textPlace.setHeight(widget.fontMetrics().boundingRect(textPlace, Qt::TextWordWrap, shown).height());
     textPlace.moveCenter(place.center());
     if (freshness == Freshness::Loading) {

@@ -6,8 +6,8 @@ class QWidget;
 
 namespace mdash::console {
 
-/// Call from the paint event of a widget that has nothing to show. While its data is fresh, this draws @p iconName above @p text;
-/// otherwise, that the data is loading, unavailable or forbidden.
+/// Call this from the paint event of an empty widget. If the data is fresh, draws @p iconName above @p text. Otherwise shows that the data
+/// is loading, unavailable or forbidden.
 void paintEmptyState(QWidget &widget, const QString &text, const QString &iconName);
 
 } // namespace mdash::console

@@ -61,7 +61,7 @@ FactList::FactList(QWidget *parent) : QWidget(parent), m_grid(new QGridLayout(th
 
 void FactList::setFacts(std::vector<Fact> facts)
 {
-    constexpr int widestLabel = 20; // characters
+    constexpr int maxLabelWidth = 20; // characters
     std::erase_if(facts, [](const Fact &fact) { return fact.value.text.isEmpty() && fact.value.chips.isEmpty(); });
     while (m_lines.size() < facts.size()) {
         const auto row = static_cast<int>(m_lines.size());
@@ -75,7 +75,7 @@ void FactList::setFacts(std::vector<Fact> facts)
         const auto [label, value] = m_lines[i];
         if (i < facts.size()) {
             label->setText(facts[i].label);
-            label->setWordWrap(facts[i].label.size() > widestLabel);
+            label->setWordWrap(facts[i].label.size() > maxLabelWidth);
             value->setCell(facts[i].value);
         }
         label->setVisible(i < facts.size());

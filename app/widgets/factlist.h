@@ -11,11 +11,11 @@ namespace mdash::console {
 struct Fact
 {
     QString label;
-    Cell value; // its text, state, tip and chips are used
+    Cell value; // only the text, state, tip and chips are used
     friend bool operator==(const Fact &, const Fact &) = default;
 };
 
-/// A cell outside a table: wrapping text that can be selected, after the shape of its state, or wrapping chips.
+/// Shows a Cell outside a table, either as selectable wrapped text after the state icon, or as wrapped chips.
 class CellLabel final : public QLabel
 {
     Q_OBJECT

@@ -8,9 +8,9 @@ class QWidget;
 
 namespace mdash::console {
 
-/// Asks for a file that is there, without blocking. @p kinds is such as `Profiles (*.json)`.
+/// Opens a non-blocking dialog to select an existing file. @p kinds is a name filter such as `Profiles (*.json)`.
 void chooseFileToRead(QWidget *parent, const QString &title, const QString &kinds, std::function<void(const QString &)> chosen);
-/// Asks where to save; the ending of @p proposed is added to a name that has none.
+/// Opens a save dialog. A name without an extension gets the extension of @p proposed.
 void chooseFileToWrite(QWidget *parent, const QString &title, const QString &proposed, std::function<void(const QString &)> chosen);
 
 } // namespace mdash::console

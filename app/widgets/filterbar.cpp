@@ -39,7 +39,8 @@ FilterBar::FilterBar(RowsView &view, const QString &hint, QWidget *parent)
     });
     for (const auto changed : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved}) {
         connect(&view.rows(), changed, this, &FilterBar::count);
-        connect(view.rows().sourceModel(), changed, this, &FilterBar::count); // it loses a row later, and has some that are not shown
+        // the source removes a row after the proxy, and also has filtered-out rows
+        connect(view.rows().sourceModel(), changed, this, &FilterBar::count);
     }
 }
 
@@ -63,7 +64,7 @@ void FilterBar::setText(const QString &text)
 void FilterBar::count()
 {
     const int all = m_view.rows().sourceModel()->rowCount(), shown = m_view.rows().matching();
-    m_count->setVisible(!m_view.rootIsDecorated()); // of a tree it would count the top only
+    m_count->setVisible(!m_view.rootIsDecorated()); // for a tree, only top-level rows would be counted
     m_count->setText(shown == all ? QString::number(all) : tr("%1 of %2").arg(shown).arg(all));
 }
 

@@ -10,8 +10,8 @@ namespace mdash::console {
 class ActionBar;
 class RowsView;
 
-/// Filters a view while one types (`role:admin -name:kim ana`), says how many rows match, and has room for the acts on them. Ctrl+F
-/// goes to it, Esc clears it.
+/// Filters a view as the user types (`role:admin -name:kim ana`), and shows the number of matching rows and the row actions. Ctrl+F focuses
+/// the field, and Esc clears it.
 class FilterBar final : public QWidget
 {
     Q_OBJECT
@@ -19,7 +19,7 @@ class FilterBar final : public QWidget
 public:
     FilterBar(RowsView &view, const QString &hint, QWidget *parent = nullptr);
 
-    /// An action on the selected rows: a button at the right, and an entry in the view's context menu.
+    /// Adds an action for the selected rows, as a button on the right and as an entry in the view's context menu.
     void add(QAction *action);
     [[nodiscard]] QString text() const;
     void setText(const QString &text);

@@ -7,7 +7,7 @@
 
 namespace mdash::console {
 
-void offerFolders(QComboBox &choice, const std::vector<ContentHit> &hits)
+void fillFolderChoices(QComboBox &choice, const std::vector<ContentHit> &hits)
 {
     const DashboardFolders tree(hits);
     std::vector<std::pair<QString, QString>> folders;

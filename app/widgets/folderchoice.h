@@ -6,7 +6,7 @@ class QComboBox;
 
 namespace mdash::console {
 
-/// Makes the top and the folders among @p hits the items of @p choice, each with its uid as data. What is chosen stays.
-void offerFolders(QComboBox &choice, const std::vector<ContentHit> &hits);
+/// Fills @p choice with the top level and the folders in @p hits, each with its UID as item data. Keeps the current selection.
+void fillFolderChoices(QComboBox &choice, const std::vector<ContentHit> &hits);
 
 } // namespace mdash::console

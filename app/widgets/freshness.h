@@ -7,7 +7,7 @@ class QWidget;
 
 namespace mdash::console {
 
-/// Whether what a widget shows was measured just now. Tables, state labels, banners and detail panes draw this themselves.
+/// Whether a widget's data is up to date. Tables, state labels, banners and detail panes indicate this themselves.
 enum class Freshness {
     Fresh,
     Loading, // the first response has not arrived
@@ -18,12 +18,13 @@ enum class Freshness {
 
 /// Applies to @p widget and to all its children that have no freshness of their own.
 void setFreshness(QWidget &widget, Freshness freshness);
-/// For a widget whose data does not come from the page's requests, such as local settings: it ignores the freshness of its parents.
+/// Makes @p widget ignore the freshness of its parents. Use it for data that does not come from the page's requests, such as local
+/// settings.
 void detachFreshness(QWidget &widget);
-/// That of the nearest parent that has one, and Fresh without any. A fresh section of a stale page is stale.
+/// The freshness of @p widget or its nearest ancestor that has one, and Fresh by default. A fresh section of a stale page is stale.
 [[nodiscard]] Freshness freshnessOf(const QWidget &widget);
 
-/// The request of @p widget has failed: it is stale if it was loaded before.
+/// Records that the request for @p widget failed. The widget becomes stale if it was loaded before.
 void showFailure(QWidget &widget, const Error &error);
 template<class Type>
 void showOutcome(QWidget &widget, const Result<Type> &result)
@@ -34,9 +35,9 @@ void showOutcome(QWidget &widget, const Result<Type> &result)
         showFailure(widget, result.error());
 }
 
-/// @p state as @p widget may draw it: Ok only while it is fresh, otherwise Unknown.
+/// Returns the state that @p widget should draw. Ok becomes Unknown unless the widget is fresh.
 [[nodiscard]] State shownState(const QWidget &widget, State state);
-/// What an empty widget shows in place of its empty text; empty for Fresh.
+/// The text that replaces an empty widget's usual placeholder. Empty for Fresh.
 [[nodiscard]] QString absenceText(Freshness freshness);
 
 } // namespace mdash::console

@@ -16,7 +16,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// The shapes in an icon's SVG, without the element around them.
+/// The content of an icon's SVG, without the root element.
 QString shapesOf(const QString &name)
 {
     static const auto document = [] {
@@ -28,7 +28,7 @@ QString shapesOf(const QString &name)
     return document.root()[name.toStdString()].text();
 }
 
-/// Draws anew for each palette: pixmaps of Qt's own engine keep the colour they were made with.
+/// Renders the icon for the current palette. Pixmaps from Qt's own icon engine keep the colour they were created with.
 class LineIcon final : public QIconEngine
 {
 public:
@@ -85,18 +85,18 @@ QPainterPath flameIn(const QRectF &place)
 }
 
 /// A crossed ring for Disabled, a clock for Planned and a dash for Skipped.
-void drawInactiveState(QPainter &painter, const QRectF &ring, State state)
+void drawInactiveState(QPainter &painter, const QRectF &notification, State state)
 {
-    const QPointF middle = ring.center();
-    const qreal reach = ring.width() / 3;
+    const QPointF middle = notification.center();
+    const qreal connectivity = notification.width() / 3;
     if (state != State::Skipped)
-        painter.drawEllipse(ring);
+        painter.drawEllipse(notification);
     if (state == State::Disabled)
-        painter.drawLine(middle - QPointF(reach, reach), middle + QPointF(reach, reach));
+        painter.drawLine(middle - QPointF(connectivity, connectivity), middle + QPointF(connectivity, connectivity));
     else if (state == State::Planned)
-        painter.drawPolyline(QPolygonF{middle - QPointF(0, reach), middle, middle + QPointF(reach * 0.8, 0)});
+        painter.drawPolyline(QPolygonF{middle - QPointF(0, connectivity), middle, middle + QPointF(connectivity * 0.8, 0)});
     else
-        painter.drawLine(QPointF(ring.left(), middle.y()), QPointF(ring.right(), middle.y()));
+        painter.drawLine(QPointF(notification.left(), middle.y()), QPointF(notification.right(), middle.y()));
 }
 
 } // namespace
@@ -117,7 +117,7 @@ QIcon programIcon(State state)
         painter.setPen(Qt::NoPen);
         painter.setBrush(Qt::white);
         painter.drawEllipse(QRectF(20, 20, 44, 44));
-        drawState(painter, QRectF(26, 25, 32, 32), state, paletteOf(Look::Light));
+        drawState(painter, QRectF(26, 25, 32, 32), state, paletteOf(ColourTheme::Light));
     }
     painter.end();
     return pixmap;
@@ -125,25 +125,25 @@ QIcon programIcon(State state)
 
 void drawState(QPainter &painter, const QRectF &place, State state, const QPalette &palette)
 {
-    const QColor ink = stateColours(palette, state).text;
+    const QColor textColour = stateColours(palette, state).text;
     const qreal size = place.width(), line = size / 8;
     const QRectF inner = place.adjusted(line, line, -line, -line);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(ink);
+    painter.setBrush(textColour);
     switch (state) {
     case State::None: break;
     case State::Ok: painter.drawEllipse(inner); break;
     case State::Degraded:
         painter.drawPie(inner, 90 * 16, 180 * 16);
         painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(ink, line));
+        painter.setPen(QPen(textColour, line));
         painter.drawEllipse(inner);
         break;
     case State::Warning: painter.drawPolygon(QPolygonF{{place.center().x(), inner.top()}, inner.bottomRight(), inner.bottomLeft()}); break;
     case State::Down:
-        painter.setPen(QPen(ink, line * 2, Qt::SolidLine, Qt::RoundCap));
+        painter.setPen(QPen(textColour, line * 2, Qt::SolidLine, Qt::RoundCap));
         painter.drawLine(inner.topLeft(), inner.bottomRight());
         painter.drawLine(inner.topRight(), inner.bottomLeft());
         break;
@@ -152,7 +152,7 @@ void drawState(QPainter &painter, const QRectF &place, State state, const QPalet
     case State::Planned:
     case State::Skipped:
         painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(ink, line * 0.9));
+        painter.setPen(QPen(textColour, line * 0.9));
         drawInactiveState(painter, inner, state);
         break;
     case State::Info:
@@ -163,9 +163,9 @@ void drawState(QPainter &painter, const QRectF &place, State state, const QPalet
         break;
     case State::Unknown:
         painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(ink, line * 0.8, Qt::DotLine));
+        painter.setPen(QPen(textColour, line * 0.8, Qt::DotLine));
         painter.drawEllipse(inner);
-        painter.setPen(ink);
+        painter.setPen(textColour);
         drawLetter(painter, place, u"?"_s);
         break;
     }

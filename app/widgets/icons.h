@@ -8,13 +8,13 @@ class QPainter;
 
 namespace mdash::console {
 
-/// An icon of resources/icons in the colour of the text around it, also after the palette changed.
+/// Returns an icon from resources/icons in the text colour. It follows palette changes.
 [[nodiscard]] QIcon icon(const QString &name);
 
-/// The program's own, with the shape of @p state in a corner.
+/// The application icon, with the symbol for @p state in a corner.
 [[nodiscard]] QIcon programIcon(State state = State::None);
 
-/// The shape that stands for a state, in its colour.
+/// Draws the symbol for @p state in the state's colour.
 void drawState(QPainter &painter, const QRectF &place, State state, const QPalette &palette);
 
 } // namespace mdash::console

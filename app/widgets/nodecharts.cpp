@@ -16,27 +16,27 @@ namespace mdash::console {
 namespace {
 
 constexpr qint64 chartedMs = 3'600'000, chartStepMs = 15'000;
-constexpr double longestGapMs = 3.5 * chartStepMs;
+constexpr double maxGapMs = 3.5 * chartStepMs;
 
-/// Of one node, with a gap where it did not measure.
+/// Builds one node's line, with gaps where samples are missing.
 ChartLine lineOfNode(const QString &name, const QString &colour, const std::vector<QPointF> &points, double factor)
 {
     ChartLine line{.name = name, .colour = colour, .points = {}};
     for (const QPointF &point : points) {
-        if (!line.points.empty() && point.x() - line.points.back().x() > longestGapMs)
+        if (!line.points.empty() && point.x() - line.points.back().x() > maxGapMs)
             line.points.emplace_back(point.x(), std::nan(""));
         line.points.emplace_back(point.x(), point.y() * factor);
     }
     return line;
 }
 
-const QString messagesMetric = u"md_notify_sent_total"_s; // nodes of older releases refuse the name
+const QString messagesMetric = u"md_notify_sent_total"_s; // older nodes reject this name
 
-std::vector<NodeFigure> figuresFor(NodeCharts::Choice choice)
+std::vector<NodeMetric> metricsFor(NodeCharts::Choice choice)
 {
-    using Kind = NodeFigure::Kind;
-    const NodeFigure requests{NodeCharts::tr("Requests/s"), "md_http_requests_total", 1, Kind::Counter};
-    const NodeFigure latency{NodeCharts::tr("Latency p95, ms"), "md_http_request_p95_seconds", 1000, Kind::Time};
+    using Kind = NodeMetric::Kind;
+    const NodeMetric requests{NodeCharts::tr("Requests/s"), "md_http_requests_total", 1, Kind::Counter};
+    const NodeMetric latency{NodeCharts::tr("Latency p95, ms"), "md_http_request_p95_seconds", 1000, Kind::Time};
     if (choice == NodeCharts::Choice::Overview)
         return {requests,
                 latency,
@@ -50,12 +50,12 @@ std::vector<NodeFigure> figuresFor(NodeCharts::Choice choice)
             {NodeCharts::tr("Connections"), "md_http_connections", 1, Kind::Level}};
 }
 
-NodePoints pointsOfFigure(const MetricReport &metrics, const NodeFigure &figure)
+NodePoints pointsOfMetric(const MetricReport &metrics, const NodeMetric &metric)
 {
-    NodePoints points = pointsOf(metrics, figure.metric);
-    switch (figure.kind) {
-    case NodeFigure::Kind::Counter: return growthOf(points);
-    case NodeFigure::Kind::Share: return sharesOf(growthOf(points), growthOf(pointsOf(metrics, figure.whole)));
+    NodePoints points = pointsOf(metrics, metric.metric);
+    switch (metric.kind) {
+    case NodeMetric::Kind::Counter: return growthOf(points);
+    case NodeMetric::Kind::Share: return sharesOf(growthOf(points), growthOf(pointsOf(metrics, metric.whole)));
     default: return points;
     }
 }
@@ -68,9 +68,9 @@ NodeCharts::NodeCharts(ClusterClient &client, Choice choice, QWidget *parent) : 
     grid->setContentsMargins({});
     grid->setSpacing(10);
     const int columns = choice == Choice::Node ? 3 : 4;
-    for (int place = 0; const NodeFigure &figure : figuresFor(choice)) {
-        grid->addWidget(makeCard(figure), place / columns, place % columns);
-        grid->setColumnStretch(place++ % columns, 1);
+    for (int position = 0; const NodeMetric &metric : metricsFor(choice)) {
+        grid->addWidget(createCard(metric), position / columns, position % columns);
+        grid->setColumnStretch(position++ % columns, 1);
     }
     std::vector<Chart *> charts;
     std::ranges::transform(m_cards, std::back_inserter(charts), &Tile::chart);
@@ -79,58 +79,58 @@ NodeCharts::NodeCharts(ClusterClient &client, Choice choice, QWidget *parent) : 
     connect(&m_drawing, &QTimer::timeout, this, &NodeCharts::drawNext);
 }
 
-QWidget *NodeCharts::makeCard(const NodeFigure &figure)
+QWidget *NodeCharts::createCard(const NodeMetric &metric)
 {
     auto *frame = new Card({}, this);
     frame->body().setContentsMargins(10, 6, 6, 2);
     frame->body().setSpacing(2);
-    auto *heading = new Heading(figure.title, frame);
+    auto *heading = new Heading(metric.title, frame);
     heading->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto *newest = new StateLabel(frame);
     auto *head = new QHBoxLayout;
     head->addWidget(heading, 1);
     head->addWidget(newest);
-    Chart *chart = Chart::make(frame);
+    Chart *chart = Chart::build(frame);
     chart->setMinimumHeight(92);
-    chart->setAccessibleName(figure.title);
+    chart->setAccessibleName(metric.title);
     frame->body().addLayout(head);
     frame->body().addWidget(chart, 1);
-    m_cards.push_back({figure, chart, newest});
+    m_cards.push_back({metric, chart, newest});
     return frame;
 }
 
 void NodeCharts::refresh()
 {
     const qint64 to = QDateTime::currentMSecsSinceEpoch();
-    if (to - m_answeredAt < chartStepMs)
+    if (to - m_respondedAt < chartStepMs)
         return;
     QStringList names;
     for (const Tile &card : m_cards)
-        names << QString::fromStdString(card.figure.metric) << QString::fromStdString(card.figure.whole);
+        names << QString::fromStdString(card.metric.metric) << QString::fromStdString(card.metric.whole);
     names.removeAll(QString());
-    ask(names, to);
+    fetch(names, to);
 }
 
-void NodeCharts::ask(const QStringList &names, qint64 to)
+void NodeCharts::fetch(const QStringList &names, qint64 to)
 {
     const QString path =
         u"/api/cluster/metrics?names=%1&from=%2&to=%3&step=%4"_s.arg(names.join(u',')).arg(to - chartedMs).arg(to).arg(chartStepMs);
-    m_client.ask<MetricReport>({.path = path}, this, [this, names, to](const Result<MetricReport> &metrics) {
+    m_client.fetch<MetricReport>({.path = path}, this, [this, names, to](const Result<MetricReport> &metrics) {
         if (QStringList older = names; !metrics && metrics.error().code == ErrorCode::InvalidInput && older.removeOne(messagesMetric))
-            return ask(older, to);
+            return fetch(older, to);
         if (!metrics)
             return showUnavailable(metrics.error());
-        m_answeredAt = to;
+        m_respondedAt = to;
         m_metrics = *metrics;
-        drawInTurns();
+        drawIncrementally();
     });
 }
 
 void NodeCharts::showUnavailable(const Error &error)
 {
-    m_hasAnswer = true;
+    m_hasResponse = true;
     for (const Tile &card : m_cards) {
-        card.newest->say(State::Unknown, tr("Unknown"));
+        card.newest->showMessage(State::Unknown, tr("Unknown"));
         card.newest->setToolTip(plainTip(error.detail));
     }
     Q_EMIT failed(error);
@@ -145,13 +145,13 @@ void NodeCharts::showNodes(const ClusterReport &cluster, const QString &chosen)
         return;
     m_order = order;
     m_chosen = chosen;
-    drawInTurns();
+    drawIncrementally();
 }
 
-void NodeCharts::drawInTurns()
+void NodeCharts::drawIncrementally()
 {
     m_drawn = 0;
-    if (m_answeredAt > 0)
+    if (m_respondedAt > 0)
         m_drawing.start(0);
 }
 
@@ -159,25 +159,25 @@ void NodeCharts::drawNext()
 {
     draw(m_cards.at(m_drawn++));
     if (m_drawn < m_cards.size())
-        return m_drawing.start(5); // it is painted meanwhile
-    m_hasAnswer = true;
-    Q_EMIT answered();
+        return m_drawing.start(5); // allows painting in between
+    m_hasResponse = true;
+    Q_EMIT responseReceived();
 }
 
 void NodeCharts::draw(const Tile &card)
 {
-    const NodeFigure &figure = card.figure;
-    const NodePoints nodes = pointsOfFigure(m_metrics, figure);
-    const bool addsUp = figure.kind == NodeFigure::Kind::Level || figure.kind == NodeFigure::Kind::Counter;
-    ChartContent content{.from = m_answeredAt - chartedMs, .to = m_answeredAt, .lines = {}, .unit = {.id = "short"}, .min = 0};
+    const NodeMetric &metric = card.metric;
+    const NodePoints nodes = pointsOfMetric(m_metrics, metric);
+    const bool addsUp = metric.kind == NodeMetric::Kind::Level || metric.kind == NodeMetric::Kind::Counter;
+    ChartContent content{.from = m_respondedAt - chartedMs, .to = m_respondedAt, .lines = {}, .unit = {.id = "short"}, .min = 0};
     std::optional<double> newest;
     const auto headline = [&](const std::vector<QPointF> &points) {
-        if (!points.empty() && static_cast<double>(m_answeredAt) - points.back().x() < longestGapMs)
-            newest = std::max(newest.value_or(0), points.back().y() * figure.factor);
+        if (!points.empty() && static_cast<double>(m_respondedAt) - points.back().x() < maxGapMs)
+            newest = std::max(newest.value_or(0), points.back().y() * metric.factor);
     };
     for (const auto &[name, points] : nodes) {
         const auto number = std::max<qsizetype>(0, m_order.indexOf(name));
-        ChartLine &line = content.lines.emplace_back(lineOfNode(name, u"series-%1"_s.arg(number + 1), points, figure.factor));
+        ChartLine &line = content.lines.emplace_back(lineOfNode(name, u"series-%1"_s.arg(number + 1), points, metric.factor));
         if (!m_chosen.isEmpty())
             line.width = name == m_chosen ? 2.5 : 0.75;
         if (m_chosen.isEmpty() || name == m_chosen)
@@ -185,13 +185,15 @@ void NodeCharts::draw(const Tile &card)
     }
     const bool isOfSeveral = m_chosen.isEmpty() && nodes.size() > 1;
     if (isOfSeveral && addsUp) { // the headline is always a point of a line, so the axis covers it
-        const std::vector<QPointF> total = totalOf(nodes, longestGapMs);
-        content.lines.emplace_back(lineOfNode(tr("Total"), u"text"_s, total, figure.factor)).width = 1;
+        const std::vector<QPointF> total = totalOf(nodes, maxGapMs);
+        content.lines.emplace_back(lineOfNode(tr("Total"), u"text"_s, total, metric.factor)).width = 1;
         headline(total);
     }
     card.chart->show(content);
     const QString number = numberText(newest, 1);
-    card.newest->say(State::None, !isOfSeveral || !newest ? number : addsUp ? tr("%1 total").arg(number) : tr("%1 max").arg(number));
+    card.newest->showMessage(State::None, !isOfSeveral || !newest ? number
+                                          : addsUp                ? tr("%1 total").arg(number)
+                                                                  : tr("%1 max").arg(number));
     card.newest->setToolTip({});
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "client/clusterclient.h"
-#include "models/nodefigures.h"
+#include "models/nodemetrics.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -11,10 +11,10 @@ namespace mdash::console {
 class Chart;
 class StateLabel;
 
-struct NodeFigure
+struct NodeMetric
 {
-    /// A counter is drawn as its growth a second, a share as that growth over the growth of `whole`. Times and shares of nodes do not add
-    /// up.
+    /// A Counter is drawn as a per-second rate, and a Share as that rate divided by the rate of `whole`. Time and Share values cannot be
+    /// summed across nodes.
     enum class Kind { Level, Counter, Time, Share };
 
     QString title;
@@ -24,51 +24,52 @@ struct NodeFigure
     std::string whole = {};
 };
 
-/// Key figures of the last hour, a chart each with a line for each node. They share crosshair and zoom.
+/// Key metrics of the last hour, with one chart per metric and one line per node. The charts share their crosshair and zoom.
 class NodeCharts final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// Four of the work that is done, in a row; or six of what it costs a node, in two rows. The table of nodes is their legend.
+    /// Overview shows four workload charts in one row. Node shows six load and resource charts in two rows. The node table serves as the
+    /// legend.
     enum class Choice { Overview, Node };
     NodeCharts(ClusterClient &client, Choice choice, QWidget *parent = nullptr);
 
-    /// Asks unless the last answer is younger than 15 s.
+    /// Requests the metrics, unless the last response is less than 15 s old.
     void refresh();
-    /// Whether it has drawn a response, or has failed.
-    [[nodiscard]] bool hasAnswer() const { return m_hasAnswer; }
-    /// Lines take the colours of the nodes' table. That of the node named @p chosen stands out, and the numbers are its own.
+    /// Whether a response has been drawn, or the request has failed.
+    [[nodiscard]] bool hasResponse() const { return m_hasResponse; }
+    /// Lines use the colours of the node table. The line of the node @p chosen is highlighted, and the headline numbers show its values.
     void showNodes(const ClusterReport &cluster, const QString &chosen = {});
 
 Q_SIGNALS:
-    void answered();
+    void responseReceived();
     void failed(const mdash::Error &error);
 
 private:
     struct Tile
     {
-        NodeFigure figure;
+        NodeMetric metric;
         Chart *chart = nullptr;
         StateLabel *newest = nullptr;
     };
 
-    void ask(const QStringList &names, qint64 to);
-    [[nodiscard]] QWidget *makeCard(const NodeFigure &figure);
-    /// A chart in each turn of the event loop: all at once would stall it.
-    void drawInTurns();
+    void fetch(const QStringList &names, qint64 to);
+    [[nodiscard]] QWidget *createCard(const NodeMetric &metric);
+    /// Draws one chart per event loop iteration, because drawing all at once would block the UI.
+    void drawIncrementally();
     void drawNext();
     void showUnavailable(const Error &error);
     void draw(const Tile &card);
 
     ClusterClient &m_client;
     std::vector<Tile> m_cards;
-    QStringList m_order; // names of the nodes: the number of a line is the place in it
+    QStringList m_order; // node names; the index is the series number
     QString m_chosen;
     MetricReport m_metrics;
-    qint64 m_answeredAt = 0; // epoch ms
-    bool m_hasAnswer = false; // and has drawn it
-    std::size_t m_drawn = 0; // cards, since what they show has changed
+    qint64 m_respondedAt = 0; // epoch ms
+    bool m_hasResponse = false; // set once the response is drawn
+    std::size_t m_drawn = 0; // cards drawn since the data last changed
     QTimer m_drawing;
 };
 

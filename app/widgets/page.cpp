@@ -11,12 +11,12 @@
 
 namespace mdash::console {
 
-Page::Page(PagePlace place, QWidget *parent)
+Page::Page(PagePlacement place, QWidget *parent)
     : QWidget(parent), m_place(std::move(place)), m_body(new QVBoxLayout(this)), m_age(new StateLabel(this)),
       m_actions(new ActionBar(this)), m_banner(new Banner(this))
 {
     auto *title = new Heading(m_place.title, this, Heading::Level::Page);
-    title->setMinimumHeight(30); // that of a button, so that titles do not move between pages
+    title->setMinimumHeight(30); // the height of a button, so that titles do not move between pages
     auto *header = new QHBoxLayout;
     header->setSpacing(14);
     header->addWidget(title);
@@ -29,7 +29,7 @@ Page::Page(PagePlace place, QWidget *parent)
     m_body->setSpacing(10);
     m_body->addLayout(header);
     m_body->addWidget(m_banner);
-    connect(m_banner, &Banner::acted, this, &Page::refresh);
+    connect(m_banner, &Banner::actionTriggered, this, &Page::refresh);
 }
 
 void Page::showFiltered(const QString &filter)
@@ -40,7 +40,7 @@ void Page::showFiltered(const QString &filter)
 
 void Page::setReady()
 {
-    m_answeredAt = QDateTime::currentMSecsSinceEpoch();
+    m_respondedAt = QDateTime::currentMSecsSinceEpoch();
     m_banner->clear();
     setFreshness(*this, Freshness::Fresh);
     showAge();
@@ -51,7 +51,7 @@ void Page::setReady()
 void Page::setFailed(const Error &error)
 {
     m_error = error;
-    if (error.code == ErrorCode::NotFound) // of a page's own address
+    if (error.code == ErrorCode::NotFound) // the node lacks the page's API route
         m_error.detail = tr("This node does not support the page. It may run an older version than the console.");
     m_progress = Progress::Failed;
     showFailure(*this, error);
@@ -65,15 +65,16 @@ void Page::showError()
     const bool isForbidden = m_error.code == ErrorCode::Forbidden;
     if (m_progress != Progress::Failed || (m_isOutage && !isForbidden))
         return m_banner->clear();
-    const QString word = isForbidden ? tr("Permission denied.") : m_answeredAt ? tr("Refresh failed.") : tr("Loading failed.");
-    m_banner->sayError(isForbidden ? State::Info : State::Warning, word, m_error, isForbidden ? QString() : tr("Retry"));
+    const QString word = isForbidden ? tr("Permission denied.") : m_respondedAt ? tr("Refresh failed.") : tr("Loading failed.");
+    m_banner->showError(isForbidden ? State::Info : State::Warning, word, m_error, isForbidden ? QString() : tr("Retry"));
 }
 
 void Page::showAge()
 {
-    const bool isOld = m_answeredAt > 0 && freshnessOf(*this) != Freshness::Fresh;
+    const bool isOld = m_respondedAt > 0 && freshnessOf(*this) != Freshness::Fresh;
     if (isOld)
-        m_age->say(State::Unknown, tr("Last updated %1 ago").arg(durationText(QDateTime::currentMSecsSinceEpoch() - m_answeredAt)));
+        m_age->showMessage(State::Unknown,
+                           tr("Last updated %1 ago").arg(durationText(QDateTime::currentMSecsSinceEpoch() - m_respondedAt)));
     m_age->setVisible(isOld);
 }
 

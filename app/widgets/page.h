@@ -14,35 +14,35 @@ class ActionBar;
 class Banner;
 class StateLabel;
 
-/// Where a page stands in the window.
-struct PagePlace
+/// A page's entry in the navigation.
+struct PagePlacement
 {
-    QString id; // of --page, such as `alerting/ha`
+    QString id; // value for --page, such as `alerting/ha`
     QString title;
-    QString group; // heading above it in the navigation; may be empty
+    QString group; // navigation heading; may be empty
     QString icon;
 };
 
-/// What the navigation says beside a page.
+/// The status that the navigation shows next to a page.
 struct Badge
 {
     QString text;
     State state = State::None;
-    QString filter = {}; // that leaves what the badge counts, for Page::showFiltered(); empty: the whole page
-    int drafts = 0; // that were typed and are not saved
+    QString filter = {}; // selects the counted rows in Page::showFiltered(); empty for the whole page
+    int drafts = 0; // number of unsaved drafts
     friend bool operator==(const Badge &, const Badge &) = default;
 };
 
-/// Says that @p act, a QAction or a button, changes the cluster: a window that may not keeps it disabled.
-template<class Act>
-Act *changesCluster(Act *act)
+/// Marks @p action, a QAction or a button, as changing the cluster. A read-only window keeps it disabled.
+template<class Action>
+Action *changesCluster(Action *action)
 {
-    act->setProperty("changesCluster", true);
-    greyWhereReadOnly(*act);
-    return act;
+    action->setProperty("changesCluster", true);
+    disableWhenReadOnly(*action);
+    return action;
 }
 
-/// One page of the window. It asks its cluster when it is told to, shows at once what it knows, and says in place what went wrong.
+/// Base class of pages. A page requests data when refresh() is called, shows the data it has immediately, and reports errors inline.
 class Page : public QWidget
 {
     Q_OBJECT
@@ -50,28 +50,28 @@ class Page : public QWidget
 public:
     enum class Progress { Loading, Ready, Failed };
 
-    explicit Page(PagePlace place, QWidget *parent = nullptr);
+    explicit Page(PagePlacement place, QWidget *parent = nullptr);
 
-    [[nodiscard]] const PagePlace &place() const { return m_place; }
+    [[nodiscard]] const PagePlacement &place() const { return m_place; }
     [[nodiscard]] Progress progress() const { return m_progress; }
-    /// Why it failed.
+    /// Why loading failed.
     [[nodiscard]] const Error &error() const { return m_error; }
-    /// When what is shown was answered, epoch ms; 0: never.
-    [[nodiscard]] qint64 answeredAt() const { return m_answeredAt; }
-    /// Asks anew. Called when the page is shown, every so often while it is, and when another node answers.
+    /// When the shown data was received, in epoch ms, or 0 for never.
+    [[nodiscard]] qint64 respondedAt() const { return m_respondedAt; }
+    /// Requests the data again. Called when the page is shown, periodically while it is visible, and after a failover.
     virtual void refresh() = 0;
-    /// Asks only what the badge needs. Called now and then while another page is shown.
+    /// Requests only the data for the badge. Called periodically while another page is shown.
     virtual void refreshBadge() {}
-    /// Selects one thing of the page, as an address names it: a uid, a login, a node's name. May come before the first answer.
+    /// Selects an object by its identifier in a link, such as a UID, login or node name. May be called before the first response.
     virtual void showObject(const QString & /*object*/) {}
-    /// Shows what its badge counts. Unless a page knows better, @p filter is put into its first FilterBar.
+    /// Shows the rows that the badge counts. By default, puts @p filter into the page's first FilterBar.
     virtual void showFiltered(const QString &filter);
-    /// What would be lost if the page were closed now, in a few words each: "Draft of the rule Disk full".
+    /// Short descriptions of what would be lost if the page were closed now, such as "Draft of the rule Disk full".
     [[nodiscard]] virtual QStringList unsavedChanges() const { return {}; }
-    /// Those of addPageAction() that are visible.
+    /// The visible actions added with addPageAction().
     [[nodiscard]] QList<QAction *> pageActions() const;
 
-    /// Draws what is shown as old, with its age, until the next response. Call it again to update the age.
+    /// Marks the data as stale and shows its age until the next response. Call it again to update the age.
     void markStale();
     /// While the window reports an outage, the page does not show its own error as well.
     void setOutage(bool isOutage);
@@ -79,28 +79,29 @@ public:
 Q_SIGNALS:
     void progressChanged();
     void badgeChanged(const mdash::console::Badge &badge);
-    /// What showObject() takes to come back here, and what to call it; both empty while nothing is selected.
+    /// @p object is the showObject() argument for the current selection, and @p title its display name. Both are empty if nothing is
+    /// selected.
     void objectChanged(const QString &object, const QString &title);
-    /// Asks the window to show a thing of another page; @p object may be empty.
-    void pageWanted(const QString &id, const QString &object);
+    /// Requests that the window shows an object on another page. @p object may be empty.
+    void pageRequested(const QString &id, const QString &object);
 
 protected:
-    /// What the page consists of stands here, below the banner of its errors.
+    /// The layout for the page's content, below its error banner.
     [[nodiscard]] QVBoxLayout &body() { return *m_body; }
-    /// A button at the right of the title, for what concerns the whole page. Does not take ownership.
+    /// Adds a button for a page-level action to the right of the title. Does not take ownership.
     void addPageAction(QAction *action);
     void setReady();
-    /// Says @p error in place; what was shown stays.
+    /// Shows @p error inline and keeps the current data.
     void setFailed(const Error &error);
 
 private:
     void showError();
     void showAge();
 
-    PagePlace m_place;
+    PagePlacement m_place;
     Progress m_progress = Progress::Loading;
     Error m_error;
-    qint64 m_answeredAt = 0;
+    qint64 m_respondedAt = 0;
     QVBoxLayout *m_body;
     StateLabel *m_age;
     ActionBar *m_actions;

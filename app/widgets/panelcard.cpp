@@ -1,8 +1,8 @@
 #include "widgets/panelcard.h"
 
 #include "base/utf8.h"
-#include "client/servertext.h"
 #include "drawing/seriesparts.h"
+#include "languages/servertexts.h"
 #include "models/texts.h"
 #include "widgets/chart.h"
 #include "widgets/colours.h"
@@ -60,57 +60,57 @@ QWidget *chartOfPanel(const view::TimeSeriesBody &body, const std::vector<view::
         if (!series.hidden.viz)
             content.lines.push_back(lineOfSeries(series, times, body.legend));
     }
-    Chart *chart = Chart::make(parent);
-    chart->setMinimumSize(1, 1); // the dashboard's grid decides
+    Chart *chart = Chart::build(parent);
+    chart->setMinimumSize(1, 1); // the dashboard grid sets the size
     chart->show(content);
     return chart;
 }
 
-/// Why @p view may be incomplete or wrong; empty if nothing says so.
-QString caveatOf(const PanelView &view)
+/// Returns the errors and warnings of @p view, or an empty string if there are none.
+QString warningOf(const PanelView &view)
 {
-    QStringList caveats = view.error ? QStringList{serverText(fromUtf8(view.error->message))} : QStringList();
+    QStringList warnings = view.error ? QStringList{serverText(view.error->message)} : QStringList();
     for (const Notice &notice : view.notices) {
         if (notice.severity != "info")
-            caveats.append(serverText(fromUtf8(notice.text)));
+            warnings.append(serverText(notice.text));
     }
-    return caveats.join(u' ');
+    return warnings.join(u' ');
 }
 
-/// Plain text in the middle, whose colour follows the look.
-class InkedLabel : public QLabel
+/// A centred plain-text label whose colour follows the theme.
+class ColouredLabel : public QLabel
 {
 public:
-    using Ink = std::function<QColor(const QPalette &)>;
+    using TextColour = std::function<QColor(const QPalette &)>;
 
-    InkedLabel(const QString &words, Ink ink, QWidget *parent) : QLabel(words, parent), m_ink(std::move(ink))
+    ColouredLabel(const QString &words, TextColour textColour, QWidget *parent) : QLabel(words, parent), m_textColour(std::move(textColour))
     {
         setTextFormat(Qt::PlainText);
         setAlignment(Qt::AlignCenter);
         setForegroundRole(QPalette::WindowText);
-        takeInk();
+        applyTextColour();
     }
 
 protected:
     void changeEvent(QEvent *event) override
     {
         if (event->type() == QEvent::PaletteChange)
-            takeInk();
+            applyTextColour();
         QLabel::changeEvent(event);
     }
 
 private:
-    void takeInk()
+    void applyTextColour()
     {
-        const QColor ink = m_ink(parentWidget()->palette());
-        if (palette().color(QPalette::WindowText) == ink)
+        const QColor textColour = m_textColour(parentWidget()->palette());
+        if (palette().color(QPalette::WindowText) == textColour)
             return;
         QPalette own;
-        own.setColor(QPalette::WindowText, ink);
+        own.setColor(QPalette::WindowText, textColour);
         setPalette(own);
     }
 
-    Ink m_ink;
+    TextColour m_textColour;
 };
 
 } // namespace
@@ -142,7 +142,7 @@ void PanelCard::setTitleButton(QWidget *button)
 
 void PanelCard::setTitle(const QString &title)
 {
-    m_wholeTitle = title;
+    m_fullTitle = title;
     m_title->setToolTip(plainTip(title));
     fitTitle();
 }
@@ -154,8 +154,8 @@ void PanelCard::fitTitle()
     m_layout->setContentsMargins(margin, 4, margin, 4);
     if (m_button)
         m_button->setHidden(isNarrow);
-    const int room = contentsRect().width() - 2 * margin - (m_button && !isNarrow ? m_button->width() + m_layout->spacing() : 0);
-    m_title->setText(m_title->fontMetrics().elidedText(m_wholeTitle, Qt::ElideRight, room));
+    const int remaining = contentsRect().width() - 2 * margin - (m_button && !isNarrow ? m_button->width() + m_layout->spacing() : 0);
+    m_title->setText(m_title->fontMetrics().elidedText(m_fullTitle, Qt::ElideRight, remaining));
 }
 
 void PanelCard::resizeEvent(QResizeEvent *)
@@ -170,18 +170,18 @@ void PanelCard::setContent(QWidget *content)
     if (m_layout->count() > 1)
         delete m_layout->takeAt(1);
     m_layout->addWidget(content, 1);
-    content->setAccessibleName(m_wholeTitle);
+    content->setAccessibleName(m_fullTitle);
 }
 
-void PanelCard::say(const QString &sentence, bool isError)
+void PanelCard::showMessage(const QString &message, bool isError)
 {
-    const auto ink = [isError](const QPalette &palette) {
+    const auto textColour = [isError](const QPalette &palette) {
         return isError ? stateColours(palette, State::Down).text : palette.color(QPalette::PlaceholderText);
     };
-    auto *label = new InkedLabel(isError && width() < narrowCard ? tr("Error") : sentence, ink, this);
-    label->setAccessibleDescription(sentence);
+    auto *label = new ColouredLabel(isError && width() < narrowCard ? tr("Error") : message, textColour, this);
+    label->setAccessibleDescription(message);
     label->setWordWrap(true);
-    label->setToolTip(plainTip(sentence));
+    label->setToolTip(plainTip(message));
     label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     setContent(label);
 }
@@ -189,24 +189,24 @@ void PanelCard::say(const QString &sentence, bool isError)
 void PanelCard::show(const PanelView &view, const std::vector<view::Annotation> &annotations)
 {
     if (!view.title.empty())
-        setTitle(fromUtf8(view.title) + (view.timeInfo.empty() ? QString() : u" · "_s + serverText(fromUtf8(view.timeInfo))));
-    const QString caveat = caveatOf(view);
+        setTitle(fromUtf8(view.title) + (view.timeInfo.isEmpty() ? QString() : u" · "_s + serverText(view.timeInfo)));
+    const QString warning = warningOf(view);
     const bool isEmpty = std::holds_alternative<std::monostate>(view.body) || view.state == view::PanelState::NoData;
     if (isEmpty && (view.error || view.state == view::PanelState::Error))
-        return say(caveat.isEmpty() ? tr("The node could not compute this panel.") : caveat, true);
+        return showMessage(warning.isEmpty() ? tr("The node could not compute this panel.") : warning, true);
     const auto *overTime = std::get_if<view::TimeSeriesBody>(&view.body);
     if (isEmpty)
-        say(view.noValue.empty() ? tr("No data") : fromUtf8(view.noValue), false);
+        showMessage(view.noValue.empty() ? tr("No data") : fromUtf8(view.noValue), false);
     else if (overTime && consistsOfLines(*overTime))
         setContent(chartOfPanel(*overTime, annotations, this));
     else
         setContent(new PanelDrawing(view, annotations, this));
-    if (caveat.isEmpty())
+    if (warning.isEmpty())
         return;
-    auto *notice = new InkedLabel(
-        caveat, [](const QPalette &palette) { return stateColours(palette, State::Warning).text; }, this);
+    auto *notice = new ColouredLabel(
+        warning, [](const QPalette &palette) { return stateColours(palette, State::Warning).text; }, this);
     notice->setAlignment(Qt::AlignLeft);
-    notice->setToolTip(plainTip(caveat));
+    notice->setToolTip(plainTip(warning));
     notice->setWordWrap(true);
     notice->setMinimumWidth(1);
     notice->setMaximumHeight((height() > narrowCard ? 2 : 1) * fontMetrics().lineSpacing());

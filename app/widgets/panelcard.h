@@ -10,7 +10,8 @@ class QVBoxLayout;
 
 namespace mdash::console {
 
-/// One panel of a dashboard as its node computed it: lines over time as a Chart, everything else as in the node's pictures.
+/// Shows one dashboard panel as computed by the node. Time series lines use a Chart, and everything else is drawn as in server-rendered
+/// images.
 class PanelCard final : public QFrame
 {
     Q_OBJECT
@@ -20,9 +21,9 @@ public:
 
     void show(const PanelView &view, const std::vector<view::Annotation> &annotations = {});
     using QWidget::show;
-    /// Instead of a view.
-    void say(const QString &sentence, bool isError);
-    /// Stands beside the title, unless the card is too narrow for both.
+    /// Shows a message instead of a panel view.
+    void showMessage(const QString &message, bool isError);
+    /// The button is shown next to the title, unless the card is too narrow for both.
     void setTitleButton(QWidget *button);
 
 protected:
@@ -33,7 +34,7 @@ private:
     void fitTitle();
     void setContent(QWidget *content);
 
-    QString m_wholeTitle;
+    QString m_fullTitle;
     QVBoxLayout *m_layout;
     QHBoxLayout *m_head;
     QLabel *m_title;

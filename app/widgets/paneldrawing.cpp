@@ -12,13 +12,13 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// The first values as text, for screen readers and the tool tip.
+/// The first values as text, for screen readers and the tooltip.
 QStringList valuesInWords(const view::Body &body)
 {
-    constexpr qsizetype most = 20;
+    constexpr qsizetype limit = 20;
     QStringList lines;
     const auto add = [&lines](const auto &items, const auto &textOf) {
-        for (auto item = items.begin(); item != items.end() && lines.size() < most; ++item)
+        for (auto item = items.begin(); item != items.end() && lines.size() < limit; ++item)
             lines.append(fromUtf8(textOf(*item)).left(200));
     };
     if (const auto *stats = std::get_if<view::StatsBody>(&body))

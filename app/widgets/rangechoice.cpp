@@ -14,7 +14,7 @@ struct RangeChoiceTexts
 
 } // namespace
 
-QComboBox *makeRangeChoice(QWidget *parent)
+QComboBox *createRangeChoice(QWidget *parent)
 {
     auto *choice = new QComboBox(parent);
     choice->setAccessibleName(RangeChoiceTexts::tr("Time range"));

@@ -4,7 +4,7 @@
 
 namespace mdash::console {
 
-/// Chooses how far back data is asked for. The data of each item is its `from`, such as `now-1h`.
-[[nodiscard]] QComboBox *makeRangeChoice(QWidget *parent);
+/// Creates a time range selector. Each item's data is its `from` value, such as `now-1h`.
+[[nodiscard]] QComboBox *createRangeChoice(QWidget *parent);
 
 } // namespace mdash::console

@@ -13,9 +13,9 @@ constexpr const char *isProduction = "isProduction";
 constexpr const char *grantedPermissions = "grantedPermissions";
 constexpr const char *neededPermission = "neededPermission";
 constexpr const char *isWriteAction = "isWriteAction";
-constexpr QLatin1StringView keptGreyName("keptGrey");
+constexpr QLatin1StringView disabledGuardName("keptGrey");
 
-/// @p name of the nearest object from @p part upwards that has it.
+/// The property @p name of @p part, or of its nearest ancestor that has it.
 QVariant inheritedProperty(const QObject &part, const char *name)
 {
     const QObject *above = &part;
@@ -24,53 +24,54 @@ QVariant inheritedProperty(const QObject &part, const char *name)
     return above ? above->property(name) : QVariant();
 }
 
-/// Why @p act may not be used; empty if it may.
-QString reasonAgainst(const QObject &act)
+/// Why @p action is disabled, or an empty string if it is allowed.
+QString disabledReason(const QObject &action)
 {
-    if (const QVariant reason = inheritedProperty(act, readOnlyReason); reason.isValid() && act.property(isWriteAction).toBool())
+    if (const QVariant reason = inheritedProperty(action, readOnlyReason); reason.isValid() && action.property(isWriteAction).toBool())
         return reason.toString();
-    const QString needed = act.property(neededPermission).toString();
-    const QVariant granted = inheritedProperty(act, grantedPermissions);
+    const QString needed = action.property(neededPermission).toString();
+    const QVariant granted = inheritedProperty(action, grantedPermissions);
     if (needed.isEmpty() || !granted.isValid() || granted.toStringList().contains(needed))
         return {};
     return QCoreApplication::translate("Permissions", "You need the permission %1 for this. Ask an administrator.").arg(needed);
 }
 
-/// Undoes what a page sets on its parent when the selection moves, and restores it when there is no reason any more.
-class KeptGrey final : public QObject
+/// Keeps its parent disabled even if the page enables it on a selection change. Restores the parent's state once the reason no longer
+/// applies.
+class DisabledGuard final : public QObject
 {
 public:
-    explicit KeptGrey(QObject &act) : QObject(&act)
+    explicit DisabledGuard(QObject &actionText) : QObject(&actionText)
     {
-        setObjectName(keptGreyName);
-        if (const auto *action = qobject_cast<QAction *>(&act))
-            connect(action, &QAction::changed, this, &KeptGrey::grey);
+        setObjectName(disabledGuardName);
+        if (const auto *action = qobject_cast<QAction *>(&actionText))
+            connect(action, &QAction::changed, this, &DisabledGuard::disable);
         else
-            act.installEventFilter(this);
+            actionText.installEventFilter(this);
     }
 
     void follow()
     {
-        const QString before = std::exchange(m_reason, reasonAgainst(*parent()));
+        const QString before = std::exchange(m_reason, disabledReason(*parent()));
         if (before.isEmpty()) {
             m_ownTip = parent()->property("toolTip");
         } else if (m_reason.isEmpty()) {
             parent()->setProperty("toolTip", m_ownTip);
             parent()->setProperty("enabled", std::exchange(m_wasEnabled, false));
         }
-        grey();
+        disable();
     }
 
 protected:
     bool eventFilter(QObject *, QEvent *event) override
     {
         if (event->type() == QEvent::EnabledChange || event->type() == QEvent::ToolTipChange)
-            grey();
+            disable();
         return false;
     }
 
 private:
-    void grey()
+    void disable()
     {
         if (m_reason.isEmpty())
             return;
@@ -87,13 +88,13 @@ private:
     bool m_wasEnabled = false;
 };
 
-void keepGrey(QObject &act)
+void keepDisabled(QObject &action)
 {
-    const auto follow = [&act] {
-        QObject *known = act.findChild<QObject *>(keptGreyName, Qt::FindDirectChildrenOnly);
-        (known ? static_cast<KeptGrey *>(known) : new KeptGrey(act))->follow();
+    const auto follow = [&action] {
+        QObject *known = action.findChild<QObject *>(disabledGuardName, Qt::FindDirectChildrenOnly);
+        (known ? static_cast<DisabledGuard *>(known) : new DisabledGuard(action))->follow();
     };
-    QMetaObject::invokeMethod(&act, follow, Qt::QueuedConnection); // a page that is being made has no window yet
+    QMetaObject::invokeMethod(&action, follow, Qt::QueuedConnection); // a page under construction has no window yet
 }
 
 } // namespace
@@ -108,28 +109,28 @@ void markProduction(QObject &window)
     window.setProperty(isProduction, true);
 }
 
-bool standsInProduction(const QObject &part)
+bool isInProduction(const QObject &part)
 {
     return inheritedProperty(part, isProduction).toBool();
 }
 
-void greyWhereReadOnly(QObject &act)
+void disableWhenReadOnly(QObject &action)
 {
-    act.setProperty(isWriteAction, true);
-    keepGrey(act);
+    action.setProperty(isWriteAction, true);
+    keepDisabled(action);
 }
 
 void markPermissions(QObject &window, const QStringList &permissions)
 {
     window.setProperty(grantedPermissions, permissions);
-    for (QObject *each : window.findChildren<QObject *>(keptGreyName))
-        static_cast<KeptGrey *>(each)->follow();
+    for (QObject *each : window.findChildren<QObject *>(disabledGuardName))
+        static_cast<DisabledGuard *>(each)->follow();
 }
 
-void greyWithoutPermission(QObject &act, const QString &permission)
+void disableWithoutPermission(QObject &action, const QString &permission)
 {
-    act.setProperty(neededPermission, permission);
-    keepGrey(act);
+    action.setProperty(neededPermission, permission);
+    keepDisabled(action);
 }
 
 } // namespace mdash::console

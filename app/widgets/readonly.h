@@ -4,27 +4,29 @@
 
 namespace mdash::console {
 
-/// Nothing in @p window may change the cluster, as long as it lives.
+/// Marks @p window as read-only for its whole lifetime.
 void markReadOnly(QObject &window, const QString &reason);
 
-/// What is destroyed in @p window is lost to production.
+/// Marks @p window as connected to a production cluster.
 void markProduction(QObject &window);
-[[nodiscard]] bool standsInProduction(const QObject &part);
+[[nodiscard]] bool isInProduction(const QObject &part);
 
-/// If @p act, a QAction or a widget, stands in such a window when the event loop goes on, it is disabled for good, with the reason as its
-/// tool tip.
-void greyWhereReadOnly(QObject &act);
+/// Permanently disables @p action, a QAction or a widget, if it is in a read-only window, and shows the reason as its tooltip. The check
+/// runs in the next event loop iteration.
+void disableWhenReadOnly(QObject &action);
 
-/// The permissions of the signed-in user, as /api/frontend/session lists them. Until this is called, nothing in @p window is disabled.
+/// Sets the permissions of the signed-in user, as listed by /api/frontend/session. Until this is called, nothing in @p window is disabled
+/// for a missing permission.
 void markPermissions(QObject &window, const QStringList &permissions);
-void greyWithoutPermission(QObject &act, const QString &permission);
+void disableWithoutPermission(QObject &action, const QString &permission);
 
-/// Keeps @p act, a QAction or a widget, disabled while the user lacks @p permission, such as `users:create`. Its tool tip says so.
-template<class Act>
-Act *needsPermission(Act *act, const QString &permission)
+/// Keeps @p action, a QAction or a widget, disabled while the user lacks @p permission, such as `users:create`. The tooltip gives the
+/// reason.
+template<class Action>
+Action *needsPermission(Action *action, const QString &permission)
 {
-    greyWithoutPermission(*act, permission);
-    return act;
+    disableWithoutPermission(*action, permission);
+    return action;
 }
 
 } // namespace mdash::console

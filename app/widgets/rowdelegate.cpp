@@ -15,7 +15,7 @@
 namespace mdash::console {
 namespace {
 
-constexpr int markWidth = 18; // of a state's shape or a line's sample with the space after it
+constexpr int markWidth = 18; // width of a state icon or line sample, including the gap after it
 constexpr int iconSize = 16;
 bool areRowsCompact = false;
 
@@ -30,17 +30,17 @@ int seriesOf(const QModelIndex &index)
     return series.isValid() ? series.toInt() : -1;
 }
 
-/// Shaping a text is most of what a cell costs, and a table measures the same ones again and again.
+/// Cached, because text shaping dominates the cost of a cell and a table measures the same texts repeatedly.
 int widthOfText(const QStyleOptionViewItem &cell, const QString &text)
 {
-    constexpr qsizetype mostWidths = 4'000, longestKept = 200;
+    constexpr qsizetype maxWidths = 4'000, maxStoredLength = 200;
     static QHash<std::pair<size_t, QString>, int> widths;
-    if (text.size() > longestKept)
+    if (text.size() > maxStoredLength)
         return cell.fontMetrics.horizontalAdvance(text);
     const std::pair key(qHashMulti(0, cell.font, cell.fontMetrics.fontDpi()), text);
     if (const auto known = widths.constFind(key); known != widths.cend())
         return *known;
-    if (widths.size() == mostWidths)
+    if (widths.size() == maxWidths)
         widths.clear();
     return *widths.insert(key, cell.fontMetrics.horizontalAdvance(text));
 }
@@ -104,18 +104,18 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, c
 QSize RowDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const int mark = stateOf(index) != State::None || seriesOf(index) >= 0 ? markWidth : 0;
-    const int picture = index.data(KeyedModel::IconRole).toString().isEmpty() ? 0 : iconSize + 8;
+    const int image = index.data(KeyedModel::IconRole).toString().isEmpty() ? 0 : iconSize + 8;
     const QStringList chips = index.data(KeyedModel::ChipsRole).toStringList();
     const int content = chips.isEmpty() ? widthOfText(option, index.data().toString()) : widthOfChips(option.fontMetrics, chips);
-    return {content + mark + picture + 16, heightOfRows(option.fontMetrics)};
+    return {content + mark + image + 16, heightOfRows(option.fontMetrics)};
 }
 
 bool RowDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option, const QModelIndex &index)
 {
-    constexpr qsizetype longestTip = 1'000;
+    constexpr qsizetype maxTipLength = 1'000;
     if (event->type() != QEvent::ToolTip || index.data(Qt::ToolTipRole).isValid() || sizeHint(option, index).width() <= option.rect.width())
         return QStyledItemDelegate::helpEvent(event, view, option, index);
-    QToolTip::showText(event->globalPos(), plainTip(index.data().toString().left(longestTip)), view);
+    QToolTip::showText(event->globalPos(), plainTip(index.data().toString().left(maxTipLength)), view);
     return true;
 }
 

@@ -4,11 +4,11 @@
 
 namespace mdash::console {
 
-/// The density of all tables, from now on.
+/// Sets the row density of all tables.
 void setRowsCompact(bool isCompact);
 [[nodiscard]] int heightOfRows(const QFontMetrics &font);
 
-/// Draws cells of a KeyedModel: the shape of a state before its word, a sample of a chart's line, chips, and a bar beside the selected row.
+/// Draws KeyedModel cells: the state icon before the text, a chart line sample, chips, and a bar next to the selected row.
 class RowDelegate : public QStyledItemDelegate
 {
     Q_OBJECT
@@ -18,7 +18,7 @@ public:
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override;
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override;
-    /// A cell that is cut off shows its whole text as a tool tip.
+    /// A truncated cell shows its full text as a tooltip.
     bool helpEvent(QHelpEvent *event, QAbstractItemView *view, const QStyleOptionViewItem &option, const QModelIndex &index) override;
 };
 

@@ -34,19 +34,19 @@ RowsView::RowsView(KeyedModel &model, QWidget *parent) : QTreeView(parent), m_ro
     header()->setHighlightSections(false);
     header()->setResizeContentsPrecision(60); // rows
     m_columns = new ColumnChoice(*this, model.columns());
-    connect(m_columns, &ColumnChoice::changed, this, &RowsView::fitAnew);
+    connect(m_columns, &ColumnChoice::changed, this, &RowsView::refit);
     followLayouts();
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, &RowsView::selectionMoved);
     connect(this, &QTreeView::expanded, this, [this] {
         m_fittedRows = -1;
-        fitSoon();
+        scheduleFit();
     });
-    connect(m_rows, &QAbstractItemModel::rowsInserted, this, &RowsView::fitSoon);
+    connect(m_rows, &QAbstractItemModel::rowsInserted, this, &RowsView::scheduleFit);
     connect(m_rows, &QAbstractItemModel::dataChanged, this, &RowsView::widenFor);
     connect(m_rows, &QAbstractItemModel::rowsRemoved, viewport(), qOverload<>(&QWidget::update));
 }
 
-/// A filter over many rows takes them away in one change of layout, of which the selection says nothing.
+/// Filtering many rows removes them in one layout change, for which the selection model emits no signal.
 void RowsView::followLayouts()
 {
     const auto selected = std::make_shared<qsizetype>();
@@ -108,7 +108,7 @@ void RowsView::setDefaultAction(QAction *action)
     connect(this, &RowsView::activated, action, &QAction::trigger);
 }
 
-/// As high as its rows, so that a page can stack several; at most ten of them.
+/// The height fits up to ten rows, so that a page can stack several tables.
 QSize RowsView::sizeHint() const
 {
     const int row = heightOfRows(fontMetrics());
@@ -117,7 +117,7 @@ QSize RowsView::sizeHint() const
     return {400, header()->sizeHint().height() + count * row + bar + 2 * frameWidth() + 2};
 }
 
-/// Only when rows come: widths that follow every new value would make the table jump.
+/// Runs only when the row count changes. Resizing for every new value would make the table jump.
 void RowsView::fitColumns()
 {
     if (m_rows->rowCount() == m_fittedRows)
@@ -125,17 +125,18 @@ void RowsView::fitColumns()
     m_fittedRows = m_rows->rowCount();
     constexpr int readableCharacters = 20;
     const std::vector<Column> &columns = m_rows->source().columns();
-    std::vector<ColumnNeed> needs(columns.size());
-    for (int column = 0; ColumnNeed & need : needs) {
+    std::vector<ColumnSizeHint> needs(columns.size());
+    for (int column = 0; ColumnSizeHint & need : needs) {
         const int chosen = m_columns->width(column);
-        // A hidden section has no size hint. Taken as 0, the column would fit, be shown, not fit, and so on without end.
+        // A hidden section has no size hint. With a hint of 0, the column would fit, be shown, not fit, and be hidden in an endless loop.
         const int title = m_omittedColumns.contains(column) ? m_contentWidths.value(column) : header()->sectionSizeHint(column);
         if (!isColumnHidden(column) || m_omittedColumns.contains(column))
             need = {chosen > 0 ? chosen : std::max(sizeHintForColumn(column) + 8, title), chosen > 0,
                     columns[static_cast<std::size_t>(column)].isOptional, column == m_wideColumn};
         m_contentWidths.insert(column++, need.content);
     }
-    const std::vector<int> widths = columnWidths(needs, viewport()->width(), readableCharacters * fontMetrics().averageCharWidth());
+    const int available = viewport()->width();
+    const std::vector<int> widths = columnWidths(needs, available, readableCharacters * fontMetrics().averageCharWidth());
     for (int column = 0; const int width : widths) {
         if (width > 0 && m_omittedColumns.remove(column))
             showColumn(column);
@@ -147,10 +148,14 @@ void RowsView::fitColumns()
         }
         ++column;
     }
+    if (viewport()->width() != available) { // setting a width has shown or hidden the scroll bar
+        m_fittedRows = -1;
+        scheduleFit();
+    }
     updateGeometry();
 }
 
-/// A value that would be cut off is worth a jump. Only visible rows count, as for the first widths.
+/// Refits the columns if a changed value would be truncated. Only visible rows count, as for the initial widths.
 void RowsView::widenFor(const QModelIndex &first, const QModelIndex &last)
 {
     if (!visualRect(first).intersects(viewport()->rect()))
@@ -160,19 +165,19 @@ void RowsView::widenFor(const QModelIndex &first, const QModelIndex &last)
         const int measured = m_contentWidths.value(column);
         if (isFitted && sizeHintForIndex(first.siblingAtColumn(column)).width() > std::max(measured, columnWidth(column))) {
             m_fittedRows = -1;
-            return fitSoon();
+            return scheduleFit();
         }
     }
 }
 
-void RowsView::fitAnew()
+void RowsView::refit()
 {
     m_fittedRows = -1;
     fitColumns();
 }
 
-/// Sorted or filtered rows come in many runs at once.
-void RowsView::fitSoon()
+/// Coalesces refits, because sorted or filtered rows are inserted in many separate ranges.
+void RowsView::scheduleFit()
 {
     if (std::exchange(m_isFitDue, true))
         return;
@@ -186,14 +191,14 @@ void RowsView::fitSoon()
 void RowsView::resizeEvent(QResizeEvent *event)
 {
     QTreeView::resizeEvent(event);
-    fitAnew();
+    refit();
 }
 
 void RowsView::changeEvent(QEvent *event)
 {
     QTreeView::changeEvent(event);
     if (event->type() == QEvent::FontChange && isVisible())
-        QMetaObject::invokeMethod(this, &RowsView::fitAnew, Qt::QueuedConnection); // when the header has the font, too
+        QMetaObject::invokeMethod(this, &RowsView::refit, Qt::QueuedConnection); // queued, so that the header has the new font too
 }
 
 void RowsView::keyPressEvent(QKeyEvent *event)
@@ -201,7 +206,7 @@ void RowsView::keyPressEvent(QKeyEvent *event)
     if (event->matches(QKeySequence::Copy))
         return copy(RowsFormat::Cells);
     if (event->key() == Qt::Key_Space && event->modifiers() == Qt::NoModifier)
-        Q_EMIT inspectionWanted();
+        Q_EMIT inspectionRequested();
     QTreeView::keyPressEvent(event);
 }
 
@@ -212,7 +217,7 @@ void RowsView::mouseDoubleClickEvent(QMouseEvent *event)
         row.isValid() && !m_rows->hasChildren(row) && !isSignalConnected(QMetaMethod::fromSignal(&RowsView::activated));
     QTreeView::mouseDoubleClickEvent(event);
     if (isUnhandled)
-        Q_EMIT inspectionWanted();
+        Q_EMIT inspectionRequested();
 }
 
 void RowsView::contextMenuEvent(QContextMenuEvent *event)
@@ -231,7 +236,7 @@ void RowsView::contextMenuEvent(QContextMenuEvent *event)
     for (const auto &[format, text] : formats)
         menu->addAction(text, this, [this, format = format] { copy(format); })->setEnabled(selectionModel()->hasSelection());
     menu->addSeparator();
-    m_columns->offerIn(*menu->addMenu(tr("C&olumns")));
+    m_columns->addToMenu(*menu->addMenu(tr("C&olumns")));
     menu->popup(event->globalPos());
 }
 
@@ -241,11 +246,11 @@ void RowsView::copy(RowsFormat format) const
     if (selected.isEmpty())
         return;
     if (std::ranges::all_of(selected, [&](const QModelIndex &each) { return each.parent() == selected.first().parent(); }))
-        std::ranges::sort(selected, {}, &QModelIndex::row); // not as they were clicked
+        std::ranges::sort(selected, {}, &QModelIndex::row); // display order instead of selection order
     std::vector<Column> columns;
     std::vector<QStringList> lines(static_cast<std::size_t>(selected.size()));
-    for (int place = 0; place < header()->count(); ++place) {
-        const int column = header()->logicalIndex(place);
+    for (int position = 0; position < header()->count(); ++position) {
+        const int column = header()->logicalIndex(position);
         if (isColumnHidden(column) && !m_omittedColumns.contains(column))
             continue;
         columns.push_back(m_rows->source().columns()[static_cast<std::size_t>(column)]);

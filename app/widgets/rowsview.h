@@ -11,8 +11,8 @@ namespace mdash::console {
 
 class ColumnChoice;
 
-/// A table, or a tree, of a KeyedModel's rows: sorted, filtered, copied with Ctrl+C. Keeps selection, place and open branches while
-/// the rows change.
+/// A table or tree view of a KeyedModel, with sorting, filtering and Ctrl+C. Keeps the selection, scroll position and expanded branches
+/// while rows change.
 class RowsView final : public QTreeView
 {
     Q_OBJECT
@@ -25,27 +25,27 @@ public:
     [[nodiscard]] ColumnChoice &columnChoice() { return *m_columns; }
     /// Keys of the selected rows.
     [[nodiscard]] QStringList selectedKeys() const;
-    /// What the selected rows stand for.
+    /// The Row::value of each selected row.
     [[nodiscard]] QVariantList selectedValues() const;
-    /// Makes the row with @p key the only selected one, and scrolls to it. False if none is shown.
+    /// Selects only the row with @p key and scrolls to it. Returns false if that row is not shown.
     bool selectKey(const QString &key);
-    /// The selected rows go to the clipboard, in the columns that are shown.
+    /// Copies the shown columns of the selected rows to the clipboard.
     void copy(RowsFormat format) const;
-    /// The column that identifies a row: it is shortened last, and takes the space that is left.
+    /// Sets the column that identifies a row. It is narrowed last, and takes the remaining space.
     void setWideColumn(int column);
-    /// Is shown below the icon @p iconName while the data is fresh and has no row.
+    /// @p text is shown below the icon @p iconName while the data is fresh and there are no rows.
     void setEmptyText(const QString &text, const QString &iconName = QStringLiteral("inbox"));
-    /// An entry of the context menu. Does not take ownership.
+    /// Adds a context menu entry. Does not take ownership.
     void addRowAction(QAction *action);
-    /// For double click and Enter, which otherwise open the inspector.
+    /// Sets the action for double-click and Enter. Without one, a double-click opens the inspector.
     void setDefaultAction(QAction *action);
 
     [[nodiscard]] QSize sizeHint() const override;
 
 Q_SIGNALS:
     void selectionMoved();
-    /// By Space, or by a double click that nothing else handles.
-    void inspectionWanted();
+    /// Emitted for Space, or for a double-click that nothing else handles.
+    void inspectionRequested();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -58,8 +58,8 @@ protected:
 private:
     void fitColumns();
     void widenFor(const QModelIndex &first, const QModelIndex &last);
-    void fitAnew();
-    void fitSoon();
+    void refit();
+    void scheduleFit();
     void followLayouts();
 
     FilteredRows *m_rows;
@@ -67,7 +67,7 @@ private:
     QString m_emptyText, m_emptyIcon;
     QList<QPointer<QAction>> m_rowActions;
     QPointer<QAction> m_defaultAction;
-    QSet<int> m_omittedColumns; // optional ones, for lack of space
+    QSet<int> m_omittedColumns; // optional columns hidden for lack of space
     QHash<int, int> m_contentWidths; // by column, as last measured
     int m_wideColumn = -1;
     int m_fittedRows = -1;

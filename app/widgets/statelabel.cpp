@@ -13,7 +13,7 @@ constexpr int mark = 18;
 
 } // namespace
 
-void StateLabel::say(State state, const QString &text)
+void StateLabel::showMessage(State state, const QString &text)
 {
     if (state == m_state && text == this->text())
         return;

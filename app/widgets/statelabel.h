@@ -6,7 +6,7 @@
 
 namespace mdash::console {
 
-/// A few words after the shape of a state.
+/// A short text after a state icon.
 class StateLabel final : public QLabel
 {
     Q_OBJECT
@@ -14,7 +14,7 @@ class StateLabel final : public QLabel
 public:
     using QLabel::QLabel;
 
-    void say(State state, const QString &text);
+    void showMessage(State state, const QString &text);
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
 

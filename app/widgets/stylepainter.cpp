@@ -32,15 +32,15 @@ void StylePainter::box(const QRectF &place, const QColor &fill, const QColor &ou
     m_painter.drawRoundedRect(place.adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
 }
 
-void StylePainter::chevron(const QRectF &place, Qt::ArrowType direction, const QColor &ink)
+void StylePainter::chevron(const QRectF &place, Qt::ArrowType direction, const QColor &textColour)
 {
     const QPointF tip = direction == Qt::UpArrow     ? QPointF(0, -1.75)
                         : direction == Qt::DownArrow ? QPointF(0, 1.75)
                         : direction == Qt::LeftArrow ? QPointF(-1.75, 0)
                                                      : QPointF(1.75, 0);
     const QPointF side = 2 * QPointF(tip.y(), tip.x()), middle = place.center();
-    const QColor usual = token(has(QStyle::State_Enabled) ? "text2" : "textDisabled");
-    m_painter.setPen(QPen(ink.isValid() ? ink : usual, 1.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    const QColor defaultValue = token(has(QStyle::State_Enabled) ? "text2" : "textDisabled");
+    m_painter.setPen(QPen(textColour.isValid() ? textColour : defaultValue, 1.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     m_painter.drawPolyline(QPolygonF{middle - tip - side, middle + tip, middle - tip + side});
 }
 
@@ -51,7 +51,7 @@ void StylePainter::focusFrame()
     m_painter.drawRoundedRect(QRectF(m_option.rect).adjusted(1, 1, -1, -1), 3.5, 3.5);
 }
 
-QColor StylePainter::buttonInk() const
+QColor StylePainter::buttonTextColour() const
 {
     if (!has(QStyle::State_Enabled))
         return token("textDisabled");
@@ -70,7 +70,7 @@ void StylePainter::buttonPanel(bool isFlat)
         fill = outline = token(isActive ? "accentHover" : "accent");
     } else if (emphasis == Emphasis::Destructive && isActive) {
         const StateColours danger = stateColours(m_option.palette, State::Down);
-        fill = danger.ground;
+        fill = danger.background;
         outline = danger.text;
     } else if (!has(QStyle::State_Enabled)) {
         fill = Qt::transparent;
@@ -83,9 +83,9 @@ void StylePainter::buttonPanel(bool isFlat)
 
 void StylePainter::buttonLabel(QRect place, const QIcon &icon, const QSize &iconSize, const QString &text, bool hasMenu)
 {
-    const QColor ink = buttonInk();
+    const QColor textColour = buttonTextColour();
     if (hasMenu) {
-        chevron(QRectF(place.right() - arrowWidth - 5, place.top(), arrowWidth, place.height()), Qt::DownArrow, ink);
+        chevron(QRectF(place.right() - arrowWidth - 5, place.top(), arrowWidth, place.height()), Qt::DownArrow, textColour);
         place.setRight(place.right() - arrowWidth);
     }
     const int iconWidth = icon.isNull() ? 0 : iconSize.width() + (text.isEmpty() ? 0 : iconGap);
@@ -95,11 +95,11 @@ void StylePainter::buttonLabel(QRect place, const QIcon &icon, const QSize &icon
         QPixmap shape = icon.pixmap(iconSize, m_painter.device()->devicePixelRatio());
         QPainter tint(&shape);
         tint.setCompositionMode(QPainter::CompositionMode_SourceIn);
-        tint.fillRect(shape.rect(), ink);
+        tint.fillRect(shape.rect(), textColour);
         tint.end();
         m_painter.drawPixmap(QRect(QPoint(place.left(), place.top() + (place.height() - iconSize.height()) / 2), iconSize), shape);
     }
-    m_painter.setPen(ink);
+    m_painter.setPen(textColour);
     m_painter.drawText(place.adjusted(iconWidth, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextShowMnemonic, text);
 }
 
@@ -218,10 +218,10 @@ void StylePainter::scrollBar(const QStyleOptionSlider &bar)
     m_painter.fillRect(bar.rect, token("surface"));
     if (bar.minimum == bar.maximum)
         return;
-    QColor ink = token("borderControl");
-    ink.setAlphaF(isHovered() || has(QStyle::State_Sunken) ? 1.0F : 0.6F);
+    QColor textColour = token("borderControl");
+    textColour.setAlphaF(isHovered() || has(QStyle::State_Sunken) ? 1.0F : 0.6F);
     const QRect slider = m_style.subControlRect(QStyle::CC_ScrollBar, &bar, QStyle::SC_ScrollBarSlider, m_widget);
-    box(slider.adjusted(2, 2, -2, -2), ink, Qt::transparent, 3.5);
+    box(slider.adjusted(2, 2, -2, -2), textColour, Qt::transparent, 3.5);
 }
 
 void StylePainter::progressBar(const QStyleOptionProgressBar &bar)
@@ -242,8 +242,8 @@ void StylePainter::splitter()
         return m_painter.fillRect(m_option.rect, token("border"));
     QRectF grip(0, 0, has(QStyle::State_Horizontal) ? 3 : 28, has(QStyle::State_Horizontal) ? 28 : 3);
     grip.moveCenter(QRectF(m_option.rect).center());
-    const QColor ink = token(isHovered() ? "accent" : "border");
-    box(grip, ink, ink, 1);
+    const QColor textColour = token(isHovered() ? "accent" : "border");
+    box(grip, textColour, textColour, 1);
 }
 
 } // namespace mdash::console

@@ -10,7 +10,7 @@ class StylePainter
 {
 public:
     static constexpr int iconGap = 6; // between a button's icon and its text
-    static constexpr int arrowWidth = 14; // of the mark for a menu or a sort order
+    static constexpr int arrowWidth = 14; // of the menu or sort indicator
 
     /// @p widget may be null.
     StylePainter(const QStyle &style, const QStyleOption &option, QPainter &painter, const QWidget *widget);
@@ -34,7 +34,7 @@ public:
     void scrollBar(const QStyleOptionSlider &bar);
     void progressBar(const QStyleOptionProgressBar &bar);
     void splitter();
-    void chevron(const QRectF &place, Qt::ArrowType direction, const QColor &ink = {});
+    void chevron(const QRectF &place, Qt::ArrowType direction, const QColor &textColour = {});
     /// Fills the element with the colour @p name, and draws a line along @p edge.
     void strip(const char *name, Qt::Edge edge);
 
@@ -42,7 +42,7 @@ private:
     [[nodiscard]] QColor token(const char *name) const;
     [[nodiscard]] bool has(QStyle::StateFlag flag) const { return m_option.state.testFlag(flag); }
     [[nodiscard]] bool isHovered() const { return has(QStyle::State_Enabled) && has(QStyle::State_MouseOver); }
-    [[nodiscard]] QColor buttonInk() const;
+    [[nodiscard]] QColor buttonTextColour() const;
     void box(const QRectF &place, const QColor &fill, const QColor &outline, qreal radius = 4);
     void buttonLabel(QRect place, const QIcon &icon, const QSize &iconSize, const QString &text, bool hasMenu);
 

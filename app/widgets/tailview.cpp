@@ -23,11 +23,12 @@ TailView::TailView(std::vector<Column> columns, const QString &hint, QWidget *pa
     layout->addWidget(m_view, 1);
     m_view->setWideColumn(m_model.columnCount() - 1);
     m_view->header()->setResizeContentsPrecision(50);
-    for (QAction *act : acts()) {
-        act->setCheckable(true);
-        m_bar->add(act);
-        connect(act, &QAction::toggled, act, [act, off = act->icon()](bool isOn) { act->setIcon(isOn ? icon(u"check"_s) : off); });
-        connect(act, &QAction::triggered, this, &TailView::showRows);
+    for (QAction *action : rowActions()) {
+        action->setCheckable(true);
+        m_bar->add(action);
+        connect(action, &QAction::toggled, action,
+                [action, off = action->icon()](bool isOn) { action->setIcon(isOn ? icon(u"check"_s) : off); });
+        connect(action, &QAction::triggered, this, &TailView::showRows);
     }
     m_follow->setChecked(true);
     m_due.setSingleShot(true);
@@ -38,7 +39,7 @@ TailView::TailView(std::vector<Column> columns, const QString &hint, QWidget *pa
     connect(scroll, &QScrollBar::actionTriggered, this, followAtTheEnd);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex &current) {
         if (m_view->hasFocus() && current.row() + 1 < m_view->rows().rowCount())
-            m_follow->setChecked(false); // somebody reads
+            m_follow->setChecked(false); // the user is reading an earlier row
     });
 }
 
@@ -46,7 +47,7 @@ void TailView::append(std::vector<Cell> cells, const QVariant &value)
 {
     cells.front().order = ++m_count;
     m_rows.push_back({QString::number(m_count), std::move(cells), {}, value});
-    if (m_rows.size() == 2 * mostRows)
+    if (m_rows.size() == 2 * maxRows)
         dropOldest();
     if (!m_due.isActive())
         m_due.start();
@@ -61,8 +62,8 @@ void TailView::clear()
 
 void TailView::dropOldest()
 {
-    if (m_rows.size() > mostRows)
-        m_rows.erase(m_rows.begin(), m_rows.end() - mostRows);
+    if (m_rows.size() > maxRows)
+        m_rows.erase(m_rows.begin(), m_rows.end() - maxRows);
 }
 
 void TailView::showRows()
@@ -77,8 +78,8 @@ void TailView::showRows()
     m_shownCount = m_count;
     if (m_follow->isChecked())
         m_view->scrollToBottom();
-    else if (top.isValid() && m_rows.size() == mostRows)
-        m_view->scrollTo(top, QAbstractItemView::PositionAtTop); // rows above it have gone
+    else if (top.isValid() && m_rows.size() == maxRows)
+        m_view->scrollTo(top, QAbstractItemView::PositionAtTop); // rows above it were dropped
 }
 
 } // namespace mdash::console

@@ -12,7 +12,7 @@ namespace {
 
 ApiCall callWithBody(const QByteArray &method, const QString &path, const QJsonObject &body)
 {
-    return ApiCall::order(method, path, QJsonDocument(body).toJson(QJsonDocument::Compact).toStdString());
+    return ApiCall::submit(method, path, QJsonDocument(body).toJson(QJsonDocument::Compact).toStdString());
 }
 
 } // namespace
@@ -40,38 +40,39 @@ void runChangeSteps(ClusterClient &client, QObject *context, const std::shared_p
                     std::function<void(const StepsOutcome &)> done, bool hasChanged)
 {
     for (; !steps.empty(); steps.pop_front()) {
-        std::optional<Order> order = steps.front()();
-        if (!order)
+        std::optional<WriteRequest> request = steps.front()();
+        if (!request)
             continue;
-        order->call.ticket = hasChanged ? std::make_shared<ChangeTicket>(ChangeTicket{ticket->title}) : ticket;
-        const bool changes = hasChanged || !order->call.isRepeatable;
-        return giveOnce(client, context, *order, [&client, context, ticket, steps, done, hasChanged, changes](const Result<void> &result) {
-            if (!result)
-                return done({result, steps, hasChanged});
-            runChangeSteps(client, context, ticket, {std::next(steps.begin()), steps.end()}, done, changes);
-        });
+        request->call.ticket = hasChanged ? std::make_shared<ChangeTicket>(ChangeTicket{ticket->title}) : ticket;
+        const bool changes = hasChanged || !request->call.isRepeatable;
+        return sendIdempotent(client, context, *request,
+                              [&client, context, ticket, steps, done, hasChanged, changes](const Result<void> &result) {
+                                  if (!result)
+                                      return done({result, steps, hasChanged});
+                                  runChangeSteps(client, context, ticket, {std::next(steps.begin()), steps.end()}, done, changes);
+                              });
     }
     done({{}, {}, hasChanged});
 }
 
-AccessChange::Step stepOf(Order order)
+AccessChange::Step stepOf(WriteRequest request)
 {
-    return [given = std::move(order)] { return given; };
+    return [given = std::move(request)] { return given; };
 }
 
-Order settingOrder(const QByteArray &method, const QString &path, const QJsonObject &body)
+WriteRequest updateRequest(const QByteArray &method, const QString &path, const QJsonObject &body)
 {
-    return {.call = callWithBody(method, path, body), .twice = Order::Twice::Harmless};
+    return {.call = callWithBody(method, path, body), .idempotency = WriteRequest::Idempotency::Idempotent};
 }
 
-Order removingOrder(const QByteArray &method, const QString &path, const QJsonObject &body)
+WriteRequest removalRequest(const QByteArray &method, const QString &path, const QJsonObject &body)
 {
-    return {.call = callWithBody(method, path, body), .twice = Order::Twice::FindsNothing};
+    return {.call = callWithBody(method, path, body), .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat};
 }
 
-Order makingOrder(const QString &path, const QJsonObject &body, OrderProof proof)
+WriteRequest creationRequest(const QString &path, const QJsonObject &body, ExistenceCheck existenceCheck)
 {
-    return {.call = callWithBody("POST", path, body), .proof = std::move(proof)};
+    return {.call = callWithBody("POST", path, body), .existenceCheck = std::move(existenceCheck)};
 }
 
 bool isEmailAddress(const QString &text)

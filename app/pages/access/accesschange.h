@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "pages/access/conflicts.h"
 
 #include <QJsonObject>
@@ -9,23 +9,24 @@
 
 namespace mdash::console {
 
-/// One change to one user, team, session or account.
+/// A change to one user, team, session or service account.
 struct AccessChange
 {
-    /// Is called when its turn has come, so it knows what the steps before it learnt. Nothing: it is not needed.
-    using Step = std::function<std::optional<Order>()>;
+    /// Called just before the step runs, so it can use the results of earlier steps. Returns nullopt to skip the step.
+    using Step = std::function<std::optional<WriteRequest>()>;
     using Steps = std::deque<Step>;
 
-    QString key; // in a plan, a later change with the same key takes its place
+    QString key; // in a plan, a later change replaces an earlier one with the same key
     QString about, what;
     Steps steps;
-    QString impact = {}; // said in the confirmation
-    QString usagePath = {}; // names what depends on the thing that is deleted
-    bool destroys = false; // so it is confirmed first
-    std::function<AccessChange()> inverse = {}; // is called after all steps
-    bool isUrgent = false; // it locks somebody out or lets them in again: it goes before other changes, and many need no confirmation
+    QString impact = {}; // shown in the confirmation
+    QString usagePath = {}; // API path that lists the dependants of the object to delete
+    bool destroys = false; // destructive changes need confirmation
+    std::function<AccessChange()> inverse = {}; // builds the undo; called only after all steps have run
+    // Revokes or restores access. Runs before other changes, and a batch of urgent changes needs no confirmation unless one is destructive.
+    bool isUrgent = false;
 
-    /// Such as `kim: Disable`.
+    /// For example `kim: Disable`.
     [[nodiscard]] QString title() const;
     [[nodiscard]] AccessChange urgent() const;
     [[nodiscard]] AccessChange undoneBy(AccessChange other) const;
@@ -33,48 +34,49 @@ struct AccessChange
 using AccessChanges = std::vector<AccessChange>;
 using MaybeChange = std::optional<AccessChange>;
 
-/// An id that an earlier step finds.
+/// An id that an earlier step looks up for later steps.
 using FoundId = std::shared_ptr<qint64>;
 
 struct StepsOutcome
 {
     Result<void> result;
-    AccessChange::Steps left; // from the one that failed
-    bool hasChanged = false; // an order was carried out
+    AccessChange::Steps left; // remaining steps, starting with the failed one
+    bool hasChanged = false; // at least one write succeeded
 };
 
-/// Gives the orders of @p steps until one fails. Calls @p done unless @p context is gone. Once one is carried out, cancelling @p ticket
-/// no longer holds back the others.
+/// Sends the requests of @p steps in order until one fails. Calls @p done unless @p context was destroyed. After the first successful
+/// write, cancelling @p ticket no longer stops the remaining steps.
 void runChangeSteps(ClusterClient &client, QObject *context, const std::shared_ptr<ChangeTicket> &ticket, AccessChange::Steps steps,
                     std::function<void(const StepsOutcome &)> done, bool hasChanged = false);
 
-[[nodiscard]] AccessChange::Step stepOf(Order order);
-/// Sets something to a value, so a second time does no harm.
-[[nodiscard]] Order settingOrder(const QByteArray &method, const QString &path, const QJsonObject &body = {});
-[[nodiscard]] Order removingOrder(const QByteArray &method, const QString &path, const QJsonObject &body = {});
-[[nodiscard]] Order makingOrder(const QString &path, const QJsonObject &body, OrderProof proof);
+[[nodiscard]] AccessChange::Step stepOf(WriteRequest request);
+/// An idempotent request: it sets a value, so repeating it is harmless.
+[[nodiscard]] WriteRequest updateRequest(const QByteArray &method, const QString &path, const QJsonObject &body = {});
+[[nodiscard]] WriteRequest removalRequest(const QByteArray &method, const QString &path, const QJsonObject &body = {});
+[[nodiscard]] WriteRequest creationRequest(const QString &path, const QJsonObject &body, ExistenceCheck existenceCheck);
 /// Whether @p text has the form `name@host`.
 [[nodiscard]] bool isEmailAddress(const QString &text);
-/// @p text as the value of a query's parameter.
+/// Encodes @p text for use as the value of a URL query parameter.
 [[nodiscard]] QString queryValueOf(const QString &text);
 
 template<class Type>
-[[nodiscard]] Result<Type> answeredAs(const ApiAnswer &answer)
+[[nodiscard]] Result<Type> parseResponse(const ApiResponse &response)
 {
-    return readAnswer<Type>(std::string_view(answer.body.constData(), static_cast<std::size_t>(answer.body.size())));
+    return readResponse<Type>(std::string_view(response.body.constData(), static_cast<std::size_t>(response.body.size())));
 }
 
 template<class Type, class Test>
-[[nodiscard]] OrderProof proofBy(const QString &path, Test isThere)
+[[nodiscard]] ExistenceCheck existenceCheckBy(const QString &path, Test exists)
 {
-    return {path, [isThere](const ApiAnswer &answer) { return answeredAs<Type>(answer).map(isThere).value_or(false); }};
+    return {path, [exists](const ApiResponse &response) { return parseResponse<Type>(response).map(exists).value_or(false); }};
 }
 
-/// A step that only asks; @p learn may fail.
+/// A read-only step that passes the parsed response to @p onResult. The step fails if @p onResult returns an error.
 template<class Type, class Learn>
-[[nodiscard]] AccessChange::Step askingStep(const QString &path, Learn learn)
+[[nodiscard]] AccessChange::Step lookupStep(const QString &path, Learn onResult)
 {
-    return stepOf({.call = {.path = path}, .take = [learn](const ApiAnswer &answer) { return answeredAs<Type>(answer).and_then(learn); }});
+    return stepOf({.call = {.path = path},
+                   .onResponse = [onResult](const ApiResponse &response) { return parseResponse<Type>(response).and_then(onResult); }});
 }
 
 } // namespace mdash::console

@@ -18,9 +18,9 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-AccessForm::AccessForm(const QString &act, QWidget *parent)
+AccessForm::AccessForm(const QString &actionText, QWidget *parent)
     : Card({}, parent), m_title(new Heading({}, this, Heading::Level::Detail)), m_hint(hintLabel({}, this)), m_problem(new Banner(this)),
-      m_fields(new QFormLayout), m_cancel(new QPushButton(tr("Cancel"), this)), m_act(new QPushButton(act, this))
+      m_fields(new QFormLayout), m_cancel(new QPushButton(tr("Cancel"), this)), m_actionButton(new QPushButton(actionText, this))
 {
     m_title->setWordWrap(true);
     m_fields->setRowWrapPolicy(QFormLayout::WrapLongRows);
@@ -28,10 +28,10 @@ AccessForm::AccessForm(const QString &act, QWidget *parent)
     body().addWidget(m_problem);
     body().addLayout(m_fields);
     body().addWidget(m_hint);
-    body().addLayout(buttonRow(m_act, m_cancel));
+    body().addLayout(buttonRow(m_actionButton, m_cancel));
     body().addStretch();
     connect(m_cancel, &QPushButton::clicked, this, &AccessForm::finish);
-    connect(m_act, &QPushButton::clicked, this, [this] {
+    connect(m_actionButton, &QPushButton::clicked, this, [this] {
         if (!m_isWaiting && m_submit)
             m_submit();
     });
@@ -49,7 +49,7 @@ void AccessForm::addField(const QString &label, QWidget *field)
         setFocusProxy(field);
     m_lastField = field;
     setTabOrder(field, m_cancel);
-    setTabOrder(m_cancel, m_act);
+    setTabOrder(m_cancel, m_actionButton);
 }
 
 QLineEdit *AccessForm::addText(const QString &label)
@@ -77,9 +77,9 @@ void AccessForm::addCheck(std::function<QString()> problem)
     m_checks.push_back(std::move(problem));
 }
 
-void AccessForm::require(QLineEdit *field, const QString &sentence)
+void AccessForm::require(QLineEdit *field, const QString &message)
 {
-    addCheck([field, sentence] { return field->text().trimmed().isEmpty() ? sentence : QString(); });
+    addCheck([field, message] { return field->text().trimmed().isEmpty() ? message : QString(); });
 }
 
 void AccessForm::check()
@@ -90,7 +90,7 @@ void AccessForm::check()
     problems.removeAll(QString());
     m_hint->setText(problems.join(u'\n'));
     m_hint->setVisible(!problems.isEmpty());
-    m_act->setEnabled(problems.isEmpty());
+    m_actionButton->setEnabled(problems.isEmpty());
 }
 
 QString AccessForm::unsavedTitle() const
@@ -121,7 +121,7 @@ QComboBox *AccessForm::addRole()
     return field;
 }
 
-QCheckBox *AccessForm::addTick(const QString &label)
+QCheckBox *AccessForm::addCheckBox(const QString &label)
 {
     auto *field = new QCheckBox(label, this);
     addField({}, field);
@@ -156,13 +156,13 @@ void AccessForm::setWaiting(bool isWaiting)
 void AccessForm::wait()
 {
     setWaiting(true);
-    m_problem->say(State::Info, {}, tr("Saving…"));
+    m_problem->showMessage(State::Info, {}, tr("Saving…"));
 }
 
-void AccessForm::refuse(const QString &reason)
+void AccessForm::reject(const QString &reason)
 {
     setWaiting(false);
-    m_problem->say(State::Warning, {}, reason);
+    m_problem->showMessage(State::Warning, {}, reason);
     Q_EMIT opened();
     show();
 }
@@ -170,7 +170,7 @@ void AccessForm::refuse(const QString &reason)
 void AccessForm::empty()
 {
     for (QLineEdit *field : findChildren<QLineEdit *>())
-        field->setText({}); // unlike clear(), this cannot be undone
+        field->setText({}); // unlike clear(), this also drops the undo history
     for (QComboBox *field : findChildren<QComboBox *>())
         field->setCurrentIndex(0);
     m_problem->clear();
@@ -191,7 +191,7 @@ void AccessForm::finish()
 void AccessForm::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
-        (m_cancel->hasFocus() ? m_cancel : m_act)->click();
+        (m_cancel->hasFocus() ? m_cancel : m_actionButton)->click();
     else if (event->key() == Qt::Key_Escape)
         m_cancel->click();
     else

@@ -14,42 +14,43 @@ namespace mdash::console {
 
 class Banner;
 
-/// Asks for some values in its place on the page. What was typed stays until it is finished or cancelled.
+/// An inline form on an access page. It keeps its input until it is finished or cancelled.
 class AccessForm final : public Card
 {
     Q_OBJECT
 
 public:
-    /// @p act is the word on its button.
-    AccessForm(const QString &act, QWidget *parent);
+    /// @p actionText is the label of the submit button.
+    AccessForm(const QString &actionText, QWidget *parent);
 
     QLineEdit *addText(const QString &label);
     QLineEdit *addPassword(const QString &label);
-    /// The form cannot be submitted while it holds something else than nothing, an e-mail address or what setText() has put there.
+    /// Adds an e-mail field that blocks submission if the user types an invalid address. An empty field and a value from setText() are
+    /// accepted.
     QLineEdit *addEmail();
     QComboBox *addChoice(const QString &label);
     QComboBox *addRole();
-    QCheckBox *addTick(const QString &label);
-    /// The form cannot be submitted while @p problem returns a sentence, which is shown. It is called whenever a text changes.
+    QCheckBox *addCheckBox(const QString &label);
+    /// Adds a validator that runs on every text change. While @p problem returns a message, the form shows it and cannot be submitted.
     void addCheck(std::function<QString()> problem);
-    /// The same with @p sentence while @p field is blank.
-    void require(QLineEdit *field, const QString &sentence);
+    /// Blocks submission and shows @p message while @p field is blank.
+    void require(QLineEdit *field, const QString &message);
 
-    /// True if it starts empty; false if it still holds what was typed under the same @p title.
+    /// Returns true if the form starts empty, or false if it kept the input from an earlier call with the same @p title.
     bool open(const QString &title, std::function<void()> submit);
-    /// Nothing can be submitted until refuse() or finish().
+    /// Blocks submission until reject() or finish() is called.
     void wait();
-    void refuse(const QString &reason);
+    void reject(const QString &reason);
     void finish();
-    /// Its title while something typed is not saved; else empty.
+    /// Returns the form's title if it has unsaved input, otherwise an empty string.
     [[nodiscard]] QString unsavedTitle() const;
-    [[nodiscard]] QPushButton *actButton() const { return m_act; }
+    [[nodiscard]] QPushButton *actionButton() const { return m_actionButton; }
     [[nodiscard]] QPushButton *cancelButton() const { return m_cancel; }
 
 Q_SIGNALS:
     void opened();
     void closed();
-    /// It has gone, and had the keyboard.
+    /// Emitted when the form closes while it has the keyboard focus.
     void left();
 
 protected:
@@ -64,7 +65,7 @@ private:
     QLabel *m_title, *m_hint;
     Banner *m_problem;
     QFormLayout *m_fields;
-    QPushButton *m_cancel, *m_act;
+    QPushButton *m_cancel, *m_actionButton;
     QWidget *m_lastField = nullptr;
     std::function<void()> m_submit;
     std::vector<std::function<QString()>> m_checks;

@@ -7,7 +7,7 @@
 #include "pages/access/accessform.h"
 #include "pages/access/planpanel.h"
 #include "pages/access/relatedrows.h"
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 #include "widgets/banner.h"
 #include "widgets/detailpane.h"
 #include "widgets/filterbar.h"
@@ -23,10 +23,10 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-AccessPage::AccessPage(PagePlace place, const Listing &listing, ClusterClient &client, Jobs &jobs, QWidget *parent)
+AccessPage::AccessPage(PagePlacement place, const Listing &listing, ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page(std::move(place), parent), m_client(client), m_jobs(jobs), m_path(listing.path), m_rows(listing.columns), m_plan(client, jobs),
       m_restNote(new Banner(this)), m_view(new RowsView(m_rows, this)), m_bar(new FilterBar(*m_view, listing.filterHint, this)),
-      m_acts(new RowActs(*m_view, *this, [this](QAction *action) { m_bar->add(action); })),
+      m_rowActions(new RowActions(*m_view, *this, [this](QAction *action) { m_bar->add(action); })),
       m_pane(new DetailPane(tr("Select one row to see its details."), this)), m_lists(new QTabWidget(this)), m_tabs(new QTabWidget(this)),
       m_side(new QVBoxLayout(new QWidget(this)))
 {
@@ -43,36 +43,36 @@ AccessPage::AccessPage(PagePlace place, const Listing &listing, ClusterClient &c
     m_pane->addSection(m_tabs, 1);
     m_side->setContentsMargins({});
     m_side->addWidget(m_pane);
-    m_side->parentWidget()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // a form does not move the splitter
+    m_side->parentWidget()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // keeps a form from moving the splitter
     m_side->parentWidget()->setMinimumWidth(300);
     QSplitter *splitter = listAndDetail(m_view, m_side->parentWidget());
-    splitter->setSizes({2'900, 2'100}); // the tabs need more than other details
+    splitter->setSizes({2'900, 2'100}); // the tabs need more width than other detail panes
     auto *first = new QVBoxLayout(new QWidget(this));
     first->setContentsMargins(0, 6, 0, 0);
     first->addWidget(m_bar);
     first->addWidget(splitter, 1);
     m_lists->setDocumentMode(true);
     m_lists->setTabBarAutoHide(true);
-    m_lists->setFocusProxy(nullptr); // Tab would stop at the hidden tab bar
+    m_lists->setFocusProxy(nullptr); // otherwise Tab would stop at the hidden tab bar
     m_lists->setFocusPolicy(Qt::NoFocus);
     m_lists->addTab(first->parentWidget(), Page::place().title);
-    auto *question = new Banner(this);
+    auto *prompt = new Banner(this);
     body().addWidget(m_restNote);
-    body().addWidget(question);
+    body().addWidget(prompt);
     body().addWidget(m_lists, 1);
-    body().addWidget(new PlanPanel(m_plan, *this, *question));
+    body().addWidget(new PlanPanel(m_plan, *this, *prompt));
     connect(m_view, &RowsView::selectionMoved, this, &AccessPage::onSelection);
     for (const QTabWidget *tabs : {m_lists, m_tabs})
         connect(tabs, &QTabWidget::currentChanged, this, &AccessPage::showDetails);
-    connect(m_acts, &RowActs::requested, &m_plan, &ChangePlan::take);
-    connect(m_restNote, &Banner::acted, this, &AccessPage::reload);
+    connect(m_rowActions, &RowActions::requested, &m_plan, &ChangePlan::setResult);
+    connect(m_restNote, &Banner::actionTriggered, this, &AccessPage::reload);
     connect(&m_plan, &ChangePlan::ended, this, &AccessPage::reload);
 }
 
 AccessPage::~AccessPage()
 {
     for (const QTabWidget *tabs : {m_lists, m_tabs})
-        tabs->disconnect(this); // it changes its tab while it is deleted
+        tabs->disconnect(this); // a tab widget emits currentChanged during its destruction
 }
 
 QStringList AccessPage::unsavedChanges() const
@@ -87,17 +87,17 @@ QStringList AccessPage::unsavedChanges() const
     return changes;
 }
 
-qint64 AccessPage::restMs() const
+qint64 AccessPage::refreshPauseMs() const
 {
-    constexpr int rowsOfAStep = 5'000;
+    constexpr int rowsPerStep = 5'000;
     constexpr qint64 step = 30'000;
-    return std::max(0, m_rows.rowCount() - 1) / rowsOfAStep * step;
+    return std::max(0, m_rows.rowCount() - 1) / rowsPerStep * step;
 }
 
 void AccessPage::refresh()
 {
     showDetails();
-    const bool isResting = std::abs(QDateTime::currentMSecsSinceEpoch() - answeredAt()) < restMs();
+    const bool isResting = std::abs(QDateTime::currentMSecsSinceEpoch() - respondedAt()) < refreshPauseMs();
     if (!isResting && !std::exchange(m_isLoading, true))
         load();
 }
@@ -112,7 +112,7 @@ void AccessPage::reload()
 
 void AccessPage::refreshBadge()
 {
-    m_client.ask<CountedPage>({.path = m_path + u"?perpage=1"_s}, this, [this](const Result<CountedPage> &page) {
+    m_client.fetch<CountedPage>({.path = m_path + u"?perpage=1"_s}, this, [this](const Result<CountedPage> &page) {
         if (page)
             Q_EMIT badgeChanged({QString::number(page->totalCount)});
     });
@@ -123,26 +123,26 @@ Badge AccessPage::badgeOf(const std::vector<Row> &rows) const
     return {QString::number(rows.size())};
 }
 
-void AccessPage::showRows(std::function<std::vector<Row>()> make)
+void AccessPage::showRows(std::function<std::vector<Row>()> create)
 {
-    const auto makeDistinct = [makeAll = std::move(make)] {
-        std::vector<Row> rows = makeAll();
+    const auto deduplicate = [createAll = std::move(create)] {
+        std::vector<Row> rows = createAll();
         QHash<QString, int> seen;
         std::erase_if(rows, [&seen](const Row &row) { return seen[row.key]++ > 0; });
         return rows;
     };
-    offThread(this, makeDistinct, [this](const std::vector<Row> &rows) {
+    offThread(this, deduplicate, [this](const std::vector<Row> &rows) {
         m_rows.setRows(rows);
-        m_acts->follow();
-        selectWanted();
+        m_rowActions->follow();
+        selectRequested();
         showFacts();
         if (!m_isOutdated)
-            m_wanted.clear();
-        if (restMs() > 0)
-            m_restNote->say(State::Info, {},
-                            tr("This long list is reloaded every %1 and after your own changes. The status bar shows its age.")
-                                .arg(durationText(restMs())),
-                            tr("Reload now"));
+            m_pendingSelection.clear();
+        if (refreshPauseMs() > 0)
+            m_restNote->showMessage(State::Info, {},
+                                    tr("This long list is reloaded every %1 and after your own changes. The status bar shows its age.")
+                                        .arg(durationText(refreshPauseMs())),
+                                    tr("Reload now"));
         else
             m_restNote->clear();
         Q_EMIT badgeChanged(badgeOf(rows));
@@ -166,22 +166,22 @@ void AccessPage::loadEnded()
 
 void AccessPage::showObject(const QString &object)
 {
-    m_wanted = object;
+    m_pendingSelection = object;
     m_lists->setCurrentIndex(0);
-    selectWanted();
+    selectRequested();
 }
 
-void AccessPage::selectWanted()
+void AccessPage::selectRequested()
 {
-    if (m_wanted.isEmpty())
+    if (m_pendingSelection.isEmpty())
         return;
-    if (selectedRow().data().toString() == m_wanted)
-        return m_wanted.clear();
+    if (selectedRow().data().toString() == m_pendingSelection)
+        return m_pendingSelection.clear();
     const FilteredRows &rows = m_view->rows();
-    const QModelIndexList found = rows.match(rows.index(0, 0), Qt::DisplayRole, m_wanted, 1, Qt::MatchFixedString);
+    const QModelIndexList found = rows.match(rows.index(0, 0), Qt::DisplayRole, m_pendingSelection, 1, Qt::MatchFixedString);
     if (found.isEmpty())
         return;
-    m_wanted.clear();
+    m_pendingSelection.clear();
     m_view->selectionModel()->setCurrentIndex(found.front(), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     m_view->scrollTo(found.front());
 }
@@ -234,21 +234,21 @@ void AccessPage::showDetails()
 {
     const qint64 id = selectedRow().data(KeyedModel::KeyRole).toLongLong();
     for (RelatedRows *tab : std::as_const(m_details))
-        tab->showFor(id); // hidden ones only forget the rows of another thing
+        tab->showFor(id); // hidden tabs only clear the rows of the previous selection
 }
 
-QAction *AccessPage::addListAct(const QString &iconName, const QString &text, const std::function<void()> &run)
+QAction *AccessPage::addListAction(const QString &iconName, const QString &text, const std::function<void()> &run)
 {
     QAction *action = addAction(icon(iconName), text, this, run);
     addPageAction(action);
     return action;
 }
 
-void AccessPage::addDetailAct(QAction *action)
+void AccessPage::addDetailAction(QAction *action)
 {
     m_pane->addDetailAction(action);
     m_view->addRowAction(action);
-    if (!std::exchange(m_hasDefaultAct, true))
+    if (!std::exchange(m_hasDefaultAction, true))
         m_view->setDefaultAction(action);
 }
 
@@ -257,10 +257,10 @@ void AccessPage::addAboveList(QWidget *widget)
     body().insertWidget(body().indexOf(m_lists), widget);
 }
 
-AccessForm *AccessPage::addForm(const QString &act)
+AccessForm *AccessPage::addForm(const QString &actionText)
 {
-    auto *form = new AccessForm(act, this);
-    changesCluster(form->actButton());
+    auto *form = new AccessForm(actionText, this);
+    changesCluster(form->actionButton());
     m_side->addWidget(form);
     m_forms.append(form);
     connect(form, &AccessForm::left, m_view, qOverload<>(&QWidget::setFocus));
@@ -281,10 +281,10 @@ RelatedRows *AccessPage::addTab(RelatedRows *tab)
 {
     m_tabs->addTab(tab, tab->windowTitle());
     m_tabs->show();
-    if (m_tabs->count() > 4) // their titles need half of the page
+    if (m_tabs->count() > 4) // the tab titles need half of the page width
         m_lists->findChild<QSplitter *>()->setSizes({2'500, 2'500});
     m_details.append(tab);
-    connect(&tab->acts(), &RowActs::requested, &m_plan, &ChangePlan::take);
+    connect(&tab->rowActions(), &RowActions::requested, &m_plan, &ChangePlan::setResult);
     return tab;
 }
 
@@ -294,16 +294,19 @@ void AccessPage::addHistoryTab(const QString &kind)
     tab->readFrom<AuditPage>(u"/api/audit?limit=50&kind="_s + kind + u"&object=%1"_s, &objectHistoryRows);
     tab->view().setWideColumn(1);
     tab->view().sortByColumn(0, Qt::DescendingOrder);
-    const auto showAll = [this, kind] { Q_EMIT pageWanted(u"audit"_s, kind + u'/' + selectedRow().data(KeyedModel::KeyRole).toString()); };
+    const auto showAll = [this, kind] {
+        Q_EMIT pageRequested(u"audit"_s, kind + u'/' + selectedRow().data(KeyedModel::KeyRole).toString());
+    };
     connect(&tab->view(), &RowsView::activated, this, showAll);
-    tab->acts().place(m_acts->ofOne<QVariant>(u"scroll-text"_s, tr("Show in the audit log"), [showAll](const QVariant &) { showAll(); }));
+    tab->rowActions().place(
+        m_rowActions->ofOne<QVariant>(u"scroll-text"_s, tr("Show in the audit log"), [showAll](const QVariant &) { showAll(); }));
 }
 
 RelatedRows *AccessPage::addSecondList(RelatedRows *list)
 {
     m_lists->addTab(list, list->windowTitle());
     m_details.append(list);
-    connect(&list->acts(), &RowActs::requested, &m_plan, &ChangePlan::take);
+    connect(&list->rowActions(), &RowActions::requested, &m_plan, &ChangePlan::setResult);
     return list;
 }
 
@@ -315,7 +318,7 @@ void AccessPage::showList(RelatedRows *list)
 void AccessPage::link(RowsView &view, const QString &id)
 {
     connect(&view, &RowsView::activated, this,
-            [this, id](const QModelIndex &index) { Q_EMIT pageWanted(id, index.siblingAtColumn(0).data().toString()); });
+            [this, id](const QModelIndex &index) { Q_EMIT pageRequested(id, index.siblingAtColumn(0).data().toString()); });
 }
 
 void AccessPage::perform(AccessForm &form, const AccessChange &change, const std::function<void()> &succeeded)
@@ -330,7 +333,7 @@ void AccessPage::perform(AccessForm &form, const AccessChange &change, const std
         else
             m_jobs.fail(job, outcome.result.error());
         if (!outcome.result && !outcome.hasChanged)
-            return form.refuse(outcome.result.error().detail);
+            return form.reject(outcome.result.error().detail);
         form.finish();
         m_plan.keep(change, outcome);
         if (outcome.result && succeeded)

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "pages/access/changeplan.h"
-#include "pages/access/longlists.h"
+#include "pages/access/pagination.h"
 #include "widgets/factlist.h"
 #include "widgets/page.h"
 
@@ -13,11 +13,11 @@ class AccessForm;
 class DetailPane;
 class FilterBar;
 class RelatedRows;
-class RowActs;
+class RowActions;
 class RowsView;
 
-/// What the pages of access share: a list with its acts, beside it the selected row or a form, and below it the results of changes.
-/// A row's key is the id of its thing, and its first cell the name by which addresses know it.
+/// Base class of the access pages: a list with actions, a detail pane or form beside it, and the results of changes below it. A row's key
+/// is the object's id. Its first cell is the name that identifies the object in page URLs.
 class AccessPage : public Page
 {
     Q_OBJECT
@@ -33,21 +33,21 @@ public:
 protected:
     struct Listing
     {
-        QString path; // of the paged list
+        QString path; // API path of the paginated list
         std::vector<Column> columns;
         QString filterHint, emptyText;
     };
-    AccessPage(PagePlace place, const Listing &listing, ClusterClient &client, Jobs &jobs, QWidget *parent);
+    AccessPage(PagePlacement place, const Listing &listing, ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Asks for the whole list, and ends with showRows() or loadFailed().
+    /// Fetches the whole list. Must end by calling showRows() or loadFailed().
     virtual void load() = 0;
-    /// @p make runs on another thread.
-    void showRows(std::function<std::vector<Row>()> make);
-    /// All of load(), where the rows are made of the paged list alone.
-    template<class Answer, class Entry>
-    void loadPages(std::vector<Entry> Answer::*entries, std::vector<Row> (*rowsOf)(const std::vector<Entry> &))
+    /// @p create runs on a worker thread.
+    void showRows(std::function<std::vector<Row>()> create);
+    /// A complete implementation of load() for pages whose rows depend only on the paginated list.
+    template<class Response, class Entry>
+    void loadPages(std::vector<Entry> Response::*entries, std::vector<Row> (*rowsOf)(const std::vector<Entry> &))
     {
-        askAllPages(m_client, this, m_path, entries, [this, rowsOf](Result<std::vector<Entry>> read) {
+        fetchAllPages(m_client, this, m_path, entries, [this, rowsOf](Result<std::vector<Entry>> read) {
             if (!read)
                 return loadFailed(read.error());
             showRows([rowsOf, all = std::make_shared<const std::vector<Entry>>(std::move(*read))] { return rowsOf(*all); });
@@ -56,28 +56,28 @@ protected:
     void loadFailed(const Error &error);
     [[nodiscard]] virtual Badge badgeOf(const std::vector<Row> &rows) const;
 
-    /// A button beside the title.
-    QAction *addListAct(const QString &iconName, const QString &text, const std::function<void()> &run);
-    /// A button of the detail pane and an entry of the context menu. The first one is also what a double click does.
-    void addDetailAct(QAction *action);
-    /// Shown after the cells of the selected row, until another one is selected.
+    /// Adds a button beside the page title.
+    QAction *addListAction(const QString &iconName, const QString &text, const std::function<void()> &run);
+    /// Adds @p action to the detail pane and the context menu. The first action added also runs on double click.
+    void addDetailAction(QAction *action);
+    /// Shows @p facts after the cells of the selected row until the selection changes.
     void setFurtherFacts(std::vector<Fact> facts);
-    AccessForm *addForm(const QString &act);
+    AccessForm *addForm(const QString &actionText);
     void addAboveList(QWidget *widget);
     RelatedRows *addTab(RelatedRows *tab);
-    /// What the audit log has of the selected thing, which it knows as of @p kind.
+    /// Adds a tab with the audit events of the selected object. @p kind is the object's kind in the audit log.
     void addHistoryTab(const QString &kind);
-    /// A list that does not depend on the selection, as a tab beside the page's own list.
+    /// Adds a list that is independent of the selection as a tab beside the page's main list.
     RelatedRows *addSecondList(RelatedRows *list);
     void showList(RelatedRows *list);
-    /// Enter on a row of @p view shows the thing that its first cell names on the page @p id.
+    /// Makes Enter on a row of @p view open page @p id at the object named in the row's first cell.
     void link(RowsView &view, const QString &id);
-    /// Carries out what @p form asked for; it keeps what was typed unless that succeeds.
+    /// Applies @p change for @p form. The form keeps its input if the change fails before anything was written.
     void perform(AccessForm &form, const AccessChange &change, const std::function<void()> &succeeded = {});
 
     [[nodiscard]] ClusterClient &client() const { return m_client; }
     [[nodiscard]] ChangePlan &plan() { return m_plan; }
-    [[nodiscard]] RowActs &acts() const { return *m_acts; }
+    [[nodiscard]] RowActions &rowActions() const { return *m_rowActions; }
     [[nodiscard]] RowsView &list() const { return *m_view; }
     /// Invalid unless exactly one row is selected.
     [[nodiscard]] QVariant selectedValue() const;
@@ -85,12 +85,12 @@ protected:
 private:
     void reload();
     void loadEnded();
-    /// How long the list rests between two readings; 0: it is read whenever the window asks.
-    [[nodiscard]] qint64 restMs() const;
+    /// Minimum time between two loads of the list, in ms. 0 reloads it on every refresh.
+    [[nodiscard]] qint64 refreshPauseMs() const;
     void onSelection();
     void showFacts();
     void showDetails();
-    void selectWanted();
+    void selectRequested();
     [[nodiscard]] QModelIndex selectedRow() const;
 
     ClusterClient &m_client;
@@ -101,16 +101,16 @@ private:
     Banner *m_restNote;
     RowsView *m_view;
     FilterBar *m_bar;
-    RowActs *m_acts;
+    RowActions *m_rowActions;
     DetailPane *m_pane;
     QTabWidget *m_lists, *m_tabs;
-    QVBoxLayout *m_side; // of the pane and the forms
+    QVBoxLayout *m_side; // holds the detail pane and the forms
     std::vector<Fact> m_furtherFacts;
     QString m_detailKey;
-    bool m_hasDefaultAct = false;
+    bool m_hasDefaultAction = false;
     QList<AccessForm *> m_forms;
     QList<RelatedRows *> m_details;
-    QString m_wanted; // by showObject(), until the list has it
+    QString m_pendingSelection; // requested by showObject(); kept until the list contains it
     bool m_isLoading = false, m_isOutdated = false;
 };
 

@@ -263,25 +263,25 @@ std::vector<Row> reasonRows(const std::vector<AccessReason> &reasons)
                                 : reason.role.isEmpty() ? AccessTexts::tr("This account")
                                 : reason.isDefault      ? AccessTexts::tr("The role %1, by default").arg(roleText(reason.role))
                                                         : AccessTexts::tr("The role %1").arg(roleText(reason.role));
-        const QString holder =
+        const QString container =
             reason.folderUid.isEmpty() ? AccessTexts::tr("This item") : AccessTexts::tr("The folder %1").arg(reason.folderTitle);
-        const int place = static_cast<int>(rows.size());
-        rows.push_back({QString::number(place), {{grantedPermissionText(reason.permission), place}, {grantee}, {holder}}});
+        const int position = static_cast<int>(rows.size());
+        rows.push_back({QString::number(position), {{grantedPermissionText(reason.permission), position}, {grantee}, {container}}});
     }
     return rows;
 }
 
 QString dependantsText(const DependantsReport &report)
 {
-    QStringList sentences;
+    QStringList messages;
     for (const Dependants &each : report.uses) {
         QStringList titles(each.titles.begin(), each.titles.end());
         if (each.count > titles.size())
             titles.append(AccessTexts::tr("%1 in total").arg(each.count));
         if (each.count > 0)
-            sentences.append(AccessTexts::tr("%1: %2.").arg(dependantKindText(each.kind), titles.join(u", "_s)));
+            messages.append(AccessTexts::tr("%1: %2.").arg(dependantKindText(each.kind), titles.join(u", "_s)));
     }
-    return sentences.isEmpty() ? AccessTexts::tr("Nothing depends on it.") : sentences.join(u' ');
+    return messages.isEmpty() ? AccessTexts::tr("Nothing depends on it.") : messages.join(u' ');
 }
 
 } // namespace mdash::console

@@ -2,13 +2,13 @@
 
 #include "api/access.h"
 #include "api/accesslists.h"
-#include "api/holdings.h"
+#include "api/accesssummaries.h"
 #include "api/people.h"
 #include "models/keyedmodel.h"
 
 namespace mdash::console {
 
-/// Tables of the pages of access. Each row stands for the report that it was made of.
+/// Tables of the access pages. Each row's value is the report that it was built from.
 
 [[nodiscard]] std::vector<Column> organisationColumns();
 [[nodiscard]] std::vector<Row> organisationRows(const std::vector<OrganisationHit> &organisations, qint64 currentId);
@@ -37,11 +37,11 @@ namespace mdash::console {
 inline constexpr int teamAdministrator = 4;
 
 [[nodiscard]] Cell momentCell(const QString &isoTime);
-/// Down if it is past, Warning within 14 days.
+/// The state is Down if the token has expired, and Warning if it expires within 14 days.
 [[nodiscard]] Cell tokenExpiryCell(const std::optional<QString> &isoTime);
 [[nodiscard]] QString sessionClientText(const SessionReport &session);
 [[nodiscard]] QString grantedPermissionText(const QString &permission);
-/// What goes with a user, team, service account or organisation, as sentences.
+/// Describes what deleting a user, team, service account or organisation affects.
 [[nodiscard]] QString dependantsText(const DependantsReport &report);
 
 } // namespace mdash::console

@@ -19,13 +19,13 @@ AccessChange patchOfAccount(const ServiceAccountReport &account, const QString &
                             const std::function<Result<void>(const ServiceAccountReport &)> &compare = {})
 {
     const QString path = serviceAccountPath(account);
-    AccessChange change{path + u' ' + field, account.name, what, {stepOf(settingOrder("PATCH", path, {{field, value}}))}};
+    AccessChange change{path + u' ' + field, account.name, what, {stepOf(updateRequest("PATCH", path, {{field, value}}))}};
     if (compare)
-        change.steps.push_front(askingStep<ServiceAccountReport>(path, compare));
+        change.steps.push_front(lookupStep<ServiceAccountReport>(path, compare));
     return change;
 }
 
-/// 0 if there is none.
+/// Returns 0 if no token has that name.
 qint64 idOfToken(const Tokens &tokens, const QString &name)
 {
     const auto found = std::ranges::find(tokens, name, &TokenReport::name);
@@ -43,15 +43,15 @@ AccessChange serviceAccountCreation(const QString &name, const QString &role)
     return {search,
             name,
             AccessTexts::tr("Add service account"),
-            {stepOf(makingOrder(u"/api/serviceaccounts"_s, {{u"name"_s, name}, {u"role"_s, role}},
-                                proofBy<ServiceAccountPage>(search, hasIt)))}};
+            {stepOf(creationRequest(u"/api/serviceaccounts"_s, {{u"name"_s, name}, {u"role"_s, role}},
+                                    existenceCheckBy<ServiceAccountPage>(search, hasIt)))}};
 }
 
 AccessChange serviceAccountRenaming(const ServiceAccountReport &account, const QString &name, const Conflicts &conflicts)
 {
-    const auto change = [&account](const QString &from, const QString &to, const Conflicts &told) {
+    const auto change = [&account](const QString &from, const QString &to, const Conflicts &notified) {
         return patchOfAccount(account, AccessTexts::tr("Rename to %1").arg(to), u"name"_s, to, [=](const ServiceAccountReport &stored) {
-            return told.check({{AccessTexts::tr("Name"), from, to, stored.name}});
+            return notified.check({{AccessTexts::tr("Name"), from, to, stored.name}});
         });
     };
     return change(account.name, name, conflicts).undoneBy(change(name, account.name, {}));
@@ -86,7 +86,7 @@ AccessChange serviceAccountDeletion(const ServiceAccountReport &account)
     return {path,
             account.name,
             AccessTexts::tr("Delete service account"),
-            {stepOf(removingOrder("DELETE", path))},
+            {stepOf(removalRequest("DELETE", path))},
             AccessTexts::tr("This cannot be undone."),
             u"/api/orgs/%1/users/%2/usage"_s.arg(account.orgId).arg(account.id),
             true};
@@ -98,23 +98,24 @@ AccessChange tokenCreation(const ServiceAccountReport &account, const QString &n
     const QString path = serviceAccountPath(account, u"/tokens"_s);
     const auto isShown = std::make_shared<bool>(false);
     const auto lost = std::make_shared<qint64>();
-    Order make = makingOrder(path, {{u"name"_s, name}, {u"secondsToLive"_s, qint64{days} * 86'400}},
-                             proofBy<Tokens>(path, [name](const Tokens &tokens) { return idOfToken(tokens, name) != 0; }));
-    make.take = [isShown, showKey](const ApiAnswer &answer) {
-        return answeredAs<MadeToken>(answer).map([&](const MadeToken &made) {
+    WriteRequest create =
+        creationRequest(path, {{u"name"_s, name}, {u"secondsToLive"_s, qint64{days} * 86'400}},
+                        existenceCheckBy<Tokens>(path, [name](const Tokens &tokens) { return idOfToken(tokens, name) != 0; }));
+    create.onResponse = [isShown, showKey](const ApiResponse &response) {
+        return parseResponse<CreatedToken>(response).map([&](const CreatedToken &created) {
             *isShown = true;
-            showKey(made.key);
+            showKey(created.key);
         });
     };
-    const auto findLost = askingStep<Tokens>(path, [name, lost](const Tokens &tokens) {
+    const auto findLost = lookupStep<Tokens>(path, [name, lost](const Tokens &tokens) {
         *lost = idOfToken(tokens, name);
         return Result<void>();
     });
-    const auto deleteLost = [path, lost] { return removingOrder("DELETE", path + u'/' + QString::number(*lost)); };
-    Order makeAgain = make;
-    makeAgain.proof.reset(); // a second lost key has to be said
-    AccessChange change{path + u' ' + name, account.name, AccessTexts::tr("Add the token %1").arg(name), {stepOf(make)}};
-    for (const AccessChange::Step &step : AccessChange::Steps{findLost, deleteLost, stepOf(makeAgain)})
+    const auto deleteLost = [path, lost] { return removalRequest("DELETE", path + u'/' + QString::number(*lost)); };
+    WriteRequest recreate = create;
+    recreate.existenceCheck.reset(); // if the key is lost again, report an error
+    AccessChange change{path + u' ' + name, account.name, AccessTexts::tr("Add the token %1").arg(name), {stepOf(create)}};
+    for (const AccessChange::Step &step : AccessChange::Steps{findLost, deleteLost, stepOf(recreate)})
         change.steps.push_back([isShown, step] { return *isShown ? std::nullopt : step(); });
     return change;
 }
@@ -125,7 +126,7 @@ AccessChange tokenDeletion(const ServiceAccountReport &account, const TokenRepor
     return {path,
             account.name,
             AccessTexts::tr("Revoke the token %1").arg(token.name),
-            {stepOf(removingOrder("DELETE", path))},
+            {stepOf(removalRequest("DELETE", path))},
             AccessTexts::tr("Programs that use it lose access immediately. This cannot be undone."),
             {},
             true,

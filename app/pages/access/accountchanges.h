@@ -10,7 +10,7 @@ namespace mdash::console {
 [[nodiscard]] MaybeChange serviceAccountRoleChange(const ServiceAccountReport &account, const QString &role);
 [[nodiscard]] MaybeChange serviceAccountSwitch(const ServiceAccountReport &account, bool isDisabled);
 [[nodiscard]] AccessChange serviceAccountDeletion(const ServiceAccountReport &account);
-/// A token whose key was lost with its answer is deleted and made anew. 0 @p days: it never expires.
+/// If the response with the key is lost, the token is deleted and created again. If @p days is 0, the token never expires.
 [[nodiscard]] AccessChange tokenCreation(const ServiceAccountReport &account, const QString &name, int days,
                                          const std::function<void(const Secret &)> &showKey);
 [[nodiscard]] AccessChange tokenDeletion(const ServiceAccountReport &account, const TokenReport &token);

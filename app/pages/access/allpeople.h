@@ -5,9 +5,10 @@
 
 namespace mdash::console {
 
-using People = std::shared_ptr<const std::vector<Person>>;
+using People = std::shared_ptr<const std::vector<UserRow>>;
 
-/// Reads everybody whom the caller may see, with teams and sessions as far as the node tells them. Calls @p done unless @p context is gone.
-void askForPeople(ClusterClient &client, QObject *context, std::function<void(const Result<People> &)> done);
+/// Fetches all users visible to the caller, with their teams and sessions if the node provides them. Calls @p done unless @p context was
+/// destroyed.
+void fetchPeople(ClusterClient &client, QObject *context, std::function<void(const Result<People> &)> done);
 
 } // namespace mdash::console

@@ -23,7 +23,7 @@ ChangePlan::~ChangePlan()
         return;
     m_ticket->isCancelled = true;
     const auto cancelJob = [&jobs = m_jobs, job = m_job] { jobs.cancel(job); };
-    QMetaObject::invokeMethod(&m_jobs, cancelJob, Qt::QueuedConnection); // the window may be half destroyed now
+    QMetaObject::invokeMethod(&m_jobs, cancelJob, Qt::QueuedConnection); // queued, because the window may be partly destroyed
 }
 
 void ChangePlan::add(const AccessChanges &changes, Stage stage)
@@ -36,8 +36,8 @@ void ChangePlan::add(const AccessChanges &changes, Stage stage)
         if (entry.stage == Stage::Queued || entry.stage == Stage::Running)
             return false;
         if (entry.stage == Stage::Planned || (entry.stage == Stage::Failed && entry.wasPending))
-            return stage != Stage::Asked && keys.contains(entry.change.key);
-        return entry.stage == Stage::Asked || !m_job;
+            return stage != Stage::AwaitingConfirmation && keys.contains(entry.change.key);
+        return entry.stage == Stage::AwaitingConfirmation || !m_job;
     });
     for (const AccessChange &change : changes) {
         if (keys.remove(change.key))
@@ -52,10 +52,10 @@ void ChangePlan::collect(const AccessChanges &changes)
     add(changes, Stage::Planned);
 }
 
-void ChangePlan::take(const AccessChanges &changes)
+void ChangePlan::setResult(const AccessChanges &changes)
 {
     const bool isBulk = changes.size() > 1 && !std::ranges::all_of(changes, &AccessChange::isUrgent);
-    add(changes, isBulk || std::ranges::any_of(changes, &AccessChange::destroys) ? Stage::Asked : Stage::Queued);
+    add(changes, isBulk || std::ranges::any_of(changes, &AccessChange::destroys) ? Stage::AwaitingConfirmation : Stage::Queued);
 }
 
 void ChangePlan::keep(AccessChange change, const StepsOutcome &outcome)
@@ -86,7 +86,7 @@ void ChangePlan::undo()
         if (each->second.stage == Stage::Done && each->second.change.inverse)
             inverses.push_back(each->second.change.inverse());
     }
-    add(inverses, std::ranges::any_of(inverses, &AccessChange::destroys) ? Stage::Asked : Stage::Queued);
+    add(inverses, std::ranges::any_of(inverses, &AccessChange::destroys) ? Stage::AwaitingConfirmation : Stage::Queued);
 }
 
 void ChangePlan::cancel()
@@ -95,7 +95,7 @@ void ChangePlan::cancel()
     stop();
 }
 
-/// With @p failure, the changes of an action fail with it, so that they can be retried.
+/// If @p failure is set, queued changes that were not staged fail with it, so that they can be retried.
 void ChangePlan::stop(const QString &failure)
 {
     for (auto &[number, entry] : m_entries) {
@@ -129,7 +129,7 @@ ChangePlan::Counts ChangePlan::counts() const
     Counts counts;
     for (const auto &[number, entry] : m_entries) {
         counts.planned += entry.stage == Stage::Planned;
-        counts.asked += entry.stage == Stage::Asked;
+        counts.requested += entry.stage == Stage::AwaitingConfirmation;
         counts.underWay += entry.stage == Stage::Queued || entry.stage == Stage::Running;
         counts.done += entry.stage == Stage::Done;
         counts.failed += entry.stage == Stage::Failed;
@@ -139,35 +139,35 @@ ChangePlan::Counts ChangePlan::counts() const
     return counts;
 }
 
-std::optional<ChangePlan::Question> ChangePlan::question() const
+std::optional<ChangePlan::Confirmation> ChangePlan::prompt() const
 {
-    constexpr qsizetype mostNamed = 3;
-    QStringList sentences, destroyed;
+    constexpr qsizetype maxNamed = 3;
+    QStringList messages, destroyed;
     const AccessChange *last = nullptr;
     for (const auto &[number, entry] : m_entries) {
-        if (entry.stage != Stage::Asked)
+        if (entry.stage != Stage::AwaitingConfirmation)
             continue;
         last = &entry.change;
-        if (sentences.size() < mostNamed && !last->usagePath.isEmpty())
+        if (messages.size() < maxNamed && !last->usagePath.isEmpty())
             return {};
-        if (sentences.size() < mostNamed)
-            sentences.append((last->title() + u". "_s + last->impact).trimmed());
+        if (messages.size() < maxNamed)
+            messages.append((last->title() + u". "_s + last->impact).trimmed());
         if (last->destroys)
             destroyed.append(last->about);
     }
-    const int count = counts().asked;
+    const int count = counts().requested;
     if (count <= 1)
-        return last ? std::optional(Question{last->title() + u'?', last->impact, last->what, destroyed.value(0)}) : std::nullopt;
-    if (count > mostNamed)
-        sentences.append(tr("The table below lists all of them."));
-    return Question{tr("Apply %1 changes?").arg(count), sentences.join(u' '), tr("Apply %1 changes").arg(count),
-                    destroyed.size() > 1 ? QString::number(destroyed.size()) : destroyed.value(0)};
+        return last ? std::optional(Confirmation{last->title() + u'?', last->impact, last->what, destroyed.value(0)}) : std::nullopt;
+    if (count > maxNamed)
+        messages.append(tr("The table below lists all of them."));
+    return Confirmation{tr("Apply %1 changes?").arg(count), messages.join(u' '), tr("Apply %1 changes").arg(count),
+                        destroyed.size() > 1 ? QString::number(destroyed.size()) : destroyed.value(0)};
 }
 
 QString ChangePlan::lastTitle() const
 {
     const auto last = std::find_if(m_entries.rbegin(), m_entries.rend(), [](const auto &each) {
-        return each.second.stage != Stage::Planned && each.second.stage != Stage::Asked;
+        return each.second.stage != Stage::Planned && each.second.stage != Stage::AwaitingConfirmation;
     });
     return last == m_entries.rend() ? QString() : last->second.change.title();
 }
@@ -216,26 +216,26 @@ void ChangePlan::onOutcome(int number, const StepsOutcome &outcome)
     } else if (const Error &error = outcome.result.error(); error.messageId == ClusterClient::notSent && !outcome.hasChanged) {
         entry.stage = entry.wasPending ? Stage::Planned : Stage::Cancelled;
         if (!wasCancelled)
-            cancel(); // one no to the production guard is for all
+            cancel(); // declining the production guard once cancels the whole batch
     } else {
         entry.stage = Stage::Failed;
         entry.failure = error.detail;
         m_failures.append(tr("%1: %2").arg(entry.change.about, error.detail));
         if (error.messageId == ClusterClient::notSent || m_client.state().phase != ConnectionState::Phase::Online)
-            stop(error.detail); // all others would fare the same
+            stop(error.detail); // the remaining changes would fail the same way
     }
-    publishSoon();
+    schedulePublish();
     runNext();
 }
 
 void ChangePlan::end()
 {
-    constexpr qsizetype mostNamed = 5;
+    constexpr qsizetype maxNamed = 5;
     m_jobs.report(m_job, m_applied, m_total);
     if (m_failures.isEmpty())
         m_jobs.finish(m_job);
     else
-        m_jobs.fail(m_job, {ErrorCode::Unprocessable, m_failures.mid(0, mostNamed).join(u' '), {}, {}});
+        m_jobs.fail(m_job, {ErrorCode::Unprocessable, m_failures.mid(0, maxNamed).join(u' '), {}, {}});
     m_job = 0;
     m_applied = 0;
     m_failures.clear();
@@ -249,7 +249,7 @@ void ChangePlan::examineNext()
     if (m_isExamining || next == m_entries.end())
         return;
     m_isExamining = true;
-    m_client.ask<DependantsReport>(
+    m_client.fetch<DependantsReport>(
         {.path = next->second.change.usagePath}, this, [this, number = next->first](const Result<DependantsReport> &report) {
             m_isExamining = false;
             if (const auto found = m_entries.find(number); found != m_entries.end()) {
@@ -258,12 +258,12 @@ void ChangePlan::examineNext()
                 change.impact +=
                     u' ' + (report ? dependantsText(*report) : tr("Could not check what depends on it: %1").arg(report.error().detail));
             }
-            publishSoon();
+            schedulePublish();
             examineNext();
         });
 }
 
-void ChangePlan::publishSoon()
+void ChangePlan::schedulePublish()
 {
     if (!m_publishing.isActive())
         m_publishing.start();
@@ -275,7 +275,7 @@ void ChangePlan::publish()
     std::vector<Row> shown;
     for (const auto &[number, entry] : m_entries) {
         const AccessChange &change = entry.change;
-        if (entry.stage != Stage::Planned && entry.stage != Stage::Asked && entry.stage != Stage::Failed)
+        if (entry.stage != Stage::Planned && entry.stage != Stage::AwaitingConfirmation && entry.stage != Stage::Failed)
             continue;
         const QString open = (tr("Not applied yet.") + u' ' + change.impact).trimmed();
         const Cell status =

@@ -6,8 +6,8 @@
 
 namespace mdash::console {
 
-/// The changes of one page, applied one after the other, each with a result of its own. Those of an action start at once or after a
-/// confirmation; only those given to collect() are pending until apply().
+/// Applies the changes of one page in sequence and records a result for each. Changes from an action start immediately or after
+/// confirmation. Changes passed to collect() stay pending until apply().
 class ChangePlan final : public QObject
 {
     Q_OBJECT
@@ -15,52 +15,53 @@ class ChangePlan final : public QObject
 public:
     struct Counts
     {
-        int planned = 0, asked = 0, underWay = 0, done = 0, failed = 0, cancelled = 0, undoable = 0;
+        int planned = 0, requested = 0, underWay = 0, done = 0, failed = 0, cancelled = 0, undoable = 0;
     };
 
-    struct Question
+    struct Confirmation
     {
-        QString title, impact, act;
-        QString name; // of the only thing that is destroyed, or how many they are; empty: none is
-        friend bool operator==(const Question &, const Question &) = default;
+        QString title, impact, actionText;
+        QString name; // name of the only object to destroy, or their count; empty if there is none
+        friend bool operator==(const Confirmation &, const Confirmation &) = default;
     };
 
     ChangePlan(ClusterClient &client, Jobs &jobs, QObject *parent = nullptr);
-    /// Cancels what is under way.
+    /// Cancels the changes in progress.
     ~ChangePlan() override;
 
-    /// Makes @p changes pending. A later change with the same key takes the place of an earlier one.
+    /// Stages @p changes as pending. A later change replaces an earlier one with the same key.
     void collect(const AccessChanges &changes);
-    /// Applies @p changes, and no pending ones. It asks first if one destroys something, or if there are several that are not urgent.
-    void take(const AccessChanges &changes);
-    /// The result of a change that a form has carried out.
+    /// Applies @p changes and leaves pending changes alone. Asks for confirmation first if any change is destructive, or if there are
+    /// several and not all are urgent.
+    void setResult(const AccessChanges &changes);
+    /// Records the result of a change that a form applied.
     void keep(AccessChange change, const StepsOutcome &outcome);
     void apply() { queue(Stage::Planned); }
-    void confirm() { queue(Stage::Asked); }
+    void confirm() { queue(Stage::AwaitingConfirmation); }
     void retry() { queue(Stage::Failed); }
     void undo();
-    /// Nothing more is sent, but a change of which a part is applied is completed. Changes that were pending are pending again.
+    /// Starts no further changes, but completes a partly applied one. Changes that were staged become pending again.
     void cancel();
-    void decline() { drop({Stage::Asked}); }
+    void decline() { drop({Stage::AwaitingConfirmation}); }
     void discard() { drop({Stage::Planned}); }
     void dismiss() { drop({Stage::Done, Stage::Failed, Stage::Cancelled}); }
     void remove(const QStringList &keys);
 
-    /// The changes that are pending, wait for a confirmation or have failed.
+    /// The changes that are pending, await confirmation or have failed.
     [[nodiscard]] KeyedModel &rows() { return m_rows; }
     [[nodiscard]] Counts counts() const;
-    /// Nothing if no change waits for a confirmation, or while it is not known what they affect.
-    [[nodiscard]] std::optional<Question> question() const;
-    /// Of the newest change that was started.
+    /// Returns nullopt if no change awaits confirmation, or while their impact is still being fetched.
+    [[nodiscard]] std::optional<Confirmation> prompt() const;
+    /// Title of the most recently started change.
     [[nodiscard]] QString lastTitle() const;
 
 Q_SIGNALS:
     void changed();
-    /// Nothing is under way any more.
+    /// Emitted when no change is queued or running any more.
     void ended();
 
 private:
-    enum class Stage { Planned, Asked, Queued, Running, Done, Failed, Cancelled };
+    enum class Stage { Planned, AwaitingConfirmation, Queued, Running, Done, Failed, Cancelled };
     struct Entry
     {
         AccessChange change;
@@ -79,17 +80,17 @@ private:
     void end();
     void examineNext();
     void publish();
-    void publishSoon();
+    void schedulePublish();
 
     ClusterClient &m_client;
     Jobs &m_jobs;
     KeyedModel m_rows;
-    std::map<int, Entry> m_entries; // by a number that counts up
+    std::map<int, Entry> m_entries; // keyed by sequence number
     int m_last = 0;
-    Jobs::Number m_job = 0; // while changes are under way
-    std::shared_ptr<ChangeTicket> m_ticket; // of the running change
-    int m_total = 0, m_applied = 0; // changes of that job
-    QStringList m_failures; // of that job
+    Jobs::Number m_job = 0; // non-zero while changes are in progress
+    std::shared_ptr<ChangeTicket> m_ticket; // ticket of the running change
+    int m_total = 0, m_applied = 0; // change counts of m_job
+    QStringList m_failures; // failures of m_job
     bool m_isExamining = false;
     QTimer m_publishing;
 };

@@ -8,7 +8,8 @@
 
 namespace mdash::console {
 
-/// Refuses a change once if somebody else has changed the same field since it was shown; a second try overwrites. Copies know the same.
+/// Detects concurrent edits. Rejects a change once if another user changed the same field after it was displayed. A second attempt
+/// overwrites. Copies share their state.
 class Conflicts
 {
 public:
@@ -17,14 +18,15 @@ public:
         QString title;
         QString shown, wanted, stored;
 
-        /// What an order has to send that replaces all fields.
+        /// The value to send in a request that replaces all fields.
         [[nodiscard]] QString toSend() const { return wanted == shown ? stored : wanted; }
     };
 
     [[nodiscard]] Result<void> check(const std::vector<Field> &fields) const;
 
 private:
-    std::shared_ptr<QHash<QString, QString>> m_told = std::make_shared<QHash<QString, QString>>(); // stored values, by title
+    // stored values already reported as conflicts, by field title
+    std::shared_ptr<QHash<QString, QString>> m_reported = std::make_shared<QHash<QString, QString>>();
 };
 
 } // namespace mdash::console

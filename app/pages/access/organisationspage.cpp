@@ -4,7 +4,7 @@
 #include "pages/access/accessrows.h"
 #include "pages/access/accesstexts.h"
 #include "pages/access/relatedrows.h"
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 #include "pages/access/userchanges.h"
 #include "widgets/buttons.h"
 #include "widgets/rowsview.h"
@@ -27,20 +27,21 @@ AccessChange organisationCreation(const QString &name)
 {
     using Found = std::vector<OrganisationHit>;
     const QString search = u"/api/orgs?name="_s + queryValueOf(name);
-    const OrderProof proof = proofBy<Found>(search, [](const Found &found) { return !found.empty(); });
-    return {search, name, AccessTexts::tr("Add organisation"), {stepOf(makingOrder(u"/api/orgs"_s, {{u"name"_s, name}}, proof))}};
+    const ExistenceCheck existenceCheck = existenceCheckBy<Found>(search, [](const Found &found) { return !found.empty(); });
+    return {
+        search, name, AccessTexts::tr("Add organisation"), {stepOf(creationRequest(u"/api/orgs"_s, {{u"name"_s, name}}, existenceCheck))}};
 }
 
 AccessChange organisationRenaming(const OrganisationHit &organisation, const QString &name, const Conflicts &conflicts)
 {
     const QString path = organisationPath(organisation);
-    const auto compare = askingStep<OrganisationHit>(path, [=](const OrganisationHit &stored) {
+    const auto compare = lookupStep<OrganisationHit>(path, [=](const OrganisationHit &stored) {
         return conflicts.check({{AccessTexts::tr("Name"), organisation.name, name, stored.name}});
     });
     return {path + u" name"_s,
             organisation.name,
             AccessTexts::tr("Rename to %1").arg(name),
-            {compare, stepOf(settingOrder("PUT", path, {{u"name"_s, name}}))}};
+            {compare, stepOf(updateRequest("PUT", path, {{u"name"_s, name}}))}};
 }
 
 AccessChange organisationDeletion(const OrganisationHit &organisation)
@@ -49,7 +50,7 @@ AccessChange organisationDeletion(const OrganisationHit &organisation)
     return {path,
             organisation.name,
             AccessTexts::tr("Delete organisation"),
-            {stepOf(removingOrder("DELETE", path))},
+            {stepOf(removalRequest("DELETE", path))},
             AccessTexts::tr("Everything in it is deleted permanently. The accounts of its users are kept."),
             path + u"/usage"_s,
             true};
@@ -61,11 +62,11 @@ OrganisationsPage::OrganisationsPage(ClusterClient &client, Jobs &jobs, QWidget 
     : AccessPage({u"organisations"_s, tr("Organisations"), tr("Access"), u"building-2"_s},
                  {u"/api/orgs/search"_s, organisationColumns(), tr("Filter by name"), tr("No organisation matches.")}, client, jobs, parent)
 {
-    offerNaming();
+    addNamingActions();
     const auto remove = [&client](const OrganisationHit &each) {
         return each.id == client.organisation() ? MaybeChange() : organisationDeletion(each);
     };
-    destructive(acts().forEach<OrganisationHit>(u"trash-2"_s, tr("Delete…"), u"orgs:delete"_s, remove))
+    destructive(rowActions().forEach<OrganisationHit>(u"trash-2"_s, tr("Delete…"), u"orgs:delete"_s, remove))
         ->setToolTip(tr("To delete the current organisation, switch to another one first."));
     addMembersTab();
     addHistoryTab(u"organisation"_s);
@@ -73,14 +74,14 @@ OrganisationsPage::OrganisationsPage(ClusterClient &client, Jobs &jobs, QWidget 
 
 void OrganisationsPage::load()
 {
-    askAllPages(client(), this, u"/api/orgs/search"_s, &OrganisationPage::orgs, [this](const Result<std::vector<OrganisationHit>> &all) {
+    fetchAllPages(client(), this, u"/api/orgs/search"_s, &OrganisationPage::orgs, [this](const Result<std::vector<OrganisationHit>> &all) {
         if (!all)
             return loadFailed(all.error());
         showRows([all, current = client().organisation()] { return organisationRows(*all, current); });
     });
 }
 
-void OrganisationsPage::offerNaming()
+void OrganisationsPage::addNamingActions()
 {
     AccessForm *form = addForm(tr("Save"));
     QLineEdit *name = form->addText(tr("Name"));
@@ -99,8 +100,9 @@ void OrganisationsPage::offerNaming()
                        [save, known, conflicts = Conflicts()] { save(known, conflicts); }))
             name->setText(known.name);
     };
-    primary(writing(addListAct(u"plus"_s, tr("Add organisation…"), add), u"orgs:create"_s));
-    list().setDefaultAction(acts().place(writing(acts().ofOne<OrganisationHit>(u"pencil"_s, tr("Rename…"), rename), u"orgs:write"_s)));
+    primary(writing(addListAction(u"plus"_s, tr("Add organisation…"), add), u"orgs:create"_s));
+    list().setDefaultAction(
+        rowActions().place(writing(rowActions().ofOne<OrganisationHit>(u"pencil"_s, tr("Rename…"), rename), u"orgs:write"_s)));
 }
 
 void OrganisationsPage::addMembersTab()
@@ -122,10 +124,10 @@ void OrganisationsPage::addMembersTab()
     const auto giveRole = [this](const OrgUserReport &member, const QString &wanted) {
         return membershipChange({.id = member.userId, .login = member.login}, {selected().id, selected().name, member.role}, wanted);
     };
-    tab->acts().place(writing(acts().ofOne<OrganisationHit>(u"user-plus"_s, tr("Add member…"), open), u"org.users:add"_s));
-    tab->acts().forEachWithRole<OrgUserReport>(tr("Set role"), u"org.users:write"_s, giveRole);
-    destructive(tab->acts().forEach<OrgUserReport>(u"user-x"_s, tr("Remove…"), u"org.users:remove"_s,
-                                                   [giveRole](const OrgUserReport &member) { return giveRole(member, {}); }));
+    tab->rowActions().place(writing(rowActions().ofOne<OrganisationHit>(u"user-plus"_s, tr("Add member…"), open), u"org.users:add"_s));
+    tab->rowActions().forEachWithRole<OrgUserReport>(tr("Set role"), u"org.users:write"_s, giveRole);
+    destructive(tab->rowActions().forEach<OrgUserReport>(u"user-x"_s, tr("Remove…"), u"org.users:remove"_s,
+                                                         [giveRole](const OrgUserReport &member) { return giveRole(member, {}); }));
 }
 
 } // namespace mdash::console

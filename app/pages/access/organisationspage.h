@@ -15,7 +15,7 @@ public:
 
 private:
     void load() override;
-    void offerNaming();
+    void addNamingActions();
     void addMembersTab();
     [[nodiscard]] OrganisationHit selected() const { return selectedValue().value<OrganisationHit>(); }
 };

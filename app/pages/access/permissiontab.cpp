@@ -2,7 +2,7 @@
 
 #include "api/content.h"
 #include "pages/access/accessrows.h"
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 #include "widgets/freshness.h"
 #include "widgets/icons.h"
 
@@ -17,28 +17,28 @@ namespace mdash::console {
 
 PermissionTab::PermissionTab(ClusterClient &client, QWidget &page, QString grantees)
     : RelatedRows(client, page, tr("Permissions"), reasonColumns(), {}), m_grantees(std::move(grantees)), m_search(new QLineEdit(this)),
-      m_things(new QComboBox(this)), m_verdict(new QLabel(this))
+      m_objects(new QComboBox(this)), m_result(new QLabel(this))
 {
     m_search->setPlaceholderText(tr("Find a folder or dashboard"));
     m_search->setAccessibleName(m_search->placeholderText());
-    m_things->setAccessibleName(tr("Folder or dashboard"));
-    m_things->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_verdict->setTextFormat(Qt::PlainText);
-    m_verdict->setWordWrap(true);
-    m_verdict->setMargin(4);
+    m_objects->setAccessibleName(tr("Folder or dashboard"));
+    m_objects->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_result->setTextFormat(Qt::PlainText);
+    m_result->setWordWrap(true);
+    m_result->setMargin(4);
     auto *choice = new QHBoxLayout;
     choice->addWidget(m_search, 1);
-    choice->addWidget(m_things, 1);
+    choice->addWidget(m_objects, 1);
     column().insertLayout(0, choice);
-    column().insertWidget(1, m_verdict);
+    column().insertWidget(1, m_result);
     connect(m_search, &QLineEdit::textChanged, this, &PermissionTab::search);
-    connect(m_things, &QComboBox::currentIndexChanged, this, &PermissionTab::explain);
+    connect(m_objects, &QComboBox::currentIndexChanged, this, &PermissionTab::explain);
 }
 
 void PermissionTab::showFor(qint64 id)
 {
     m_id = id;
-    if (m_things->count() == 0 && isVisible())
+    if (m_objects->count() == 0 && isVisible())
         search();
     explain();
 }
@@ -47,54 +47,54 @@ void PermissionTab::search()
 {
     using Hits = std::vector<ContentHit>;
     const QString text = m_search->text();
-    client().ask<Hits>({.path = u"/api/search?limit=100&query="_s + queryValueOf(text)}, this, [this, text](const Result<Hits> &hits) {
+    client().fetch<Hits>({.path = u"/api/search?limit=100&query="_s + queryValueOf(text)}, this, [this, text](const Result<Hits> &hits) {
         if (text != m_search->text())
             return;
         showOutcome(*this, hits);
         if (!hits)
-            return m_verdict->setText(hits.error().detail);
-        m_things->clear();
+            return m_result->setText(hits.error().detail);
+        m_objects->clear();
         for (const ContentHit &hit : *hits) {
             const bool isFolder = hit.type == "dash-folder"_L1;
-            m_things->addItem(icon(isFolder ? u"folder"_s : u"layout-dashboard"_s),
-                              hit.folderUid && hit.folderTitle ? u"%1 / %2"_s.arg(*hit.folderTitle, hit.title) : hit.title,
-                              QString((isFolder ? u"folders/"_s : u"dashboards/"_s) + queryValueOf(hit.uid)));
+            m_objects->addItem(icon(isFolder ? u"folder"_s : u"layout-dashboard"_s),
+                               hit.folderUid && hit.folderTitle ? u"%1 / %2"_s.arg(*hit.folderTitle, hit.title) : hit.title,
+                               QString((isFolder ? u"folders/"_s : u"dashboards/"_s) + queryValueOf(hit.uid)));
         }
     });
 }
 
 void PermissionTab::explain()
 {
-    const QString thing = m_things->currentData().toString();
+    const QString object = m_objects->currentData().toString();
     const QString path =
-        m_id && !thing.isEmpty() ? u"/api/access-control/%1/%2/%3"_s.arg(thing, m_grantees, QString::number(m_id)) : QString();
+        m_id && !object.isEmpty() ? u"/api/access-control/%1/%2/%3"_s.arg(object, m_grantees, QString::number(m_id)) : QString();
     if (std::exchange(m_explained, path) != path || path.isEmpty()) {
-        m_verdict->clear();
+        m_result->clear();
         put({}, tr("No folder or dashboard matches."));
         if (!path.isEmpty())
             setFreshness(*this, Freshness::Loading);
     }
     if (path.isEmpty() || !isVisible())
         return;
-    client().ask<GrantedAccess>({.path = path}, this, [this, path](const Result<GrantedAccess> &access) {
+    client().fetch<GrantedAccess>({.path = path}, this, [this, path](const Result<GrantedAccess> &access) {
         if (path != m_explained)
             return;
         showOutcome(*this, access);
         if (access)
-            say(*access);
+            showMessage(*access);
         else
-            m_verdict->setText(access.error().detail);
+            m_result->setText(access.error().detail);
     });
 }
 
-void PermissionTab::say(const GrantedAccess &access)
+void PermissionTab::showMessage(const GrantedAccess &access)
 {
-    const QString thing = m_things->currentText();
-    m_verdict->setText(
-        access.isDisabled ? tr("No permission on %1: the account is disabled.").arg(thing)
+    const QString object = m_objects->currentText();
+    m_result->setText(
+        access.isDisabled ? tr("No permission on %1: the account is disabled.").arg(object)
         : access.permission.isEmpty()
-            ? tr("No permission on %1.").arg(thing)
-            : tr("Permission on %1: %2. The highest permission applies.").arg(thing, grantedPermissionText(access.permission)));
+            ? tr("No permission on %1.").arg(object)
+            : tr("Permission on %1: %2. The highest permission applies.").arg(object, grantedPermissionText(access.permission)));
     put(reasonRows(access.reasons), tr("No permission is granted here or on a parent folder."));
 }
 

@@ -9,7 +9,8 @@ class QLineEdit;
 
 namespace mdash::console {
 
-/// What the selected user, team or service account may do with a folder or dashboard, and the entries that it comes from.
+/// Shows the effective permission of the selected user, team or service account on a folder or dashboard, and the grants that it comes
+/// from.
 class PermissionTab final : public RelatedRows
 {
     Q_OBJECT
@@ -23,14 +24,14 @@ public:
 private:
     void search();
     void explain();
-    void say(const GrantedAccess &access);
+    void showMessage(const GrantedAccess &access);
 
     QString m_grantees;
     qint64 m_id = 0;
     QLineEdit *m_search;
-    QComboBox *m_things;
-    QLabel *m_verdict;
-    QString m_explained; // path of what is shown
+    QComboBox *m_objects;
+    QLabel *m_result;
+    QString m_explained; // API path of the displayed result
 };
 
 } // namespace mdash::console

@@ -14,8 +14,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-PlanPanel::PlanPanel(ChangePlan &plan, QWidget &page, Banner &question)
-    : QWidget(&page), m_plan(plan), m_question(question), m_view(new RowsView(plan.rows(), this)), m_result(new Banner(this)),
+PlanPanel::PlanPanel(ChangePlan &plan, QWidget &page, Banner &prompt)
+    : QWidget(&page), m_plan(plan), m_prompt(prompt), m_view(new RowsView(plan.rows(), this)), m_result(new Banner(this)),
       m_pending(new Banner(this)),
       m_apply(primary(changesCluster(page.addAction(icon(u"check"_s), tr("Apply changes"), &plan, &ChangePlan::apply)))),
       m_retry(changesCluster(page.addAction(icon(u"refresh-cw"_s), tr("Retry"), &plan, &ChangePlan::retry))),
@@ -37,8 +37,8 @@ PlanPanel::PlanPanel(ChangePlan &plan, QWidget &page, Banner &question)
     m_resultLine = addLine(m_result, {m_undo, m_retry, m_stop, m_close});
     m_pendingLine = addLine(m_pending, {m_drop, m_discard, m_apply});
     layout->addWidget(m_view);
-    connect(&question, &Banner::acted, &plan, &ChangePlan::confirm);
-    connect(&question, &Banner::cancelled, &plan, &ChangePlan::decline);
+    connect(&prompt, &Banner::actionTriggered, &plan, &ChangePlan::confirm);
+    connect(&prompt, &Banner::cancelled, &plan, &ChangePlan::decline);
     connect(&plan, &ChangePlan::changed, this, &PlanPanel::follow);
     connect(m_view, &RowsView::selectionMoved, this, &PlanPanel::follow);
     follow();
@@ -58,18 +58,18 @@ QWidget *PlanPanel::addLine(Banner *banner, std::initializer_list<QAction *> act
     return line;
 }
 
-void PlanPanel::showQuestion()
+void PlanPanel::showConfirmation()
 {
-    const std::optional<ChangePlan::Question> question = m_plan.question();
-    if (std::exchange(m_asked, question) == question)
+    const std::optional<ChangePlan::Confirmation> prompt = m_plan.prompt();
+    if (std::exchange(m_requested, prompt) == prompt)
         return;
-    if (!question)
-        return m_question.clear();
-    if (question->name.isEmpty())
-        m_question.ask(question->title, question->impact, question->act);
+    if (!prompt)
+        return m_prompt.clear();
+    if (prompt->name.isEmpty())
+        m_prompt.confirm(prompt->title, prompt->impact, prompt->actionText);
     else
-        m_question.askToDestroy(question->title, question->impact, question->act, question->name);
-    if (auto *cancel = m_question.findChild<QPushButton *>(); cancel && !m_question.isAncestorOf(window()->focusWidget()))
+        m_prompt.confirmDestructive(prompt->title, prompt->impact, prompt->actionText, prompt->name);
+    if (auto *cancel = m_prompt.findChild<QPushButton *>(); cancel && !m_prompt.isAncestorOf(window()->focusWidget()))
         cancel->setFocus();
 }
 
@@ -78,24 +78,25 @@ void PlanPanel::showResult(const ChangePlan::Counts &counts)
     const QString only = counts.underWay + counts.done + counts.failed + counts.cancelled == 1 ? m_plan.lastTitle() : QString();
     const QString applied = counts.done > 0 ? tr("Changes applied: %1.").arg(counts.done) : tr("Nothing was changed.");
     if (counts.underWay > 0)
-        m_result->say(State::Info, tr("Not applied yet…"), only.isEmpty() ? tr("Changes left: %1.").arg(counts.underWay) : only);
+        m_result->showMessage(State::Info, tr("Not applied yet…"), only.isEmpty() ? tr("Changes left: %1.").arg(counts.underWay) : only);
     else if (counts.failed > 0)
-        m_result->say(State::Down, tr("Changes failed: %1.").arg(counts.failed), counts.done > 0 ? applied : QString());
+        m_result->showMessage(State::Down, tr("Changes failed: %1.").arg(counts.failed), counts.done > 0 ? applied : QString());
     else if (counts.cancelled > 0)
-        m_result->say(State::Skipped, tr("Cancelled."), applied);
+        m_result->showMessage(State::Skipped, tr("Cancelled."), applied);
     else
-        m_result->say(State::Ok, tr("Done."), only.isEmpty() ? applied : only);
+        m_result->showMessage(State::Ok, tr("Done."), only.isEmpty() ? applied : only);
 }
 
 void PlanPanel::follow()
 {
     const ChangePlan::Counts counts = m_plan.counts();
     const bool isIdle = counts.underWay == 0, hasResult = counts.underWay + counts.done + counts.failed + counts.cancelled > 0;
-    showQuestion();
+    showConfirmation();
     if (hasResult)
         showResult(counts);
     if (counts.planned > 0)
-        m_pending->say(State::Warning, tr("Pending changes: %1.").arg(counts.planned), tr("They take effect only when you apply them."));
+        m_pending->showMessage(State::Warning, tr("Pending changes: %1.").arg(counts.planned),
+                               tr("They take effect only when you apply them."));
     for (QAction *action : {m_apply, m_discard, m_drop})
         action->setVisible(counts.planned > 0);
     m_drop->setEnabled(m_view->selectionModel()->hasSelection());
@@ -103,7 +104,7 @@ void PlanPanel::follow()
     m_undo->setVisible(isIdle && counts.undoable > 0);
     m_stop->setVisible(!isIdle);
     m_close->setVisible(isIdle && hasResult);
-    const bool hasTable = counts.planned + counts.failed > 0 || counts.asked > 1;
+    const bool hasTable = counts.planned + counts.failed > 0 || counts.requested > 1;
     m_resultLine->setVisible(hasResult);
     m_pendingLine->setVisible(counts.planned > 0);
     m_view->setVisible(hasTable);

@@ -9,28 +9,28 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// Below the list of a page: the result of the last action, the pending changes, and a table of those that are pending or have failed.
-/// It is hidden while there is none of these.
+/// Panel below a page's list. Shows the result of the last action, the pending changes, and a table of pending and failed changes. Hidden
+/// while there is nothing to show.
 class PlanPanel final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// @p page gets the actions. Confirmations are asked for in @p question.
-    PlanPanel(ChangePlan &plan, QWidget &page, Banner &question);
+    /// The actions are added to @p page. Confirmations are shown in @p prompt.
+    PlanPanel(ChangePlan &plan, QWidget &page, Banner &prompt);
 
 private:
     QWidget *addLine(Banner *banner, std::initializer_list<QAction *> actions);
     void follow();
     void showResult(const ChangePlan::Counts &counts);
-    void showQuestion();
+    void showConfirmation();
 
     ChangePlan &m_plan;
-    Banner &m_question;
+    Banner &m_prompt;
     RowsView *m_view;
     Banner *m_result, *m_pending;
     QWidget *m_resultLine = nullptr, *m_pendingLine = nullptr;
-    std::optional<ChangePlan::Question> m_asked;
+    std::optional<ChangePlan::Confirmation> m_requested;
     QAction *m_apply, *m_retry, *m_undo, *m_stop, *m_drop, *m_discard, *m_close;
 };
 

@@ -2,7 +2,7 @@
 
 #include "models/offthread.h"
 #include "models/texts.h"
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 #include "widgets/actionbar.h"
 #include "widgets/freshness.h"
 #include "widgets/rowsview.h"
@@ -15,7 +15,8 @@ namespace mdash::console {
 
 RelatedRows::RelatedRows(ClusterClient &client, QWidget &page, const QString &title, std::vector<Column> columns, const QString &none)
     : QWidget(&page), m_client(client), m_rows(std::move(columns)), m_view(new RowsView(m_rows, this)), m_buttons(new ActionBar(this)),
-      m_acts(new RowActs(*m_view, page, [this](QAction *action) { offer(action); })), m_layout(new QVBoxLayout(this)), m_none(none)
+      m_actions(new RowActions(*m_view, page, [this](QAction *action) { addRowAction(action); })), m_layout(new QVBoxLayout(this)),
+      m_none(none)
 {
     setWindowTitle(title);
     m_view->setAccessibleName(tr("Details: %1").arg(title));
@@ -27,7 +28,7 @@ RelatedRows::RelatedRows(ClusterClient &client, QWidget &page, const QString &ti
     m_buttons->hide();
 }
 
-void RelatedRows::offer(QAction *action)
+void RelatedRows::addRowAction(QAction *action)
 {
     m_buttons->add(action);
     m_buttons->show();
@@ -38,23 +39,23 @@ void RelatedRows::put(const std::vector<Row> &rows, const QString &whenEmpty)
 {
     m_rows.setRows(rows);
     m_view->setEmptyText(whenEmpty);
-    m_acts->follow();
+    m_actions->follow();
 }
 
 void RelatedRows::showFor(qint64 id)
 {
     const QString path = !m_path.contains("%1"_L1) ? m_path : id ? QString(m_path).replace("%1"_L1, QString::number(id)) : QString();
-    if (std::exchange(m_askedPath, path) != path) {
+    if (std::exchange(m_requestedPath, path) != path) {
         put({}, {});
         setFreshness(*this, Freshness::Loading);
     }
     if (path.isEmpty() || !isVisible())
         return;
-    m_client.send({.path = path}, this, [this, path](const Result<ApiAnswer> &answer) {
+    m_client.send({.path = path}, this, [this, path](const Result<ApiResponse> &response) {
         offThread(
-            this, [answer, rowsOf = m_rowsOf] { return answer.and_then(rowsOf); },
+            this, [response, rowsOf = m_rowsOf] { return response.and_then(rowsOf); },
             [this, path](const Result<std::vector<Row>> &rows) {
-                if (path != m_askedPath)
+                if (path != m_requestedPath)
                     return;
                 showOutcome(*this, rows);
                 m_view->setToolTip(rows ? QString() : plainTip(rows.error().detail));

@@ -9,29 +9,29 @@ class QVBoxLayout;
 namespace mdash::console {
 
 class ActionBar;
-class RowActs;
+class RowActions;
 class RowsView;
 
-/// A tab beside the list: rows that belong to the selected thing, with their acts.
+/// A tab beside the main list that shows rows related to the selected object, with their actions.
 class RelatedRows : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// @p title is its name, and @p none says what belongs here.
+    /// @p title is the tab title. @p none is the text shown when there are no rows.
     RelatedRows(ClusterClient &client, QWidget &page, const QString &title, std::vector<Column> columns, const QString &none);
 
-    /// `%1` in @p path stands for the id; without it the rows do not depend on the selection.
-    template<class Answer, class RowsOf>
+    /// `%1` in @p path is replaced by the selected id. Without `%1`, the rows are independent of the selection.
+    template<class Response, class RowsOf>
     void readFrom(const QString &path, RowsOf rowsOf)
     {
         m_path = path;
-        m_rowsOf = [rowsOf](const ApiAnswer &answer) { return answeredAs<Answer>(answer).map(rowsOf); };
+        m_rowsOf = [rowsOf](const ApiResponse &response) { return parseResponse<Response>(response).map(rowsOf); };
     }
-    /// Asks anew; @p id is 0 unless exactly one row of the list is selected.
+    /// Reloads the rows. @p id is 0 unless exactly one row of the main list is selected.
     virtual void showFor(qint64 id);
 
-    [[nodiscard]] RowActs &acts() const { return *m_acts; }
+    [[nodiscard]] RowActions &rowActions() const { return *m_actions; }
     [[nodiscard]] RowsView &view() const { return *m_view; }
 
 protected:
@@ -40,16 +40,16 @@ protected:
     [[nodiscard]] ClusterClient &client() const { return m_client; }
 
 private:
-    void offer(QAction *action);
+    void addRowAction(QAction *action);
 
     ClusterClient &m_client;
     KeyedModel m_rows;
     RowsView *m_view;
     ActionBar *m_buttons;
-    RowActs *m_acts;
+    RowActions *m_actions;
     QVBoxLayout *m_layout;
-    QString m_none, m_path, m_askedPath;
-    std::function<Result<std::vector<Row>>(const ApiAnswer &)> m_rowsOf;
+    QString m_none, m_path, m_requestedPath;
+    std::function<Result<std::vector<Row>>(const ApiResponse &)> m_rowsOf;
 };
 
 } // namespace mdash::console

@@ -1,4 +1,4 @@
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 
 #include "models/peoplerows.h"
 #include "widgets/icons.h"
@@ -16,28 +16,29 @@ QAction *writing(QAction *action, const QString &permission)
     return needsPermission(changesCluster(action), permission);
 }
 
-RowActs::RowActs(RowsView &view, QWidget &page, std::function<void(QAction *)> place)
+RowActions::RowActions(RowsView &view, QWidget &page, std::function<void(QAction *)> place)
     : QObject(&page), m_view(view), m_page(page), m_place(std::move(place))
 {
-    connect(&view, &RowsView::selectionMoved, this, &RowActs::follow);
+    connect(&view, &RowsView::selectionMoved, this, &RowActions::follow);
 }
 
-QAction *RowActs::place(QAction *action)
+QAction *RowActions::place(QAction *action)
 {
     m_place(action);
     return action;
 }
 
-QAction *RowActs::make(const QString &iconName, const QString &text, Test isPossible, std::function<void(const QVariantList &)> run)
+QAction *RowActions::create(const QString &iconName, const QString &text, Test isPossible, std::function<void(const QVariantList &)> run)
 {
-    QAction *action = m_page.addAction(icon(iconName), text, this, [this, act = std::move(run)] { act(m_view.selectedValues()); });
+    QAction *action =
+        m_page.addAction(icon(iconName), text, this, [this, actionText = std::move(run)] { actionText(m_view.selectedValues()); });
     action->setEnabled(isPossible({}));
     m_tests.emplace_back(action, std::move(isPossible));
     return action;
 }
 
-QAction *RowActs::changing(const QString &iconName, const QString &text, const QString &permission,
-                           const std::function<MaybeChange(const QVariant &)> &changeOf)
+QAction *RowActions::changing(const QString &iconName, const QString &text, const QString &permission,
+                              const std::function<MaybeChange(const QVariant &)> &changeOf)
 {
     const auto changesAny = [changeOf](const QVariantList &rows) {
         return std::ranges::any_of(rows, [&changeOf](const QVariant &row) { return changeOf(row).has_value(); });
@@ -50,11 +51,11 @@ QAction *RowActs::changing(const QString &iconName, const QString &text, const Q
         }
         Q_EMIT requested(changes);
     };
-    return writing(make(iconName, text, changesAny, request), permission);
+    return writing(create(iconName, text, changesAny, request), permission);
 }
 
-void RowActs::placeRoles(const QString &text, const QString &permission,
-                         const std::function<MaybeChange(const QVariant &, const QString &)> &changeOf)
+void RowActions::placeRoles(const QString &text, const QString &permission,
+                            const std::function<MaybeChange(const QVariant &, const QString &)> &changeOf)
 {
     auto *menu = new QMenu(&m_page);
     for (const QString &role : organisationRoles()) {
@@ -68,7 +69,7 @@ void RowActs::placeRoles(const QString &text, const QString &permission,
     place(action);
 }
 
-void RowActs::follow()
+void RowActions::follow()
 {
     const QVariantList rows = m_view.selectedValues();
     for (const auto &[action, isPossible] : m_tests)
@@ -77,4 +78,4 @@ void RowActs::follow()
 
 } // namespace mdash::console
 
-#include "moc_rowacts.cpp"
+#include "moc_rowactions.cpp"

@@ -9,42 +9,42 @@ namespace mdash::console {
 
 class RowsView;
 
-/// What can be done with the selected rows of a view. An act is enabled while it would do something.
-class RowActs final : public QObject
+/// Actions on the selected rows of a view. An action is enabled only while it would have an effect.
+class RowActions final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// @p page gets the actions; @p place gives one its button.
-    RowActs(RowsView &view, QWidget &page, std::function<void(QAction *)> place);
+    /// The actions are added to @p page. @p place creates the button for an action.
+    RowActions(RowsView &view, QWidget &page, std::function<void(QAction *)> place);
 
     QAction *place(QAction *action);
-    /// Requests a change for each selected row that needs one.
+    /// Adds an action that requests a change for each selected row that needs one.
     template<class Value, class ChangeOf>
     QAction *forEach(const QString &iconName, const QString &text, const QString &permission, ChangeOf changeOf)
     {
         return place(
             changing(iconName, text, permission, [changeOf](const QVariant &row) -> MaybeChange { return changeOf(row.value<Value>()); }));
     }
-    /// The same with a menu of the roles of an organisation.
+    /// Like forEach(), with a menu of the organisation roles.
     template<class Value, class ChangeOf>
     void forEachWithRole(const QString &text, const QString &permission, ChangeOf changeOf)
     {
         placeRoles(text, permission,
                    [changeOf](const QVariant &row, const QString &role) -> MaybeChange { return changeOf(row.value<Value>(), role); });
     }
-    /// An act on exactly one row, to be placed here or elsewhere.
+    /// Creates an action on exactly one row. The caller decides where to place it.
     template<class Value, class Run>
     QAction *ofOne(const QString &iconName, const QString &text, Run run)
     {
-        return make(
+        return create(
             iconName, text, [](const QVariantList &rows) { return rows.size() == 1; },
             [run](const QVariantList &rows) { run(rows.value(0).value<Value>()); });
     }
     using Test = std::function<bool(const QVariantList &)>;
-    QAction *make(const QString &iconName, const QString &text, Test isPossible, std::function<void(const QVariantList &)> run);
+    QAction *create(const QString &iconName, const QString &text, Test isPossible, std::function<void(const QVariantList &)> run);
 
-    /// After what the rows stand for has changed.
+    /// Updates which actions are enabled. Call it after the row values change.
     void follow();
 
 Q_SIGNALS:
@@ -62,7 +62,7 @@ private:
     std::vector<std::pair<QAction *, Test>> m_tests;
 };
 
-/// Marks @p action as one that changes the cluster and needs @p permission.
+/// Marks @p action as a write to the cluster that requires @p permission.
 QAction *writing(QAction *action, const QString &permission);
 
 } // namespace mdash::console

@@ -5,7 +5,7 @@
 #include "pages/access/accessrows.h"
 #include "pages/access/accountchanges.h"
 #include "pages/access/permissiontab.h"
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 #include "widgets/buttons.h"
 #include "widgets/rowsview.h"
 
@@ -29,14 +29,14 @@ ServiceAccountsPage::ServiceAccountsPage(ClusterClient &client, Jobs &jobs, QWid
     using Account = ServiceAccountReport;
     m_keyForm->cancelButton()->setText(tr("Close"));
     addAboveList(m_keyForm);
-    offerAdding();
-    acts().forEachWithRole<Account>(tr("Set role"), u"serviceaccounts:write"_s, &serviceAccountRoleChange);
-    offerRenaming();
-    acts().forEach<Account>(u"ban"_s, tr("Disable"), u"serviceaccounts:write"_s,
-                            [](const Account &account) { return serviceAccountSwitch(account, true); });
-    acts().forEach<Account>(u"circle-check"_s, tr("Enable"), u"serviceaccounts:write"_s,
-                            [](const Account &account) { return serviceAccountSwitch(account, false); });
-    destructive(acts().forEach<Account>(u"trash-2"_s, tr("Delete…"), u"serviceaccounts:delete"_s, &serviceAccountDeletion));
+    addCreateAction();
+    rowActions().forEachWithRole<Account>(tr("Set role"), u"serviceaccounts:write"_s, &serviceAccountRoleChange);
+    addRenameAction();
+    rowActions().forEach<Account>(u"ban"_s, tr("Disable"), u"serviceaccounts:write"_s,
+                                  [](const Account &account) { return serviceAccountSwitch(account, true); });
+    rowActions().forEach<Account>(u"circle-check"_s, tr("Enable"), u"serviceaccounts:write"_s,
+                                  [](const Account &account) { return serviceAccountSwitch(account, false); });
+    destructive(rowActions().forEach<Account>(u"trash-2"_s, tr("Delete…"), u"serviceaccounts:delete"_s, &serviceAccountDeletion));
     addTokensTab();
     addTab(new PermissionTab(client, *this, u"users"_s));
     addHistoryTab(u"service-account"_s);
@@ -49,7 +49,7 @@ void ServiceAccountsPage::load()
 
 void ServiceAccountsPage::refreshBadge()
 {
-    client().ask<ServiceAccountPage>({.path = u"/api/serviceaccounts/search"_s}, this, [this](const Result<ServiceAccountPage> &first) {
+    client().fetch<ServiceAccountPage>({.path = u"/api/serviceaccounts/search"_s}, this, [this](const Result<ServiceAccountPage> &first) {
         if (!first || std::cmp_not_equal(first->serviceAccounts.size(), first->totalCount))
             return;
         offThread(
@@ -58,7 +58,7 @@ void ServiceAccountsPage::refreshBadge()
     });
 }
 
-/// How many accounts have a token that has expired or will soon, if any has.
+/// Counts the enabled accounts with an expired or expiring token. If there are none, shows the total.
 Badge ServiceAccountsPage::badgeOf(const std::vector<Row> &rows) const
 {
     const auto expiring = std::ranges::count_if(
@@ -66,7 +66,7 @@ Badge ServiceAccountsPage::badgeOf(const std::vector<Row> &rows) const
     return expiring > 0 ? Badge{QString::number(expiring), State::Warning, u"expiry:!"_s} : AccessPage::badgeOf(rows);
 }
 
-void ServiceAccountsPage::offerAdding()
+void ServiceAccountsPage::addCreateAction()
 {
     AccessForm *form = addForm(tr("Add service account"));
     QLineEdit *name = form->addText(tr("Name"));
@@ -77,10 +77,10 @@ void ServiceAccountsPage::offerAdding()
         perform(*form, serviceAccountCreation(wanted, role->currentData().toString()), [this, wanted] { showObject(wanted); });
     };
     const auto open = [form, submit] { form->open(tr("New service account"), submit); };
-    primary(writing(addListAct(u"plus"_s, tr("Add service account…"), open), u"serviceaccounts:create"_s));
+    primary(writing(addListAction(u"plus"_s, tr("Add service account…"), open), u"serviceaccounts:create"_s));
 }
 
-void ServiceAccountsPage::offerRenaming()
+void ServiceAccountsPage::addRenameAction()
 {
     AccessForm *form = addForm(tr("Save"));
     QLineEdit *name = form->addText(tr("Name"));
@@ -92,8 +92,8 @@ void ServiceAccountsPage::offerRenaming()
         if (form->open(tr("Rename the service account %1").arg(account.name), submit))
             name->setText(account.name);
     };
-    list().setDefaultAction(
-        acts().place(writing(acts().ofOne<ServiceAccountReport>(u"pencil"_s, tr("Rename…"), open), u"serviceaccounts:write"_s)));
+    list().setDefaultAction(rowActions().place(
+        writing(rowActions().ofOne<ServiceAccountReport>(u"pencil"_s, tr("Rename…"), open), u"serviceaccounts:write"_s)));
 }
 
 void ServiceAccountsPage::addTokensTab()
@@ -104,21 +104,22 @@ void ServiceAccountsPage::addTokensTab()
     AccessForm *form = addForm(tr("Add token"));
     QLineEdit *name = form->addText(tr("Name"));
     form->require(name, tr("Enter a name."));
-    QComboBox *life = form->addChoice(tr("Expiry"));
+    QComboBox *lifetime = form->addChoice(tr("Expiry"));
     for (const int days : {90, 1, 7, 30, 365})
-        life->addItem(days == 1 ? tr("After a day") : tr("After %1 days").arg(days), days);
-    life->addItem(tr("Never"), 0);
+        lifetime->addItem(days == 1 ? tr("After a day") : tr("After %1 days").arg(days), days);
+    lifetime->addItem(tr("Never"), 0);
     const auto add = [=, this](const ServiceAccountReport &account) {
         const QString token = name->text().trimmed();
         perform(*form,
-                tokenCreation(account, token, life->currentData().toInt(), [this, token](const Secret &key) { showKey(token, key); }));
+                tokenCreation(account, token, lifetime->currentData().toInt(), [this, token](const Secret &key) { showKey(token, key); }));
     };
     const auto open = [form, add](const ServiceAccountReport &account) {
         form->open(tr("New token for %1").arg(account.name), [add, account] { add(account); });
     };
-    tab->acts().place(writing(acts().ofOne<ServiceAccountReport>(u"plus"_s, tr("Add token…"), open), u"serviceaccounts:write"_s));
+    tab->rowActions().place(
+        writing(rowActions().ofOne<ServiceAccountReport>(u"plus"_s, tr("Add token…"), open), u"serviceaccounts:write"_s));
     const auto revoke = [this](const TokenReport &token) { return tokenDeletion(selectedValue().value<ServiceAccountReport>(), token); };
-    destructive(tab->acts().forEach<TokenReport>(u"trash-2"_s, tr("Revoke token…"), u"serviceaccounts:write"_s, revoke));
+    destructive(tab->rowActions().forEach<TokenReport>(u"trash-2"_s, tr("Revoke token…"), u"serviceaccounts:write"_s, revoke));
 }
 
 void ServiceAccountsPage::showKey(const QString &token, const Secret &key)

@@ -7,7 +7,7 @@ class QLineEdit;
 
 namespace mdash::console {
 
-/// The accounts of programs, their tokens and permissions.
+/// Service accounts with their tokens and permissions.
 class ServiceAccountsPage final : public AccessPage
 {
     Q_OBJECT
@@ -20,8 +20,8 @@ public:
 private:
     void load() override;
     [[nodiscard]] Badge badgeOf(const std::vector<Row> &rows) const override;
-    void offerAdding();
-    void offerRenaming();
+    void addCreateAction();
+    void addRenameAction();
     void addTokensTab();
     void showKey(const QString &token, const Secret &key);
 

@@ -1,7 +1,7 @@
 #include "pages/access/sessionspage.h"
 
 #include "pages/access/accessrows.h"
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 #include "pages/access/userchanges.h"
 
 using namespace Qt::Literals::StringLiterals;
@@ -13,11 +13,11 @@ SessionsPage::SessionsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
                  {u"/api/admin/sessions"_s, sessionColumns(true), tr("Filter, for example client:firefox"), tr("No session matches.")},
                  client, jobs, parent)
 {
-    acts().forEach<SessionReport>(u"circle-x"_s, tr("Revoke session"), u"users.authtoken:write"_s, &sessionRevocation);
-    acts().forEach<SessionReport>(u"log-out"_s, tr("Sign out everywhere"), u"users:logout"_s,
-                                  [](const SessionReport &session) { return userSignOut(session.userId, session.login); });
-    addDetailAct(acts().ofOne<SessionReport>(u"user"_s, tr("Show user"),
-                                             [this](const SessionReport &session) { Q_EMIT pageWanted(u"users"_s, session.login); }));
+    rowActions().forEach<SessionReport>(u"circle-x"_s, tr("Revoke session"), u"users.authtoken:write"_s, &sessionRevocation);
+    rowActions().forEach<SessionReport>(u"log-out"_s, tr("Sign out everywhere"), u"users:logout"_s,
+                                        [](const SessionReport &session) { return userSignOut(session.userId, session.login); });
+    addDetailAction(rowActions().ofOne<SessionReport>(
+        u"user"_s, tr("Show user"), [this](const SessionReport &session) { Q_EMIT pageRequested(u"users"_s, session.login); }));
 }
 
 void SessionsPage::load()

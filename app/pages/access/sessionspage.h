@@ -4,7 +4,7 @@
 
 namespace mdash::console {
 
-/// Who is signed in, at whichever node.
+/// Active sessions on all nodes.
 class SessionsPage final : public AccessPage
 {
     Q_OBJECT

@@ -9,7 +9,7 @@ namespace mdash::console {
 namespace {
 
 using TeamMembers = std::vector<TeamMemberReport>;
-/// The permission that somebody had in a team before a change; nothing: no member.
+/// A user's permission in a team before a change, or nullopt if the user was not a member.
 using FoundPermission = std::shared_ptr<std::optional<int>>;
 
 QString teamPath(const TeamReport &team, const QString &below = {})
@@ -33,18 +33,18 @@ std::optional<int> permissionAmong(const TeamMembers &people, qint64 userId)
     return found == people.end() ? std::nullopt : std::optional(found->permission);
 }
 
-AccessChange::Step findingMember(const TeamReport &team, const QString &login, const FoundId &userId, const FoundPermission &before)
+AccessChange::Step memberLookup(const TeamReport &team, const QString &login, const FoundId &userId, const FoundPermission &before)
 {
-    return askingStep<TeamMembers>(teamSearchPath(team, login), [userId, before](const TeamMembers &people) {
+    return lookupStep<TeamMembers>(teamSearchPath(team, login), [userId, before](const TeamMembers &people) {
         *before = permissionAmong(people, *userId);
         return Result<void>();
     });
 }
 
-AccessChange::Step findingUser(const QString &login, const FoundId &userId)
+AccessChange::Step userLookup(const QString &login, const FoundId &userId)
 {
     using Hits = std::vector<MemberHit>;
-    return askingStep<Hits>(u"/api/org/users/lookup?query="_s + queryValueOf(login), [login, userId](const Hits &hits) -> Result<void> {
+    return lookupStep<Hits>(u"/api/org/users/lookup?query="_s + queryValueOf(login), [login, userId](const Hits &hits) -> Result<void> {
         const auto hit = std::ranges::find(hits, login.toLower(), [](const MemberHit &each) { return each.login.toLower(); });
         if (hit == hits.end())
             return fail(ErrorCode::NotFound, AccessTexts::tr("No user in this organisation has the login %1.").arg(login));
@@ -53,17 +53,17 @@ AccessChange::Step findingUser(const QString &login, const FoundId &userId)
     });
 }
 
-Order addingToTeam(const TeamReport &team, const QString &login, qint64 userId)
+WriteRequest addingToTeam(const TeamReport &team, const QString &login, qint64 userId)
 {
-    OrderProof proof = proofBy<TeamMembers>(teamSearchPath(team, login),
-                                            [userId](const TeamMembers &people) { return permissionAmong(people, userId).has_value(); });
-    proof.before = OrderProof::Before::Welcome;
-    return makingOrder(teamPath(team, u"/members"_s), {{u"userId"_s, userId}}, proof);
+    ExistenceCheck existenceCheck = existenceCheckBy<TeamMembers>(
+        teamSearchPath(team, login), [userId](const TeamMembers &people) { return permissionAmong(people, userId).has_value(); });
+    existenceCheck.ifExists = ExistenceCheck::IfExists::Skip;
+    return creationRequest(teamPath(team, u"/members"_s), {{u"userId"_s, userId}}, existenceCheck);
 }
 
-Order settingTeamRole(const TeamReport &team, qint64 userId, int permission)
+WriteRequest settingTeamRole(const TeamReport &team, qint64 userId, int permission)
 {
-    return settingOrder("PUT", teamMemberPath(team, userId), {{u"permission"_s, permission}});
+    return updateRequest("PUT", teamMemberPath(team, userId), {{u"permission"_s, permission}});
 }
 
 AccessChange changeOfTeamMember(const TeamReport &team, const QString &login, bool joins, AccessChange::Steps steps)
@@ -75,7 +75,7 @@ AccessChange changeOfTeamMember(const TeamReport &team, const QString &login, bo
 AccessChange changeOfTeam(const TeamReport &team, const TeamReport &wanted, const Conflicts &conflicts)
 {
     const auto body = std::make_shared<QJsonObject>();
-    const auto compare = askingStep<TeamReport>(teamPath(team), [=](const TeamReport &stored) {
+    const auto compare = lookupStep<TeamReport>(teamPath(team), [=](const TeamReport &stored) {
         const Conflicts::Field name{AccessTexts::tr("Name"), team.name, wanted.name, stored.name};
         const Conflicts::Field email{AccessTexts::tr("E-mail"), team.email, wanted.email, stored.email};
         *body = {{u"name"_s, name.toSend()}, {u"email"_s, email.toSend()}};
@@ -85,7 +85,7 @@ AccessChange changeOfTeam(const TeamReport &team, const TeamReport &wanted, cons
             team.name,
             team.name == wanted.name ? AccessTexts::tr("E-mail: %1 → %2").arg(team.email, wanted.email)
                                      : AccessTexts::tr("Rename to %1").arg(wanted.name),
-            {compare, [team, body] { return settingOrder("PUT", teamPath(team), *body); }}};
+            {compare, [team, body] { return updateRequest("PUT", teamPath(team), *body); }}};
 }
 
 } // namespace
@@ -93,11 +93,12 @@ AccessChange changeOfTeam(const TeamReport &team, const TeamReport &wanted, cons
 AccessChange teamCreation(const QString &name, const QString &email)
 {
     const QString search = u"/api/teams/search?name="_s + queryValueOf(name);
-    return {search,
-            name,
-            AccessTexts::tr("Add team"),
-            {stepOf(makingOrder(u"/api/teams"_s, {{u"name"_s, name}, {u"email"_s, email}},
-                                proofBy<CountedPage>(search, [](const CountedPage &found) { return found.totalCount > 0; })))}};
+    return {
+        search,
+        name,
+        AccessTexts::tr("Add team"),
+        {stepOf(creationRequest(u"/api/teams"_s, {{u"name"_s, name}, {u"email"_s, email}},
+                                existenceCheckBy<CountedPage>(search, [](const CountedPage &found) { return found.totalCount > 0; })))}};
 }
 
 AccessChange teamEdit(const TeamReport &team, const QString &name, const QString &email, const Conflicts &conflicts)
@@ -111,7 +112,7 @@ AccessChange teamDeletion(const TeamReport &team)
     return {teamPath(team),
             team.name,
             AccessTexts::tr("Delete team"),
-            {stepOf(removingOrder("DELETE", teamPath(team)))},
+            {stepOf(removalRequest("DELETE", teamPath(team)))},
             AccessTexts::tr("This cannot be undone."),
             teamPath(team, u"/usage"_s),
             true};
@@ -123,19 +124,19 @@ AccessChange teamJoining(const TeamReport &team, const QString &login, FoundId u
     AccessChange::Steps steps;
     if (!userId) {
         userId = std::make_shared<qint64>();
-        steps.push_back(findingUser(login, userId));
+        steps.push_back(userLookup(login, userId));
     }
-    steps.push_back(findingMember(team, login, userId, before));
+    steps.push_back(memberLookup(team, login, userId, before));
     steps.push_back([=] { return *before ? std::nullopt : std::optional(addingToTeam(team, login, *userId)); });
-    const auto leave = [=] { return *before ? std::nullopt : std::optional(removingOrder("DELETE", teamMemberPath(team, *userId))); };
+    const auto leave = [=] { return *before ? std::nullopt : std::optional(removalRequest("DELETE", teamMemberPath(team, *userId))); };
     return changeOfTeamMember(team, login, true, steps).undoneBy(changeOfTeamMember(team, login, false, {leave}));
 }
 
 AccessChange teamLeaving(const TeamReport &team, const QString &login, qint64 userId)
 {
     const auto before = std::make_shared<std::optional<int>>();
-    const AccessChange::Steps steps{findingMember(team, login, std::make_shared<qint64>(userId), before),
-                                    stepOf(removingOrder("DELETE", teamMemberPath(team, userId)))};
+    const AccessChange::Steps steps{memberLookup(team, login, std::make_shared<qint64>(userId), before),
+                                    stepOf(removalRequest("DELETE", teamMemberPath(team, userId)))};
     const auto regainRole = [=] {
         return *before == teamAdministrator ? std::optional(settingTeamRole(team, userId, teamAdministrator)) : std::nullopt;
     };
@@ -143,17 +144,17 @@ AccessChange teamLeaving(const TeamReport &team, const QString &login, qint64 us
         .undoneBy(changeOfTeamMember(team, login, true, {stepOf(addingToTeam(team, login, userId)), regainRole}));
 }
 
-MaybeChange teamRoleChange(const TeamReport &team, const TeamMemberReport &person, int permission)
+MaybeChange teamRoleChange(const TeamReport &team, const TeamMemberReport &user, int permission)
 {
     const auto changeTo = [&](int wanted) {
         const QString what =
             wanted == teamAdministrator ? AccessTexts::tr("Make admin of the team %1") : AccessTexts::tr("Make member of the team %1");
         return AccessChange{
-            teamMemberPath(team, person.userId), person.login, what.arg(team.name), {stepOf(settingTeamRole(team, person.userId, wanted))}};
+            teamMemberPath(team, user.userId), user.login, what.arg(team.name), {stepOf(settingTeamRole(team, user.userId, wanted))}};
     };
-    if (person.permission == permission)
+    if (user.permission == permission)
         return {};
-    return changeTo(permission).undoneBy(changeTo(person.permission));
+    return changeTo(permission).undoneBy(changeTo(user.permission));
 }
 
 } // namespace mdash::console

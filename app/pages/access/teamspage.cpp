@@ -3,7 +3,7 @@
 #include "pages/access/accessform.h"
 #include "pages/access/accessrows.h"
 #include "pages/access/permissiontab.h"
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 #include "pages/access/teamchanges.h"
 #include "widgets/buttons.h"
 #include "widgets/rowsview.h"
@@ -21,8 +21,8 @@ TeamsPage::TeamsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
                   tr("No team matches. A team gives all its members the same permissions.")},
                  client, jobs, parent)
 {
-    offerNaming();
-    destructive(acts().forEach<TeamReport>(u"trash-2"_s, tr("Delete…"), u"teams:delete"_s, &teamDeletion));
+    addNamingActions();
+    destructive(rowActions().forEach<TeamReport>(u"trash-2"_s, tr("Delete…"), u"teams:delete"_s, &teamDeletion));
     addMembersTab();
     addGrantsTab();
     addTab(new PermissionTab(client, *this, u"teams"_s));
@@ -34,7 +34,7 @@ void TeamsPage::load()
     loadPages(&TeamPage::teams, &teamRows);
 }
 
-void TeamsPage::offerNaming()
+void TeamsPage::addNamingActions()
 {
     AccessForm *form = addForm(tr("Save"));
     QLineEdit *name = form->addText(tr("Name")), *email = form->addEmail();
@@ -51,8 +51,9 @@ void TeamsPage::offerNaming()
         email->setText(team.email);
     };
     const auto add = [form, save] { form->open(tr("New team"), [save] { save({}, {}); }); };
-    primary(writing(addListAct(u"plus"_s, tr("Add team…"), add), u"teams:create"_s));
-    list().setDefaultAction(acts().place(writing(acts().ofOne<TeamReport>(u"pencil"_s, tr("Edit team…"), rename), u"teams:write"_s)));
+    primary(writing(addListAction(u"plus"_s, tr("Add team…"), add), u"teams:create"_s));
+    list().setDefaultAction(
+        rowActions().place(writing(rowActions().ofOne<TeamReport>(u"pencil"_s, tr("Edit team…"), rename), u"teams:write"_s)));
 }
 
 void TeamsPage::addMembersTab()
@@ -70,21 +71,21 @@ void TeamsPage::addMembersTab()
         if (changes.size() == 1)
             return perform(*form, changes.front());
         form->finish();
-        plan().take(changes);
+        plan().setResult(changes);
     };
     const auto open = [form, add](const TeamReport &team) {
         form->open(tr("New members of %1").arg(team.name), [add, team] { add(team); });
     };
     const QString permission = u"teams.permissions:write"_s;
-    RowActs &memberActs = tab->acts();
-    memberActs.place(writing(acts().ofOne<TeamReport>(u"user-plus"_s, tr("Add members…"), open), permission));
+    RowActions &memberActions = tab->rowActions();
+    memberActions.place(writing(rowActions().ofOne<TeamReport>(u"user-plus"_s, tr("Add members…"), open), permission));
     const auto selected = [this] { return selectedValue().value<TeamReport>(); };
-    memberActs.forEach<TeamMemberReport>(u"shield-check"_s, tr("Make admin"), permission, [selected](const TeamMemberReport &each) {
+    memberActions.forEach<TeamMemberReport>(u"shield-check"_s, tr("Make admin"), permission, [selected](const TeamMemberReport &each) {
         return teamRoleChange(selected(), each, teamAdministrator);
     });
-    memberActs.forEach<TeamMemberReport>(u"user"_s, tr("Make member"), permission,
-                                         [selected](const TeamMemberReport &each) { return teamRoleChange(selected(), each, 0); });
-    memberActs.forEach<TeamMemberReport>(u"x"_s, tr("Remove from team"), permission, [selected](const TeamMemberReport &each) {
+    memberActions.forEach<TeamMemberReport>(u"user"_s, tr("Make member"), permission,
+                                            [selected](const TeamMemberReport &each) { return teamRoleChange(selected(), each, 0); });
+    memberActions.forEach<TeamMemberReport>(u"x"_s, tr("Remove from team"), permission, [selected](const TeamMemberReport &each) {
         return teamLeaving(selected(), each.login, each.userId);
     });
 }
@@ -96,7 +97,7 @@ void TeamsPage::addGrantsTab()
     tab->readFrom<std::vector<TeamGrant>>(u"/api/teams/%1/grants"_s, &teamGrantRows);
     connect(&tab->view(), &RowsView::activated, this, [this](const QModelIndex &index) {
         if (const auto grant = index.data(KeyedModel::ValueRole).value<TeamGrant>(); grant.kind == "dashboard"_L1)
-            Q_EMIT pageWanted(u"dashboards"_s, grant.uid);
+            Q_EMIT pageRequested(u"dashboards"_s, grant.uid);
     });
 }
 

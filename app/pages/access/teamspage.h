@@ -14,7 +14,7 @@ public:
 
 private:
     void load() override;
-    void offerNaming();
+    void addNamingActions();
     void addMembersTab();
     void addGrantsTab();
 };

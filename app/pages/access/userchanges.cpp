@@ -9,9 +9,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-QString adminPathOf(qint64 userId, const QString &act = {})
+QString adminPathOf(qint64 userId, const QString &actionText = {})
 {
-    return u"/api/admin/users/"_s + QString::number(userId) + act;
+    return u"/api/admin/users/"_s + QString::number(userId) + actionText;
 }
 
 QString membershipPath(qint64 orgId, qint64 userId)
@@ -19,65 +19,64 @@ QString membershipPath(qint64 orgId, qint64 userId)
     return u"/api/orgs/%1/users/%2"_s.arg(orgId).arg(userId);
 }
 
-AccessChange switchOfUser(const Person &person, bool isDisabled)
+AccessChange switchOfUser(const UserRow &user, bool isDisabled)
 {
-    return {adminPathOf(person.id, u" state"_s),
-            person.login,
+    return {adminPathOf(user.id, u" state"_s),
+            user.login,
             isDisabled ? AccessTexts::tr("Disable") : AccessTexts::tr("Enable"),
-            {stepOf(settingOrder("POST", adminPathOf(person.id, isDisabled ? u"/disable"_s : u"/enable"_s)))}};
+            {stepOf(updateRequest("POST", adminPathOf(user.id, isDisabled ? u"/disable"_s : u"/enable"_s)))}};
 }
 
-QString memberSearchPath(const Person &person, qint64 orgId)
+QString memberSearchPath(const UserRow &user, qint64 orgId)
 {
-    return u"/api/orgs/%1/users?query="_s.arg(orgId) + queryValueOf(person.login);
+    return u"/api/orgs/%1/users?query="_s.arg(orgId) + queryValueOf(user.login);
 }
 
-AccessChange::Step comparingRole(const Person &person, const MembershipReport &shown, const QString &role)
+AccessChange::Step comparingRole(const UserRow &user, const MembershipReport &shown, const QString &role)
 {
     using Found = std::vector<OrgUserReport>;
-    return askingStep<Found>(
-        memberSearchPath(person, shown.orgId), [id = person.id, shown, role, conflicts = Conflicts()](const Found &found) {
-            const auto stored = std::ranges::find(found, id, &OrgUserReport::userId);
-            return stored == found.end()
-                       ? Result<void>()
-                       : conflicts.check({{AccessTexts::tr("Role"), roleText(shown.role), roleText(role), roleText(stored->role)}});
-        });
+    return lookupStep<Found>(memberSearchPath(user, shown.orgId), [id = user.id, shown, role, conflicts = Conflicts()](const Found &found) {
+        const auto stored = std::ranges::find(found, id, &OrgUserReport::userId);
+        return stored == found.end()
+                   ? Result<void>()
+                   : conflicts.check({{AccessTexts::tr("Role"), roleText(shown.role), roleText(role), roleText(stored->role)}});
+    });
 }
 
-Order joiningOrder(const Person &person, qint64 orgId, const QString &role)
+WriteRequest joinRequest(const UserRow &user, qint64 orgId, const QString &role)
 {
     const QString path = u"/api/orgs/%1/users"_s.arg(orgId);
-    const auto hasHim = [login = person.login.toLower()](const std::vector<OrgUserReport> &found) {
+    const auto hasUser = [login = user.login.toLower()](const std::vector<OrgUserReport> &found) {
         return std::ranges::any_of(found, [&](const auto &each) { return each.login.toLower() == login || each.email.toLower() == login; });
     };
-    return makingOrder(path, {{u"loginOrEmail"_s, person.login}, {u"role"_s, role}},
-                       proofBy<std::vector<OrgUserReport>>(memberSearchPath(person, orgId), hasHim));
+    return creationRequest(path, {{u"loginOrEmail"_s, user.login}, {u"role"_s, role}},
+                           existenceCheckBy<std::vector<OrgUserReport>>(memberSearchPath(user, orgId), hasUser));
 }
 
-AccessChange changeOfMembership(const Person &person, const MembershipReport &now, const QString &role)
+AccessChange changeOfMembership(const UserRow &user, const MembershipReport &now, const QString &role)
 {
-    const QString path = membershipPath(now.orgId, person.id);
+    const QString path = membershipPath(now.orgId, user.id);
     if (role.isEmpty()) {
         return {path,
-                person.login,
+                user.login,
                 AccessTexts::tr("Remove from %1").arg(now.name),
-                {stepOf(removingOrder("DELETE", path))},
+                {stepOf(removalRequest("DELETE", path))},
                 AccessTexts::tr("The account is kept, but loses its teams and permissions in this organisation."),
                 path + u"/usage"_s,
                 true};
     }
     if (now.role.isEmpty())
         return {path,
-                person.login,
+                user.login,
                 AccessTexts::tr("Add to %1 as %2").arg(now.name, roleText(role)),
-                {stepOf(joiningOrder(person, now.orgId, role))}};
+                {stepOf(joinRequest(user, now.orgId, role))}};
     return {path,
-            person.login,
+            user.login,
             AccessTexts::tr("Role in %1: %2 → %3").arg(now.name, roleText(now.role), roleText(role)),
-            {comparingRole(person, now, role), stepOf(settingOrder("PATCH", path, {{u"role"_s, role}}))}};
+            {comparingRole(user, now, role), stepOf(updateRequest("PATCH", path, {{u"role"_s, role}}))}};
 }
 
-AccessChange changeOfProfile(const Person &before, const Person &wanted, const Conflicts &conflicts)
+AccessChange changeOfProfile(const UserRow &before, const UserRow &wanted, const Conflicts &conflicts)
 {
     const QString path = u"/api/users/%1"_s.arg(before.id);
     QStringList names{wanted.login, wanted.name, wanted.email};
@@ -85,24 +84,24 @@ AccessChange changeOfProfile(const Person &before, const Person &wanted, const C
     AccessChange change{path, before.login, AccessTexts::tr("Change the profile: %1").arg(names.join(u", "_s)), {}};
     if (std::tie(before.login, before.name, before.email) != std::tie(wanted.login, wanted.name, wanted.email)) {
         const auto body = std::make_shared<QJsonObject>();
-        change.steps.push_back(askingStep<ProfileReport>(path, [=](const ProfileReport &stored) {
+        change.steps.push_back(lookupStep<ProfileReport>(path, [=](const ProfileReport &stored) {
             const Conflicts::Field login{AccessTexts::tr("Login"), before.login, wanted.login, stored.login};
             const Conflicts::Field name{AccessTexts::tr("Name"), before.name, wanted.name, stored.name};
             const Conflicts::Field email{AccessTexts::tr("E-mail"), before.email, wanted.email, stored.email};
             *body = {{u"login"_s, login.toSend()}, {u"name"_s, name.toSend()}, {u"email"_s, email.toSend()}, {u"theme"_s, stored.theme}};
             return conflicts.check({login, name, email});
         }));
-        change.steps.push_back([path, body] { return settingOrder("PUT", path, *body); });
+        change.steps.push_back([path, body] { return updateRequest("PUT", path, *body); });
     }
     if (before.isServerAdmin != wanted.isServerAdmin)
         change.steps.push_back(
-            stepOf(settingOrder("PUT", adminPathOf(before.id, u"/permissions"_s), {{u"isGrafanaAdmin"_s, wanted.isServerAdmin}})));
+            stepOf(updateRequest("PUT", adminPathOf(before.id, u"/permissions"_s), {{u"isGrafanaAdmin"_s, wanted.isServerAdmin}})));
     return change;
 }
 
 } // namespace
 
-AccessChange userCreation(const Person &wanted, const QString &password, qint64 orgId, const std::vector<TeamReport> &teams)
+AccessChange userCreation(const UserRow &wanted, const QString &password, qint64 orgId, const std::vector<TeamReport> &teams)
 {
     const QString login = wanted.login.isEmpty() ? wanted.email : wanted.login;
     const QString lookup = u"/api/users/lookup?loginOrEmail="_s + queryValueOf(login);
@@ -112,20 +111,20 @@ AccessChange userCreation(const Person &wanted, const QString &password, qint64 
     AccessChange change{lookup,
                         login,
                         AccessTexts::tr("Add user"),
-                        {stepOf(makingOrder(u"/api/admin/users"_s, body, {lookup, [](const ApiAnswer &) { return true; }})),
-                         askingStep<ProfileReport>(lookup, [id](const ProfileReport &made) {
-                             *id = made.id;
+                        {stepOf(creationRequest(u"/api/admin/users"_s, body, {lookup, [](const ApiResponse &) { return true; }})),
+                         lookupStep<ProfileReport>(lookup, [id](const ProfileReport &created) {
+                             *id = created.id;
                              return Result<void>();
                          })}};
     if (!wanted.role.isEmpty()) {
         change.what = AccessTexts::tr("Add user as %1").arg(roleText(wanted.role));
         change.steps.push_back([id, orgId, role = wanted.role] {
-            return settingOrder("PATCH", membershipPath(orgId, *id), {{u"role"_s, role}});
+            return updateRequest("PATCH", membershipPath(orgId, *id), {{u"role"_s, role}});
         });
     }
     if (wanted.isDisabled) {
         change.what += u"; "_s + AccessTexts::tr("Disable");
-        change.steps.push_back([id] { return settingOrder("POST", adminPathOf(*id, u"/disable"_s)); });
+        change.steps.push_back([id] { return updateRequest("POST", adminPathOf(*id, u"/disable"_s)); });
     }
     for (const TeamReport &team : teams) {
         const AccessChange joining = teamJoining(team, login, id);
@@ -136,49 +135,49 @@ AccessChange userCreation(const Person &wanted, const QString &password, qint64 
     return change;
 }
 
-AccessChange userEdit(const Person &before, const Person &wanted, const Conflicts &conflicts)
+AccessChange userEdit(const UserRow &before, const UserRow &wanted, const Conflicts &conflicts)
 {
     const AccessChange change = changeOfProfile(before, wanted, conflicts);
     return change.steps.empty() ? change : change.undoneBy(changeOfProfile(wanted, before, {}));
 }
 
-AccessChange userPasswordChange(const Person &person, const QString &password)
+AccessChange userPasswordChange(const UserRow &user, const QString &password)
 {
-    const QString path = adminPathOf(person.id, u"/password"_s);
-    return {path, person.login, AccessTexts::tr("Set password"), {stepOf(settingOrder("PUT", path, {{u"password"_s, password}}))}};
+    const QString path = adminPathOf(user.id, u"/password"_s);
+    return {path, user.login, AccessTexts::tr("Set password"), {stepOf(updateRequest("PUT", path, {{u"password"_s, password}}))}};
 }
 
-MaybeChange userSwitch(const Person &person, bool isDisabled)
+MaybeChange userSwitch(const UserRow &user, bool isDisabled)
 {
-    if (person.isDisabled == isDisabled)
+    if (user.isDisabled == isDisabled)
         return {};
-    return switchOfUser(person, isDisabled).urgent().undoneBy(switchOfUser(person, !isDisabled).urgent());
+    return switchOfUser(user, isDisabled).urgent().undoneBy(switchOfUser(user, !isDisabled).urgent());
 }
 
 AccessChange userSignOut(qint64 userId, const QString &login)
 {
     const QString path = adminPathOf(userId, u"/logout"_s);
-    return AccessChange{path, login, AccessTexts::tr("Sign out everywhere"), {stepOf(settingOrder("POST", path))}}.urgent();
+    return AccessChange{path, login, AccessTexts::tr("Sign out everywhere"), {stepOf(updateRequest("POST", path))}}.urgent();
 }
 
-AccessChange userDeletion(const Person &person, qint64 orgId)
+AccessChange userDeletion(const UserRow &user, qint64 orgId)
 {
-    const QString path = adminPathOf(person.id);
+    const QString path = adminPathOf(user.id);
     return {path,
-            person.login,
+            user.login,
             AccessTexts::tr("Delete user"),
-            {stepOf(removingOrder("DELETE", path))},
+            {stepOf(removalRequest("DELETE", path))},
             AccessTexts::tr("This cannot be undone."),
-            membershipPath(orgId, person.id) + u"/usage"_s,
+            membershipPath(orgId, user.id) + u"/usage"_s,
             true};
 }
 
-MaybeChange membershipChange(const Person &person, const MembershipReport &now, const QString &role)
+MaybeChange membershipChange(const UserRow &user, const MembershipReport &now, const QString &role)
 {
     if (now.role == role)
         return {};
-    const AccessChange change = changeOfMembership(person, now, role);
-    return role.isEmpty() || person.id == 0 ? change : change.undoneBy(changeOfMembership(person, {now.orgId, now.name, role}, now.role));
+    const AccessChange change = changeOfMembership(user, now, role);
+    return role.isEmpty() || user.id == 0 ? change : change.undoneBy(changeOfMembership(user, {now.orgId, now.name, role}, now.role));
 }
 
 MaybeChange sessionRevocation(const SessionReport &session)
@@ -189,7 +188,7 @@ MaybeChange sessionRevocation(const SessionReport &session)
         u"session %1"_s.arg(session.id),
         session.login,
         AccessTexts::tr("Revoke the session of %1 at %2").arg(sessionClientText(session), session.clientIp),
-        {stepOf(removingOrder("POST", adminPathOf(session.userId, u"/revoke-auth-token"_s), {{u"authTokenId"_s, session.id}}))}}
+        {stepOf(removalRequest("POST", adminPathOf(session.userId, u"/revoke-auth-token"_s), {{u"authTokenId"_s, session.id}}))}}
         .urgent();
 }
 
@@ -203,13 +202,13 @@ AccessChange userInvitation(const QString &address, const QString &name, const Q
     return {found,
             address,
             AccessTexts::tr("Invite as %1").arg(roleText(role)),
-            {stepOf(makingOrder(path, body, proofBy<std::vector<InvitationReport>>(found, hasIt)))}};
+            {stepOf(creationRequest(path, body, existenceCheckBy<std::vector<InvitationReport>>(found, hasIt)))}};
 }
 
 AccessChange invitationRevocation(const InvitationReport &invitation)
 {
     const QString path = u"/api/org/invites/%1/revoke"_s.arg(queryValueOf(invitation.code));
-    return AccessChange{path, invitation.email, AccessTexts::tr("Revoke invitation"), {stepOf(removingOrder("DELETE", path))}}.urgent();
+    return AccessChange{path, invitation.email, AccessTexts::tr("Revoke invitation"), {stepOf(removalRequest("DELETE", path))}}.urgent();
 }
 
 } // namespace mdash::console

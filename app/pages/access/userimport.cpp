@@ -1,5 +1,6 @@
 #include "pages/access/userimport.h"
 
+#include "base/try.h"
 #include "pages/access/accesstexts.h"
 #include "pages/access/teamchanges.h"
 #include "pages/access/userchanges.h"
@@ -30,16 +31,16 @@ Result<std::vector<TeamReport>> teamsOfListed(const ListedUser &user, const QHas
     return found;
 }
 
-void addDifferences(AccessChanges &changes, const Person &person, const ListedUser &user, const OrganisationHit &organisation)
+void addDiffs(AccessChanges &changes, const UserRow &userRow, const ListedUser &user, const OrganisationHit &organisation)
 {
-    Person wanted = person;
-    wanted.name = user.name.isEmpty() ? person.name : user.name;
-    wanted.email = user.email.isEmpty() || user.email.compare(person.email, Qt::CaseInsensitive) == 0 ? person.email : user.email;
-    if (wanted != person)
-        changes.push_back(userEdit(person, wanted));
-    const QString role = user.role.isEmpty() ? person.role : user.role;
-    for (const MaybeChange &change : {membershipChange(person, {organisation.id, organisation.name, person.role}, role),
-                                      userSwitch(person, user.isDisabled.value_or(person.isDisabled))}) {
+    UserRow wanted = userRow;
+    wanted.name = user.name.isEmpty() ? userRow.name : user.name;
+    wanted.email = user.email.isEmpty() || user.email.compare(userRow.email, Qt::CaseInsensitive) == 0 ? userRow.email : user.email;
+    if (wanted != userRow)
+        changes.push_back(userEdit(userRow, wanted));
+    const QString role = user.role.isEmpty() ? userRow.role : user.role;
+    for (const MaybeChange &change : {membershipChange(userRow, {organisation.id, organisation.name, userRow.role}, role),
+                                      userSwitch(userRow, user.isDisabled.value_or(userRow.isDisabled))}) {
         if (change)
             changes.push_back(*change);
     }
@@ -47,37 +48,35 @@ void addDifferences(AccessChanges &changes, const Person &person, const ListedUs
 
 } // namespace
 
-Result<AccessChanges> importChangesOf(const std::vector<ListedUser> &listed, const std::vector<Person> &people,
+Result<AccessChanges> importChangesOf(const std::vector<ListedUser> &listed, const std::vector<UserRow> &people,
                                       const std::vector<TeamReport> &teams, const OrganisationHit &organisation)
 {
     QHash<QString, TeamReport> teamsByName;
     for (const TeamReport &team : teams)
         teamsByName.insert(team.name.toLower(), team);
-    QHash<QString, const Person *> byLogin, byEmail;
-    for (const Person &person : people) {
-        byLogin.insert(person.login.toLower(), &person);
-        byEmail.insert(person.email.toLower(), &person);
+    QHash<QString, const UserRow *> byLogin, byEmail;
+    for (const UserRow &user : people) {
+        byLogin.insert(user.login.toLower(), &user);
+        byEmail.insert(user.email.toLower(), &user);
     }
     AccessChanges changes;
     for (const ListedUser &user : listed) {
-        const auto joined = teamsOfListed(user, teamsByName);
-        if (!joined)
-            return tl::unexpected(joined.error());
-        const Person *known = user.login.isEmpty() ? byEmail.value(user.email.toLower()) : byLogin.value(user.login.toLower());
+        const auto joined = TRY(teamsOfListed(user, teamsByName));
+        const UserRow *known = user.login.isEmpty() ? byEmail.value(user.email.toLower()) : byLogin.value(user.login.toLower());
         if (!user.email.isEmpty() && !isEmailAddress(user.email) && !(known && known->email == user.email))
             return fail(ErrorCode::InvalidInput,
                         AccessTexts::tr("Line %1: “%2” is not a valid e-mail address.").arg(QString::number(user.line), user.email));
         if (!known) {
-            const Person wanted{.login = user.login,
-                                .name = user.name,
-                                .email = user.email,
-                                .role = user.role,
-                                .isDisabled = user.isDisabled.value_or(false)};
-            changes.push_back(userCreation(wanted, user.password.isEmpty() ? unknownPassword() : user.password, organisation.id, *joined));
+            const UserRow wanted{.login = user.login,
+                                 .name = user.name,
+                                 .email = user.email,
+                                 .role = user.role,
+                                 .isDisabled = user.isDisabled.value_or(false)};
+            changes.push_back(userCreation(wanted, user.password.isEmpty() ? unknownPassword() : user.password, organisation.id, joined));
             continue;
         }
-        addDifferences(changes, *known, user, organisation);
-        for (const TeamReport &team : *joined) {
+        addDiffs(changes, *known, user, organisation);
+        for (const TeamReport &team : joined) {
             if (!known->teams || !known->teams->contains(team.name))
                 changes.push_back(teamJoining(team, known->login, std::make_shared<qint64>(known->id)));
         }

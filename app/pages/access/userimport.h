@@ -7,9 +7,9 @@
 
 namespace mdash::console {
 
-/// What has to change so that the cluster has @p listed: who is not among @p people is added, the others get what differs. Nobody is
-/// removed. Fails if a line names a team that is not there.
-[[nodiscard]] Result<AccessChanges> importChangesOf(const std::vector<ListedUser> &listed, const std::vector<Person> &people,
+/// Returns the changes that import @p listed: users missing from @p people are added, and the others are updated where they differ. No user
+/// is removed. Fails if a line names an unknown team.
+[[nodiscard]] Result<AccessChanges> importChangesOf(const std::vector<ListedUser> &listed, const std::vector<UserRow> &people,
                                                     const std::vector<TeamReport> &teams, const OrganisationHit &organisation);
 
 } // namespace mdash::console

@@ -1,6 +1,8 @@
 #include "pages/access/usersfile.h"
 
+#include "base/csvtext.h"
 #include "base/textfile.h"
+#include "base/try.h"
 #include "pages/access/accesstexts.h"
 #include "pages/access/csvtable.h"
 
@@ -12,16 +14,16 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr std::size_t mostListedUsers = 50'000;
-constexpr int mostLinesAboveHeader = 30, longestHeader = 10'000;
+constexpr std::size_t maxListedUsers = 50'000;
+constexpr int maxLinesAboveHeader = 30, maxHeaderLength = 10'000;
 
-/// Without case, spaces and punctuation.
+/// Case-folds @p text and removes spaces and punctuation.
 QString foldedWord(const QString &text)
 {
     return text.toCaseFolded().removeIf([](QChar character) { return !character.isLetterOrNumber(); });
 }
 
-/// The first word of the group that has @p text; empty if none has.
+/// Returns the first word of the synonym group that contains @p text, or an empty string if no group does.
 QString wordAmong(const QString &text, const QStringList &groups)
 {
     const QString folded = foldedWord(text);
@@ -32,7 +34,7 @@ QString wordAmong(const QString &text, const QStringList &groups)
     return {};
 }
 
-QString fieldCalled(const QString &heading)
+QString fieldWithHeading(const QString &heading)
 {
     return wordAmong(heading,
                      {u"login loginname username user benutzer benutzername anmeldename 用户名 登录名"_s,
@@ -45,7 +47,7 @@ QStringList fieldsOfHeader(const CsvLine &line)
 {
     QStringList fields;
     for (const QString &heading : line.cells)
-        fields.append(fieldCalled(heading));
+        fields.append(fieldWithHeading(heading));
     return fields;
 }
 
@@ -53,19 +55,19 @@ struct UsersHeader
 {
     QChar separator;
     CsvLine line;
-    qsizetype known = 0; // of its columns
+    qsizetype known = 0; // number of recognised columns
 };
 
-/// The line near the top that names most columns, by any separator.
+/// Finds the line near the top with the most recognised column names, trying each separator.
 UsersHeader findUsersHeader(const QString &text)
 {
     UsersHeader best;
     int number = 0;
     for (const QStringView row : text.tokenize(u'\n')) {
-        if (++number > mostLinesAboveHeader)
+        if (++number > maxLinesAboveHeader)
             break;
         for (const QChar separator : u",;\t|"_s) {
-            const auto lines = csvLinesOf(row.left(longestHeader), separator);
+            const auto lines = csvLinesOf(row.left(maxHeaderLength), separator);
             const CsvLine line{number, lines && !lines->empty() ? lines->front().cells : QStringList()};
             const QStringList fields = fieldsOfHeader(line);
             const qsizetype known = fields.size() - fields.count(QString());
@@ -76,7 +78,7 @@ UsersHeader findUsersHeader(const QString &text)
     return best;
 }
 
-tl::unexpected<Error> refusedLine(int line, const QString &problem)
+tl::unexpected<Error> rejectedLine(int line, const QString &problem)
 {
     return fail(ErrorCode::InvalidInput, AccessTexts::tr("Line %1: %2").arg(QString::number(line), problem));
 }
@@ -87,7 +89,7 @@ Result<void> takeUserState(ListedUser &user, const QString &field, const QString
     const QString word = isState ? wordAmong(cell, {u"disabled inactive deaktiviert gesperrt 已禁用"_s, u"active enabled aktiv 启用"_s})
                                  : wordAmong(cell, {u"yes y true 1 x ja wahr 是"_s, u"no n false 0 nein falsch 否"_s});
     if (word.isEmpty())
-        return refusedLine(
+        return rejectedLine(
             user.line, AccessTexts::tr("%1 is “%2”, expected %3.").arg(field, cell, isState ? u"active, disabled"_s : u"true, false"_s));
     user.isDisabled = isState ? word == "disabled"_L1 : (word == "yes"_L1) == (field == "disabled"_L1);
     return {};
@@ -105,7 +107,7 @@ Result<void> takeUserCell(ListedUser &user, const QString &field, const QString 
         user.role = wordAmong(
             cell, {u"Viewer betrachter 查看者"_s, u"Editor bearbeiter 编辑者"_s, u"Admin administrator 管理员"_s, u"None norole"_s});
         if (user.role.isEmpty())
-            return refusedLine(user.line, AccessTexts::tr("%1 is “%2”, expected %3.").arg(field, cell, organisationRoles().join(u", "_s)));
+            return rejectedLine(user.line, AccessTexts::tr("%1 is “%2”, expected %3.").arg(field, cell, organisationRoles().join(u", "_s)));
     } else if (field == "teams"_L1) {
         user.teams = cell.split(QRegularExpression(u"\\s*[,;|\\n]\\s*"_s), Qt::SkipEmptyParts);
     } else if (field == "state"_L1 || field == "disabled"_L1 || field == "active"_L1) {
@@ -118,16 +120,12 @@ Result<ListedUser> listedUserOf(const CsvLine &line, const QStringList &fields)
 {
     const bool isTooLong = !line.cells.mid(fields.size()).join(QString()).isEmpty();
     if (isTooLong || (line.cells.size() == 1 && fields.size() > 1))
-        return refusedLine(line.number,
-                           AccessTexts::tr("the number of cells is %1, expected %2.").arg(line.cells.size()).arg(fields.size()));
+        return rejectedLine(line.number, AccessTexts::tr("expected %2 columns, found %1.").arg(line.cells.size()).arg(fields.size()));
     ListedUser user{.line = line.number};
-    for (qsizetype column = 0; column < std::min(line.cells.size(), fields.size()); ++column) {
-        if (const auto taken = line.cells[column].isEmpty() ? Result<void>() : takeUserCell(user, fields[column], line.cells[column]);
-            !taken)
-            return tl::unexpected(taken.error());
-    }
+    for (qsizetype column = 0; column < std::min(line.cells.size(), fields.size()); ++column)
+        TRY(line.cells[column].isEmpty() ? Result<void>() : takeUserCell(user, fields[column], line.cells[column]));
     if (user.login.isEmpty() && user.email.isEmpty())
-        return refusedLine(line.number, AccessTexts::tr("Expected a login or an e-mail address."));
+        return rejectedLine(line.number, AccessTexts::tr("Expected a login or an e-mail address."));
     return user;
 }
 
@@ -139,22 +137,21 @@ Result<UsersFile> usersBelow(const CsvLine &header, const std::vector<CsvLine> &
         if (fields[column].isEmpty() && !header.cells[column].isEmpty())
             file.ignoredColumns.append(header.cells[column]);
         if (!fields[column].isEmpty() && fields[column] != "exported"_L1 && fields.count(fields[column]) > 1)
-            return refusedLine(header.number, AccessTexts::tr("two columns mean %1, expected one.").arg(fields[column]));
+            return rejectedLine(header.number,
+                                AccessTexts::tr("more than one column maps to %1. Remove the duplicate.").arg(fields[column]));
     }
     QHash<QString, int> named;
     for (const CsvLine &line : lines) {
         if (line.number <= header.number || line.cells == header.cells || line.cells.front().startsWith(u'#'))
             continue;
-        const auto user = listedUserOf(line, fields);
-        if (!user)
-            return tl::unexpected(user.error());
-        const QString name = (user->login.isEmpty() ? user->email : user->login).toLower();
+        const auto user = TRY(listedUserOf(line, fields));
+        const QString name = (user.login.isEmpty() ? user.email : user.login).toLower();
         if (const int before = std::exchange(named[name], line.number))
-            return refusedLine(line.number, AccessTexts::tr("%1 is in line %2 already.").arg(name, QString::number(before)));
-        file.users.push_back(*user);
+            return rejectedLine(line.number, AccessTexts::tr("%1 is already on line %2.").arg(name, QString::number(before)));
+        file.users.push_back(user);
     }
-    if (file.users.size() > mostListedUsers)
-        return fail(ErrorCode::TooLarge, AccessTexts::tr("Expected at most %1 users.").arg(mostListedUsers));
+    if (file.users.size() > maxListedUsers)
+        return fail(ErrorCode::TooLarge, AccessTexts::tr("Expected at most %1 users.").arg(maxListedUsers));
     return file;
 }
 
@@ -162,32 +159,29 @@ Result<UsersFile> usersOfText(const QString &text)
 {
     const UsersHeader header = findUsersHeader(text);
     if (header.known == 0)
-        return fail(ErrorCode::InvalidInput,
-                    AccessTexts::tr("Expected CSV with a line that names the columns, among them login or email."));
-    return csvLinesOf(text, header.separator).and_then([&header](const std::vector<CsvLine> &lines) {
-        return usersBelow(header.line, lines);
-    });
+        return fail(ErrorCode::InvalidInput, AccessTexts::tr("Expected CSV with a header row that includes login or email."));
+    const std::vector<CsvLine> lines = TRY(csvLinesOf(text, header.separator));
+    return usersBelow(header.line, lines);
 }
 
 } // namespace
 
 Result<UsersFile> readUsersFile(const QString &path)
 {
-    return readTextFile(path, 8).and_then([&path](const std::string &text) {
-        return usersOfText(QString::fromStdString(text)).map_error([&path](Error error) {
-            error.detail = AccessTexts::tr("%1: %2").arg(path, error.detail);
-            return error;
-        });
+    const std::string text = TRY(readTextFile(path, 8));
+    return usersOfText(QString::fromStdString(text)).map_error([&path](Error error) {
+        error.detail = AccessTexts::tr("%1: %2").arg(path, error.detail);
+        return error;
     });
 }
 
-QByteArray usersCsvOf(const std::vector<Person> &people)
+QByteArray usersCsvOf(const std::vector<UserRow> &people)
 {
     QString text = u"\uFEFFlogin,name,email,role,state,serverAdmin,lastSeen\r\n"_s;
-    for (const Person &person : people) {
-        const bool wasSeen = lastSeenCell(person.lastSeenAt) != lastSeenCell({});
-        text += csvLineText({person.login, person.name, person.email, person.role, person.isDisabled ? u"disabled"_s : u"active"_s,
-                             person.isServerAdmin ? u"true"_s : u"false"_s, wasSeen ? person.lastSeenAt : QString()});
+    for (const UserRow &user : people) {
+        const bool wasSeen = lastSeenCell(user.lastSeenAt) != lastSeenCell({});
+        text += csvRowText({user.login, user.name, user.email, user.role, user.isDisabled ? u"disabled"_s : u"active"_s,
+                            user.isServerAdmin ? u"true"_s : u"false"_s, wasSeen ? user.lastSeenAt : QString()});
     }
     return text.toUtf8();
 }

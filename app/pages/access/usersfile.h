@@ -7,7 +7,7 @@
 
 namespace mdash::console {
 
-/// A line of a file of users; what is empty is not said.
+/// One line of a user import file. Empty fields are unspecified.
 struct ListedUser
 {
     int line = 0;
@@ -22,9 +22,9 @@ struct UsersFile
     QStringList ignoredColumns;
 };
 
-/// Reads CSV as people and spreadsheets save it. Fails with a sentence that names the file, the line and the value.
+/// Reads a CSV file written by hand or by a spreadsheet. The error message names the file, the line and the value.
 [[nodiscard]] Result<UsersFile> readUsersFile(const QString &path);
-/// UTF-8 with a byte order mark, in English whatever the language.
-[[nodiscard]] QByteArray usersCsvOf(const std::vector<Person> &people);
+/// Returns UTF-8 with a byte order mark. The text is English regardless of the UI language.
+[[nodiscard]] QByteArray usersCsvOf(const std::vector<UserRow> &people);
 
 } // namespace mdash::console

@@ -6,7 +6,7 @@
 
 namespace mdash::console {
 
-/// Who may use the cluster, with their organisations, teams, sessions and permissions.
+/// Users with their organisations, teams, sessions and permissions.
 class UsersPage final : public AccessPage
 {
     Q_OBJECT
@@ -14,28 +14,28 @@ class UsersPage final : public AccessPage
 public:
     UsersPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
 
-    /// Puts what the file asks for into the pending changes.
+    /// Stages the changes from the file as pending changes.
     void importFrom(const QString &path);
-    /// The selected users if there are several, else all that the filter shows.
+    /// Exports the selected users if there are several, otherwise all users that match the filter.
     void exportTo(const QString &path);
 
 private:
     void load() override;
-    void offerAdding();
-    void offerFiles();
-    void offerChanges();
-    void offerTeams();
-    void offerEditing();
-    void offerPassword();
+    void addCreateAction();
+    void addFileActions();
+    void addChangeActions();
+    void addTeamActions();
+    void addEditAction();
+    void addPasswordAction();
     void loadProfile();
     void addOrganisationsTab();
     void addTeamsTab();
     void addSessionsTab();
     void addInvitationsTab();
-    [[nodiscard]] Person selected() const { return selectedValue().value<Person>(); }
+    [[nodiscard]] UserRow selected() const { return selectedValue().value<UserRow>(); }
 
     Banner *m_fileNote;
-    OrganisationHit m_organisation; // that the caller works in
+    OrganisationHit m_organisation; // the caller's current organisation
     People m_people;
 };
 

@@ -2,9 +2,9 @@
 
 #include "pages/access/accessform.h"
 #include "pages/access/accessrows.h"
-#include "pages/access/longlists.h"
+#include "pages/access/pagination.h"
 #include "pages/access/relatedrows.h"
-#include "pages/access/rowacts.h"
+#include "pages/access/rowactions.h"
 #include "pages/access/teamchanges.h"
 #include "pages/access/userchanges.h"
 #include "widgets/buttons.h"
@@ -25,50 +25,50 @@ void UsersPage::loadProfile()
     const qint64 id = selected().id;
     if (id == 0)
         return;
-    client().ask<ProfileReport>({.path = u"/api/users/%1"_s.arg(id)}, this, [this, id](const Result<ProfileReport> &profile) {
-        if (profile && id == selected().id) // only server administrators may read it
+    client().fetch<ProfileReport>({.path = u"/api/users/%1"_s.arg(id)}, this, [this, id](const Result<ProfileReport> &profile) {
+        if (profile && id == selected().id) // only server administrators can read the profile
             setFurtherFacts({{tr("Created"), momentCell(profile->createdAt)}});
     });
 }
 
-void UsersPage::offerEditing()
+void UsersPage::addEditAction()
 {
     AccessForm *form = addForm(tr("Save"));
     QLineEdit *login = form->addText(tr("Login")), *name = form->addText(tr("Name")), *email = form->addEmail();
     form->require(login, tr("Enter a login."));
-    QCheckBox *isServerAdmin = form->addTick(tr("Server administrator"));
-    const auto before = std::make_shared<Person>();
+    QCheckBox *isServerAdmin = form->addCheckBox(tr("Server administrator"));
+    const auto before = std::make_shared<UserRow>();
     const auto submit = [=, this](const Conflicts &conflicts) {
-        Person wanted = *before;
+        UserRow wanted = *before;
         wanted.login = login->text().trimmed();
         wanted.name = name->text().trimmed();
         wanted.email = email->text().trimmed();
         wanted.isServerAdmin = isServerAdmin->isChecked();
         perform(*form, userEdit(*before, wanted, conflicts));
     };
-    const auto open = [=](const Person &person) {
-        if (!form->open(tr("Profile of %1").arg(person.login), [submit, conflicts = Conflicts()] { submit(conflicts); }))
+    const auto open = [=](const UserRow &user) {
+        if (!form->open(tr("Profile of %1").arg(user.login), [submit, conflicts = Conflicts()] { submit(conflicts); }))
             return;
-        *before = person;
-        login->setText(person.login);
-        name->setText(person.name);
-        email->setText(person.email);
-        isServerAdmin->setChecked(person.isServerAdmin);
+        *before = user;
+        login->setText(user.login);
+        name->setText(user.name);
+        email->setText(user.email);
+        isServerAdmin->setChecked(user.isServerAdmin);
     };
-    addDetailAct(writing(acts().ofOne<Person>(u"pencil"_s, tr("Edit user…"), open), u"users:write"_s));
+    addDetailAction(writing(rowActions().ofOne<UserRow>(u"pencil"_s, tr("Edit user…"), open), u"users:write"_s));
 }
 
-void UsersPage::offerPassword()
+void UsersPage::addPasswordAction()
 {
     AccessForm *form = addForm(tr("Set password"));
     QLineEdit *password = form->addPassword(tr("New password")), *again = form->addPassword(tr("Confirm password"));
     form->require(password, tr("Enter a password."));
     form->addCheck([=] { return password->text() == again->text() ? QString() : tr("The passwords do not match."); });
-    const auto open = [=, this](const Person &person) {
-        form->open(tr("New password for %1. Their other sessions end.").arg(person.login),
-                   [=, this] { perform(*form, userPasswordChange(person, password->text())); });
+    const auto open = [=, this](const UserRow &user) {
+        form->open(tr("New password for %1. Their other sessions end.").arg(user.login),
+                   [=, this] { perform(*form, userPasswordChange(user, password->text())); });
     };
-    addDetailAct(writing(acts().ofOne<Person>(u"key-round"_s, tr("Set password…"), open), u"users.password:write"_s));
+    addDetailAction(writing(rowActions().ofOne<UserRow>(u"key-round"_s, tr("Set password…"), open), u"users.password:write"_s));
 }
 
 void UsersPage::addOrganisationsTab()
@@ -80,25 +80,25 @@ void UsersPage::addOrganisationsTab()
     QComboBox *organisations = form->addChoice(tr("Organisation")), *role = form->addRole();
     const auto fill = [form, organisations](const Result<std::vector<OrganisationHit>> &all) {
         if (!all)
-            return form->refuse(all.error().detail);
+            return form->reject(all.error().detail);
         organisations->clear();
         for (const OrganisationHit &each : *all)
             organisations->addItem(each.name, each.id);
     };
-    const auto open = [=, this](const Person &person) {
-        const bool isNew = form->open(tr("Add %1 to an organisation").arg(person.login), [=, this] {
+    const auto open = [=, this](const UserRow &user) {
+        const bool isNew = form->open(tr("Add %1 to an organisation").arg(user.login), [=, this] {
             const MembershipReport none{organisations->currentData().toLongLong(), organisations->currentText(), {}};
-            if (const MaybeChange change = membershipChange(person, none, role->currentData().toString()); change && none.orgId)
+            if (const MaybeChange change = membershipChange(user, none, role->currentData().toString()); change && none.orgId)
                 perform(*form, *change);
         });
         if (isNew || organisations->count() == 0)
-            askAllPages(client(), form, u"/api/orgs/search"_s, &OrganisationPage::orgs, fill);
+            fetchAllPages(client(), form, u"/api/orgs/search"_s, &OrganisationPage::orgs, fill);
     };
-    tab->acts().place(writing(acts().ofOne<Person>(u"plus"_s, tr("Add…"), open), u"users:write"_s));
+    tab->rowActions().place(writing(rowActions().ofOne<UserRow>(u"plus"_s, tr("Add…"), open), u"users:write"_s));
     const auto giveRole = [this](const MembershipReport &now, const QString &wanted) { return membershipChange(selected(), now, wanted); };
-    tab->acts().forEachWithRole<MembershipReport>(tr("Change role"), u"org.users:write"_s, giveRole);
-    destructive(tab->acts().forEach<MembershipReport>(u"user-x"_s, tr("Remove…"), u"org.users:remove"_s,
-                                                      [giveRole](const MembershipReport &now) { return giveRole(now, {}); }));
+    tab->rowActions().forEachWithRole<MembershipReport>(tr("Change role"), u"org.users:write"_s, giveRole);
+    destructive(tab->rowActions().forEach<MembershipReport>(u"user-x"_s, tr("Remove…"), u"org.users:remove"_s,
+                                                            [giveRole](const MembershipReport &now) { return giveRole(now, {}); }));
 }
 
 void UsersPage::addTeamsTab()
@@ -106,8 +106,8 @@ void UsersPage::addTeamsTab()
     RelatedRows *tab =
         addTab(new RelatedRows(client(), *this, tr("Teams"), teamColumns(), tr("Not a member of any team in this organisation.")));
     tab->readFrom<std::vector<TeamReport>>(u"/api/users/%1/teams"_s, &teamRows);
-    tab->acts().forEach<TeamReport>(u"x"_s, tr("Remove from team"), u"teams.permissions:write"_s,
-                                    [this](const TeamReport &team) { return teamLeaving(team, selected().login, selected().id); });
+    tab->rowActions().forEach<TeamReport>(u"x"_s, tr("Remove from team"), u"teams.permissions:write"_s,
+                                          [this](const TeamReport &team) { return teamLeaving(team, selected().login, selected().id); });
     link(tab->view(), u"teams"_s);
 }
 
@@ -116,7 +116,7 @@ void UsersPage::addSessionsTab()
     RelatedRows *tab = addTab(new RelatedRows(client(), *this, tr("Sessions"), sessionColumns(false), tr("No active sessions.")));
     tab->readFrom<SessionPage>(u"/api/admin/sessions?userId=%1"_s,
                                [](const SessionPage &page) { return sessionRowsOfOneUser(page.sessions); });
-    tab->acts().forEach<SessionReport>(u"log-out"_s, tr("Revoke session"), u"users.authtoken:write"_s, &sessionRevocation);
+    tab->rowActions().forEach<SessionReport>(u"log-out"_s, tr("Revoke session"), u"users.authtoken:write"_s, &sessionRevocation);
 }
 
 void UsersPage::addInvitationsTab()
@@ -124,20 +124,20 @@ void UsersPage::addInvitationsTab()
     RelatedRows *tab =
         addSecondList(new RelatedRows(client(), *this, tr("Invitations"), invitationColumns(), tr("No pending invitations.")));
     tab->readFrom<std::vector<InvitationReport>>(u"/api/org/invites"_s, &invitationRows);
-    tab->acts().place(tab->acts().ofOne<InvitationReport>(
+    tab->rowActions().place(tab->rowActions().ofOne<InvitationReport>(
         u"copy"_s, tr("Copy link"), [](const InvitationReport &invitation) { QGuiApplication::clipboard()->setText(invitation.url); }));
-    tab->acts().forEach<InvitationReport>(u"x"_s, tr("Revoke invitation"), u"org.users:add"_s, &invitationRevocation);
+    tab->rowActions().forEach<InvitationReport>(u"x"_s, tr("Revoke invitation"), u"org.users:add"_s, &invitationRevocation);
 
     AccessForm *form = addForm(tr("Invite"));
     QLineEdit *address = form->addText(tr("E-mail or login")), *name = form->addText(tr("Name"));
     QComboBox *role = form->addRole();
-    QCheckBox *sendsMail = form->addTick(tr("Send the link by e-mail"));
+    QCheckBox *sendsMail = form->addCheckBox(tr("Send the link by e-mail"));
     form->require(address, tr("Enter a login or an e-mail address."));
     form->addCheck([this, address] {
         const QString typed = address->text().trimmed();
-        const auto isTyped = [&typed](const Person &each) { return each.login.compare(typed, Qt::CaseInsensitive) == 0; };
-        // Only server administrators see the users of other organisations, so for others any word may be a login.
-        const bool knowsAll = m_people && std::ranges::any_of(*m_people, &Person::isServerAdmin);
+        const auto isTyped = [&typed](const UserRow &each) { return each.login.compare(typed, Qt::CaseInsensitive) == 0; };
+        // Only server administrators see the users of other organisations. For other callers, any text without an @ could be a login.
+        const bool knowsAll = m_people && std::ranges::any_of(*m_people, &UserRow::isServerAdmin);
         const bool mayBeLogin = knowsAll ? std::ranges::any_of(*m_people, isTyped) : !typed.contains(u'@');
         return typed.isEmpty() || isEmailAddress(typed) || mayBeLogin
                    ? QString()
@@ -148,7 +148,7 @@ void UsersPage::addInvitationsTab()
         perform(*form, userInvitation(invited, name->text().trimmed(), role->currentData().toString(), sendsMail->isChecked()),
                 [this, tab] { showList(tab); });
     };
-    writing(addListAct(u"mail"_s, tr("Invite…"), [form, submit] { form->open(tr("New invitation"), submit); }), u"org.users:add"_s);
+    writing(addListAction(u"mail"_s, tr("Invite…"), [form, submit] { form->open(tr("New invitation"), submit); }), u"org.users:add"_s);
 }
 
 } // namespace mdash::console

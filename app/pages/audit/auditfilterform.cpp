@@ -1,7 +1,7 @@
 #include "pages/audit/auditfilterform.h"
 
+#include "models/auditmessages.h"
 #include "models/auditrows.h"
-#include "models/auditsentences.h"
 #include "models/texts.h"
 #include "widgets/icons.h"
 
@@ -128,7 +128,7 @@ void AuditFilterForm::setFilter(const AuditFilter &filter, const QString &object
     const QString only = !m_actor.isEmpty() ? tr("By %1").arg(m_actor) : tr("Only %1").arg(objectName.isEmpty() ? m_object : objectName);
     m_only->setText(plainCaption(fontMetrics().elidedText(only, Qt::ElideRight, 24 * fontMetrics().averageCharWidth())));
     m_only->setVisible(!m_actor.isEmpty() || !m_object.isEmpty());
-    if (!filter.kind.isEmpty() && m_kind->findData(filter.kind) < 0) // of a newer node
+    if (!filter.kind.isEmpty() && m_kind->findData(filter.kind) < 0) // a kind added by a newer node
         m_kind->addItem(filter.kind, filter.kind);
     m_kind->setCurrentIndex(std::max(0, m_kind->findData(filter.kind)));
     m_result->setCurrentIndex(std::max(0, m_result->findData(filter.result)));

@@ -11,7 +11,7 @@ class QToolButton;
 
 namespace mdash::console {
 
-/// The fields by which the nodes narrow the audit log.
+/// Filter fields of the audit log. The server applies the filter.
 class AuditFilterForm final : public QWidget
 {
     Q_OBJECT
@@ -20,7 +20,8 @@ public:
     explicit AuditFilterForm(QWidget *parent = nullptr);
 
     [[nodiscard]] AuditFilter filter() const;
-    /// The actor or object of @p filter has no field: it is shown as a button that removes it, the object as @p objectName.
+    /// The actor and object of @p filter have no input field. They appear as a button that removes the filter, with @p objectName as the
+    /// object's label.
     void setFilter(const AuditFilter &filter, const QString &objectName = {});
 
 Q_SIGNALS:

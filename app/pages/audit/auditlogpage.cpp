@@ -1,11 +1,11 @@
 #include "pages/audit/auditlogpage.h"
 
-#include "client/wholefile.h"
+#include "client/fileio.h"
+#include "models/auditmessages.h"
 #include "models/auditrows.h"
-#include "models/auditsentences.h"
 #include "models/offthread.h"
 #include "pages/audit/auditfilterform.h"
-#include "pages/audit/revertquestion.h"
+#include "pages/audit/revertprompt.h"
 #include "widgets/banner.h"
 #include "widgets/detailpane.h"
 #include "widgets/filechoice.h"
@@ -25,11 +25,11 @@ namespace mdash::console {
 AuditLogPage::AuditLogPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"audit"_s, tr("Audit log"), tr("System"), u"scroll-text"_s}, parent), m_client(client), m_jobs(jobs), m_events(auditColumns()),
       m_changes(changeColumns()), m_form(new AuditFilterForm(this)), m_problem(new Banner(this)),
-      m_revert(new RevertQuestion(client, jobs, *this)), m_view(new RowsView(m_events, this)), m_changesView(new RowsView(m_changes, this)),
+      m_revert(new RevertPrompt(client, jobs, *this)), m_view(new RowsView(m_events, this)), m_changesView(new RowsView(m_changes, this)),
       m_pane(new DetailPane(tr("Select an event to see its details."), this)), m_count(hintLabel({}, this)),
       m_older(new QPushButton(tr("Load older events"), this))
 {
-    makeActs();
+    createActions();
     m_changesView->setAccessibleName(tr("Before and after"));
     m_changesView->setWideColumn(2);
     m_changesView->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -38,18 +38,18 @@ AuditLogPage::AuditLogPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     body().addWidget(m_form);
     body().addWidget(m_problem);
     body().addWidget(m_revert->banner());
-    QSplitter *splitter = listAndDetail(makeList(), m_pane);
+    QSplitter *splitter = listAndDetail(createList(), m_pane);
     splitter->setSizes({3'100, 1'900}); // a trace id cannot be wrapped
     body().addWidget(splitter, 1);
-    connect(m_revert, &RevertQuestion::ended, this, &AuditLogPage::load);
-    connect(m_revert, &RevertQuestion::pageWanted, this, &Page::pageWanted);
+    connect(m_revert, &RevertPrompt::ended, this, &AuditLogPage::load);
+    connect(m_revert, &RevertPrompt::pageRequested, this, &Page::pageRequested);
     connect(m_form, &AuditFilterForm::changed, this, &AuditLogPage::applyFilter);
     connect(m_view, &RowsView::selectionMoved, this, &AuditLogPage::showSelected);
     connect(m_older, &QPushButton::clicked, this, &AuditLogPage::readOlder);
     showEvents();
 }
 
-void AuditLogPage::makeActs()
+void AuditLogPage::createActions()
 {
     m_follow = addAction(icon(u"history"_s), tr("Object history"), this, [this] {
         if (const AuditEvent *event = selected())
@@ -79,7 +79,7 @@ void AuditLogPage::makeActs()
     addPageAction(m_export);
 }
 
-QWidget *AuditLogPage::makeList()
+QWidget *AuditLogPage::createList()
 {
     m_view->setWideColumn(1);
     m_view->sortByColumn(0, Qt::DescendingOrder);
@@ -100,7 +100,7 @@ void AuditLogPage::applyFilter()
     const auto query = m_form->filter().query();
     m_export->setEnabled(query.has_value());
     if (!query)
-        return m_problem->say(State::Warning, {}, query.error().detail);
+        return m_problem->showMessage(State::Warning, {}, query.error().detail);
     m_problem->clear();
     if (std::exchange(m_query, *query) == *query)
         return;
@@ -125,7 +125,7 @@ void AuditLogPage::showFiltered(const QString &words)
     m_form->setFilter({.words = words});
 }
 
-/// A search may read the whole log, so it is repeated less often.
+/// A text search can scan the whole log, so it is refreshed less often.
 void AuditLogPage::refresh()
 {
     constexpr qint64 searchPauseMs = 30'000;
@@ -135,14 +135,14 @@ void AuditLogPage::refresh()
 
 void AuditLogPage::load()
 {
-    m_client.ask<AuditPage>({.path = u"/api/audit?limit=100"_s + m_query}, this, [this, query = m_query](const Result<AuditPage> &page) {
+    m_client.fetch<AuditPage>({.path = u"/api/audit?limit=100"_s + m_query}, this, [this, query = m_query](const Result<AuditPage> &page) {
         if (query != m_query)
             return;
         const bool isSearch = query.startsWith("&query="_L1);
         if (page && isSearch && page->query.isEmpty()) {
             setFreshness(*m_view, Freshness::Failed);
             m_export->setEnabled(false);
-            return m_problem->say(State::Warning, {}, tr("This node runs an older version that cannot search the audit log."));
+            return m_problem->showMessage(State::Warning, {}, tr("This node runs an older version that cannot search the audit log."));
         }
         showOutcome(*m_view, page);
         if (!page)
@@ -161,14 +161,14 @@ void AuditLogPage::readOlder()
 {
     const qint64 next = m_trail.next();
     m_older->setEnabled(false);
-    m_client.ask<AuditPage>({.path = u"/api/audit?limit=100&next=%1"_s.arg(next) + m_query}, this,
-                            [this, next, query = m_query](const Result<AuditPage> &page) {
-                                if (!page)
-                                    setFailed(page.error());
-                                else if (query == m_query)
-                                    m_trail.takeOlder(next, *page);
-                                showEvents();
-                            });
+    m_client.fetch<AuditPage>({.path = u"/api/audit?limit=100&next=%1"_s.arg(next) + m_query}, this,
+                              [this, next, query = m_query](const Result<AuditPage> &page) {
+                                  if (!page)
+                                      setFailed(page.error());
+                                  else if (query == m_query)
+                                      m_trail.takeOlder(next, *page);
+                                  showEvents();
+                              });
 }
 
 void AuditLogPage::showEvents()
@@ -193,13 +193,13 @@ void AuditLogPage::showSelected()
     const AuditEvent *event = selected();
     m_follow->setEnabled(event && !event->object.isEmpty());
     m_followActor->setEnabled(event && !event->actor.isEmpty());
-    m_revert->offerFor(event);
+    m_revert->showFor(event);
     if (!event)
         return m_pane->clear();
     std::vector<Fact> facts;
     for (const auto &[label, value] : auditFacts(*event))
         facts.push_back({label, value});
-    m_pane->setDetail(auditSentence(*event), facts);
+    m_pane->setDetail(auditMessage(*event), facts);
     m_changes.setRows(changeRows(*event));
     m_changesView->setVisible(m_changes.rowCount() > 0);
 }
@@ -208,13 +208,13 @@ void AuditLogPage::exportTo(const QString &path, const QString &format)
 {
     const ApiCall call{.path = u"/api/audit/export?format="_s + format + m_query, .deadline = std::chrono::minutes(5)};
     const Jobs::Number job = m_jobs.start(tr("Export the audit log to %1").arg(path));
-    const auto save = [path](const ApiAnswer &answer) {
-        return writeWhole(path, {answer.body.constData(), static_cast<std::size_t>(answer.body.size())});
+    const auto save = [path](const ApiResponse &response) {
+        return writeAtomically(path, {response.body.constData(), static_cast<std::size_t>(response.body.size())});
     };
     const auto report = [&jobs = m_jobs, job](const Result<void> &saved) { saved ? jobs.finish(job) : jobs.fail(job, saved.error()); };
-    m_client.send(call, &m_jobs, [&jobs = m_jobs, save, report](const Result<ApiAnswer> &answer) {
+    m_client.send(call, &m_jobs, [&jobs = m_jobs, save, report](const Result<ApiResponse> &response) {
         offThread(
-            &jobs, [answer, save] { return answer.and_then(save); }, report);
+            &jobs, [response, save] { return response.and_then(save); }, report);
     });
 }
 

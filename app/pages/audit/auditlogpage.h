@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/audittrail.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "widgets/page.h"
 
 #include <QElapsedTimer>
@@ -13,10 +13,10 @@ namespace mdash::console {
 
 class AuditFilterForm;
 class DetailPane;
-class RevertQuestion;
+class RevertPrompt;
 class RowsView;
 
-/// Who changed what, when, where and why, with the before and after of the selected change.
+/// The audit log: who changed what, when, where and why, with the before and after values of the selected event.
 class AuditLogPage final : public Page
 {
     Q_OBJECT
@@ -25,16 +25,16 @@ public:
     AuditLogPage(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
-    /// The changes of `kind/object`, or of an object of any kind.
+    /// Shows the events of one object. @p object is `kind/object`, or just the object to match any kind.
     void showObject(const QString &object) override;
     /// Searches for @p words.
     void showFiltered(const QString &words) override;
-    /// All that the filter finds, not only what is shown. @p format: `csv` or `json`.
+    /// Exports all events that match the filter, not only the loaded ones. @p format is `csv` or `json`.
     void exportTo(const QString &path, const QString &format);
 
 private:
-    void makeActs();
-    QWidget *makeList();
+    void createActions();
+    QWidget *createList();
     void load();
     void applyFilter();
     void readOlder();
@@ -46,11 +46,11 @@ private:
     Jobs &m_jobs;
     AuditTrail m_trail;
     QString m_query;
-    int m_utcOffset = 0; // of the times that are shown
+    int m_utcOffset = 0; // UTC offset of the displayed times, in seconds
     KeyedModel m_events, m_changes;
     AuditFilterForm *m_form;
     Banner *m_problem;
-    RevertQuestion *m_revert;
+    RevertPrompt *m_revert;
     RowsView *m_view, *m_changesView;
     DetailPane *m_pane;
     QLabel *m_count;

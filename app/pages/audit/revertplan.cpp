@@ -1,6 +1,7 @@
-#include "pages/audit/reversal.h"
+#include "pages/audit/revertplan.h"
 
 #include "api/alertrules.h"
+#include "base/try.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -13,28 +14,28 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-struct ReversalTexts
+struct RevertTexts
 {
-    Q_DECLARE_TR_FUNCTIONS(ReversalTexts)
+    Q_DECLARE_TR_FUNCTIONS(RevertTexts)
 };
 
-/// A kind of change that the same kind of order takes back. In paths, `{}` is the event's object and `{org}` the organisation.
+/// A kind of change that a request of the same kind can revert. In paths, `{}` is the event's object and `{org}` is the organisation.
 struct Revertible
 {
-    enum Manner {
-        Patch, // the order names what goes back
-        Replace, // it names all fields
-        Switch, // its path says the value
-        Membership, // the state is a list by organisation
-        Versioned, // it names the version that it expects
-        Restore, // of an older version
+    enum Strategy {
+        Patch, // the request contains only the fields to revert
+        Replace, // the request contains all fields
+        Switch, // the request path contains the value
+        Membership, // the state is a list with one entry per organisation
+        Versioned, // the request contains the expected version
+        Restore, // the request restores an older version
     };
-    QString kind, action; // a pattern
+    QString kind, action; // action is a regular expression
     QString statePath;
     QStringList fields;
     QByteArray method;
     QString path;
-    Manner manner = Patch;
+    Strategy strategy = Patch;
     bool isOfOneOrganisation = false;
 };
 
@@ -57,7 +58,7 @@ const std::vector<Revertible> &revertibles()
     return all;
 }
 
-/// Of a membership's list, which has only the one that changed, the only element.
+/// A membership change is recorded as a list with only the changed entry. In that case, returns that entry.
 QJsonObject recordedState(const std::optional<RawJson> &json)
 {
     const QJsonDocument document = QJsonDocument::fromJson(json ? QByteArray::fromStdString(json->text) : QByteArray());
@@ -65,10 +66,10 @@ QJsonObject recordedState(const std::optional<RawJson> &json)
     return list.size() == 1 ? list.first().toObject() : document.object();
 }
 
-QJsonObject presentState(const Revertible &kind, const ApiAnswer &answer, const QJsonValue &orgId)
+QJsonObject currentState(const Revertible &kind, const ApiResponse &response, const QJsonValue &orgId)
 {
-    const QJsonDocument document = QJsonDocument::fromJson(answer.body);
-    if (kind.manner == Revertible::Restore)
+    const QJsonDocument document = QJsonDocument::fromJson(response.body);
+    if (kind.strategy == Revertible::Restore)
         return {{u"version"_s, document["meta"_L1]["version"_L1]}};
     for (const QJsonValue &membership : document.array()) {
         if (membership["orgId"_L1] == orgId)
@@ -77,7 +78,7 @@ QJsonObject presentState(const Revertible &kind, const ApiAnswer &answer, const 
     return document.object();
 }
 
-/// Routes leave out texts that are empty.
+/// The API omits empty strings, so a missing field counts as one.
 QJsonValue fieldOfState(const QJsonObject &state, const QString &field)
 {
     return state.contains(field) ? state[field] : QJsonValue(u""_s);
@@ -88,8 +89,8 @@ QString fieldText(const QJsonObject &state, const QString &field)
     return fieldOfState(state, field).toVariant().toString().left(200);
 }
 
-/// Versions and times of change tell of later changes to other fields, too.
-Result<void> requireAsLeft(const QStringList &changed, const QJsonObject &after, const QJsonObject &now)
+/// Also compares `version` and `updatedAt`, which reveal later changes to other fields.
+Result<void> requireUnchanged(const QStringList &changed, const QJsonObject &after, const QJsonObject &now)
 {
     QStringList fields = changed;
     for (const QString &mark : {u"version"_s, u"updatedAt"_s}) {
@@ -98,72 +99,74 @@ Result<void> requireAsLeft(const QStringList &changed, const QJsonObject &after,
     }
     for (const QString &field : std::as_const(fields)) {
         if (fieldOfState(now, field) != fieldOfState(after, field))
-            return fail(ErrorCode::Conflict, ReversalTexts::tr("It has changed since: %1 is “%2”, expected “%3”.")
+            return fail(ErrorCode::Conflict, RevertTexts::tr("It has changed since: %1 is “%2”, expected “%3”.")
                                                  .arg(field, fieldText(now, field), fieldText(after, field)));
     }
     return {};
 }
 
-Order revertingOrder(const Revertible &kind, QString path, const QStringList &changed, const QJsonObject &before, const QJsonObject &now)
+WriteRequest revertRequest(const Revertible &kind, QString path, const QStringList &changed, const QJsonObject &before,
+                           const QJsonObject &now)
 {
     QJsonObject body;
     for (const QString &field : kind.fields) {
-        if (changed.contains(field) || kind.manner == Revertible::Replace || kind.manner == Revertible::Versioned)
+        if (changed.contains(field) || kind.strategy == Revertible::Replace || kind.strategy == Revertible::Versioned)
             body.insert(field, fieldOfState(changed.contains(field) ? before : now, field));
     }
-    if (kind.manner == Revertible::Switch)
+    if (kind.strategy == Revertible::Switch)
         path += before["isDisabled"_L1].toBool() ? "disable"_L1 : "enable"_L1;
-    if (kind.manner == Revertible::Versioned)
+    if (kind.strategy == Revertible::Versioned)
         body.insert("version"_L1, now["version"_L1]);
-    const bool makesVersion = kind.manner == Revertible::Versioned || kind.manner == Revertible::Restore;
-    return {.about = ReversalTexts::tr("Revert"),
-            .call = ApiCall::order(kind.method, path, QJsonDocument(body).toJson(QJsonDocument::Compact).toStdString()),
-            .twice = makesVersion ? Order::Twice::Unknown : Order::Twice::Harmless};
+    const bool createsVersion = kind.strategy == Revertible::Versioned || kind.strategy == Revertible::Restore;
+    return {.subject = RevertTexts::tr("Revert"),
+            .call = ApiCall::submit(kind.method, path, QJsonDocument(body).toJson(QJsonDocument::Compact).toStdString()),
+            .idempotency = createsVersion ? WriteRequest::Idempotency::Unknown : WriteRequest::Idempotency::Idempotent};
 }
 
-QString reversalImpact(const Revertible &kind, const QStringList &changed, const QJsonObject &before, const QJsonObject &after)
+QString revertImpact(const Revertible &kind, const QStringList &changed, const QJsonObject &before, const QJsonObject &after)
 {
-    if (kind.manner == Revertible::Restore)
-        return ReversalTexts::tr("Version %1 becomes the newest. The dashboard stays in its folder.").arg(fieldText(before, u"version"_s));
-    QStringList sentences;
+    if (kind.strategy == Revertible::Restore)
+        return RevertTexts::tr("Version %1 becomes the newest. The dashboard stays in its folder.").arg(fieldText(before, u"version"_s));
+    QStringList messages;
     for (const QString &field : changed)
-        sentences.append(
-            ReversalTexts::tr("%1 changes back from “%2” to “%3”.").arg(field, fieldText(after, field), fieldText(before, field)));
-    return sentences.join(u' ');
+        messages.append(
+            RevertTexts::tr("%1 changes back from “%2” to “%3”.").arg(field, fieldText(after, field), fieldText(before, field)));
+    return messages.join(u' ');
 }
 
-Result<Order> orderToRestoreRule(const QString &uid, const ApiAnswer &answer)
+Result<WriteRequest> requestToRestoreRule(const QString &uid, const ApiResponse &response)
 {
-    return readAnswer<RuleBin>(answer.body.toStdString()).and_then([&uid](const RuleBin &bin) -> Result<Order> {
-        if (std::ranges::find(bin.rules, uid, &RuleBinEntry::uid) == bin.rules.end())
-            return fail(ErrorCode::NotFound, ReversalTexts::tr("It is no longer in the trash."));
-        const QString path = u"/api/alerting/bin/%1/restore"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(uid)));
-        return Order{.about = ReversalTexts::tr("Revert"), .call = ApiCall::order("POST", path), .twice = Order::Twice::FindsNothing};
-    });
+    const RuleTrash trash = TRY(readResponse<RuleTrash>(response.body.toStdString()));
+    if (std::ranges::find(trash.rules, uid, &RuleTrashEntry::uid) == trash.rules.end())
+        return fail(ErrorCode::NotFound, RevertTexts::tr("It is no longer in the trash."));
+    const QString path = u"/api/alerting/bin/%1/restore"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(uid)));
+    return WriteRequest{.subject = RevertTexts::tr("Revert"),
+                        .call = ApiCall::submit("POST", path),
+                        .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat};
 }
 
-/// Of what goes to a bin.
-std::optional<Reversal> reversalOfDeletion(const AuditEvent &event)
+/// Only deletions that move the object to the trash can be reverted.
+std::optional<RevertPlan> revertPlanOfDeletion(const AuditEvent &event)
 {
     static const QRegularExpression ofRule(u"^DELETE /api/(alerting/rules|v1/provisioning/alert-rules)/[^/]+$"_s);
     static const QRegularExpression ofContent(u"^DELETE (/api/dashboards/uid|/api/folders|/apis/.*/(dashboards|folders))/[^/]+$"_s);
     if (event.action.contains(ofRule))
-        return Reversal{u"/api/alerting/bin"_s, event.orgId, ReversalTexts::tr("The rule is restored from the trash and evaluated again."),
-                        [uid = event.object](const ApiAnswer &bin) { return orderToRestoreRule(uid, bin); }};
+        return RevertPlan{u"/api/alerting/bin"_s, event.orgId, RevertTexts::tr("The rule is restored from the trash and evaluated again."),
+                          [uid = event.object](const ApiResponse &trash) { return requestToRestoreRule(uid, trash); }};
     if (event.action.contains(ofContent))
-        return Reversal{
-            {}, event.orgId, ReversalTexts::tr("The trash opens and lists what would be restored with it."), {}, u"bin/"_s + event.object};
+        return RevertPlan{
+            {}, event.orgId, RevertTexts::tr("The trash opens and lists what would be restored with it."), {}, u"bin/"_s + event.object};
     return {};
 }
 
 } // namespace
 
-std::optional<Reversal> reversalOf(const AuditEvent &event)
+std::optional<RevertPlan> revertPlanOf(const AuditEvent &event)
 {
     if (event.result != "ok"_L1 || event.object.isEmpty())
         return {};
     if (event.action.startsWith("DELETE "_L1))
-        return reversalOfDeletion(event);
+        return revertPlanOfDeletion(event);
     if (!event.before || !event.after)
         return {};
     const auto kind = std::ranges::find_if(revertibles(), [&event](const Revertible &each) {
@@ -172,8 +175,8 @@ std::optional<Reversal> reversalOf(const AuditEvent &event)
     const QJsonObject before = recordedState(event.before), after = recordedState(event.after);
     if (kind == revertibles().end() || before.contains("omitted"_L1) || after.contains("omitted"_L1))
         return {};
-    if (kind->manner == Revertible::Restore && !(before.size() == 1 && before.contains("version"_L1)))
-        return {}; // not a save
+    if (kind->strategy == Revertible::Restore && !(before.size() == 1 && before.contains("version"_L1)))
+        return {}; // the event is not a save
     QStringList changed = kind->fields;
     changed.removeIf([&](const QString &field) { return fieldOfState(before, field) == fieldOfState(after, field); });
     const auto isHidden = [&before](const QString &field) { return before[field].toString().contains("[hidden]"_L1); };
@@ -183,12 +186,12 @@ std::optional<Reversal> reversalOf(const AuditEvent &event)
         path.replace("{org}"_L1, fieldText(after, u"orgId"_s));
         return path.replace("{}"_L1, QString::fromLatin1(QUrl::toPercentEncoding(event.object)));
     };
-    const auto orderFor = [&known = *kind, path = filled(kind->path), changed, before, after](const ApiAnswer &answer) {
-        const QJsonObject now = presentState(known, answer, after["orgId"_L1]);
-        return requireAsLeft(changed, after, now).map([&] { return revertingOrder(known, path, changed, before, now); });
+    const auto requestFor = [&known = *kind, path = filled(kind->path), changed, before, after](const ApiResponse &response) {
+        const QJsonObject now = currentState(known, response, after["orgId"_L1]);
+        return requireUnchanged(changed, after, now).map([&] { return revertRequest(known, path, changed, before, now); });
     };
-    return Reversal{filled(kind->statePath), kind->isOfOneOrganisation ? event.orgId : 0, reversalImpact(*kind, changed, before, after),
-                    orderFor};
+    return RevertPlan{filled(kind->statePath), kind->isOfOneOrganisation ? event.orgId : 0, revertImpact(*kind, changed, before, after),
+                      requestFor};
 }
 
 } // namespace mdash::console

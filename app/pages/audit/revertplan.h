@@ -1,23 +1,24 @@
 #pragma once
 
 #include "api/audit.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 namespace mdash::console {
 
-/// How a change of the audit log is taken back.
-struct Reversal
+/// Describes how to revert an audit event.
+struct RevertPlan
 {
-    QString statePath; // shows the object
-    qint64 orgId = 0; // in which the paths have to be asked; 0: in any
-    QString impact; // sentences
-    /// Of the answer to statePath. Fails if the object has changed since.
-    std::function<Result<Order>(const ApiAnswer &)> orderFor;
-    /// Instead of an order: what the page of dashboards shows. Its bin knows which folders and dashboards have to come back, too.
-    QString inBin = {};
+    QString statePath; // API path of the object's current state
+    qint64 orgId = 0; // organisation that the requests must run in; 0 for any
+    QString impact; // shown in the confirmation
+    /// Builds the request from the response to statePath. Fails if the object has changed since the event.
+    std::function<Result<WriteRequest>(const ApiResponse &)> requestFor;
+    /// If set, no request is sent. The Dashboards page opens this object in its trash, which also restores the related folders and
+    /// dashboards.
+    QString inTrash = {};
 };
 
-/// Nothing unless @p event was done, changed something, and its inverse is known.
-[[nodiscard]] std::optional<Reversal> reversalOf(const AuditEvent &event);
+/// Returns nullopt unless @p event succeeded, changed something and has a known inverse.
+[[nodiscard]] std::optional<RevertPlan> revertPlanOf(const AuditEvent &event);
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/audit/reversal.h"
+#include "pages/audit/revertplan.h"
 
 #include <QObject>
 
@@ -11,30 +11,30 @@ namespace mdash::console {
 
 class Banner;
 
-/// Asks before a change is taken back, looks whether its object is still as that left it, and says what came of it.
-class RevertQuestion final : public QObject
+/// Confirms a revert, checks that the object has not changed since the event, and shows the result.
+class RevertPrompt final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// @p page gets the action.
-    RevertQuestion(ClusterClient &client, Jobs &jobs, QWidget &page);
+    /// The action is added to @p page.
+    RevertPrompt(ClusterClient &client, Jobs &jobs, QWidget &page);
 
     [[nodiscard]] QAction *action() const { return m_action; }
     [[nodiscard]] Banner *banner() const { return m_banner; }
-    /// The selected change; may be null. A question about another one is dropped.
-    void offerFor(const AuditEvent *event);
+    /// Sets the selected event, which can be null. Dismisses an open confirmation for a different event.
+    void showFor(const AuditEvent *event);
 
 Q_SIGNALS:
     void ended();
-    void pageWanted(const QString &id, const QString &object);
+    void pageRequested(const QString &id, const QString &object);
 
 private:
-    enum class Stage { Idle, Asking, Working };
+    enum class Stage { Idle, Confirming, Working };
 
-    void ask();
-    void onAnswer();
-    void compareAndOrder(const Reversal &reversal, const QString &title);
+    void prompt();
+    void onResponse();
+    void compareAndSubmit(const RevertPlan &revertPlan, const QString &title);
     void end(const Result<void> &result);
 
     ClusterClient &m_client;
@@ -43,8 +43,8 @@ private:
     Banner *m_banner;
     Stage m_stage = Stage::Idle;
     qint64 m_eventId = 0;
-    QString m_object; // its name
-    std::optional<Reversal> m_reversal;
+    QString m_object; // display name of the event's object
+    std::optional<RevertPlan> m_revertPlan;
 };
 
 } // namespace mdash::console

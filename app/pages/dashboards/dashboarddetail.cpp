@@ -8,6 +8,8 @@
 #include "pages/dashboards/problemspane.h"
 #include "pages/dashboards/usagepane.h"
 #include "pages/dashboards/versionspane.h"
+#include "widgets/card.h"
+#include "widgets/freshness.h"
 
 #include <QLabel>
 #include <QTabWidget>
@@ -33,15 +35,15 @@ DashboardDetail::DashboardDetail(ClusterClient &client, Jobs &jobs, const QStrin
         layout->addWidget(label);
     }
     layout->addWidget(m_tabs, 1);
-    makeTabs();
+    createTabs();
     connect(m_preview, &DashboardPreview::ready, this, &DashboardDetail::ready);
     connect(m_editor, &EditorPane::saved, this, &DashboardDetail::saved);
     connect(m_editor, &EditorPane::resumed, this, &DashboardDetail::feedTab);
     connect(m_versions, &VersionsPane::restored, this, &DashboardDetail::saved);
-    connect(m_usage, &UsagePane::pageWanted, this, &DashboardDetail::pageWanted);
+    connect(m_usage, &UsagePane::pageRequested, this, &DashboardDetail::pageRequested);
 }
 
-void DashboardDetail::makeTabs()
+void DashboardDetail::createTabs()
 {
     m_tabs->setDocumentMode(true);
     m_tabs->setAccessibleName(tr("Dashboard"));
@@ -56,13 +58,13 @@ void DashboardDetail::makeTabs()
         showJson();
         m_editor->tools().goToPanel(id, title);
     };
-    connect(m_preview, &DashboardPreview::jsonWanted, this, showJsonOf);
-    connect(m_problems, &ProblemsPane::jsonWanted, this, showJsonOf);
-    connect(&m_editor->tools(), &EditorTools::previewWanted, this, [this](qint64 id, const QString &title) {
+    connect(m_preview, &DashboardPreview::jsonRequested, this, showJsonOf);
+    connect(m_problems, &ProblemsPane::jsonRequested, this, showJsonOf);
+    connect(&m_editor->tools(), &EditorTools::previewRequested, this, [this](qint64 id, const QString &title) {
         m_tabs->setCurrentWidget(m_preview);
         m_preview->goToPanel(id, title);
     });
-    connect(m_preview, &DashboardPreview::loaded, m_problems, &ProblemsPane::glimpse);
+    connect(m_preview, &DashboardPreview::loaded, m_problems, &ProblemsPane::inspect);
     connect(m_problems, &ProblemsPane::counted, this, [this](int count) {
         m_tabs->setTabText(m_tabs->indexOf(m_problems), count > 0 ? tr("Problems: %1").arg(count) : tr("Problems"));
     });
@@ -96,16 +98,16 @@ void DashboardDetail::refresh()
         return;
     readStoredDashboard(m_client, this, m_uid, [this, uid = m_uid](const Result<StoredDashboard> &stored) {
         if (uid == m_uid)
-            take(stored);
+            apply(stored);
     });
 }
 
-void DashboardDetail::take(const Result<StoredDashboard> &stored)
+void DashboardDetail::apply(const Result<StoredDashboard> &stored)
 {
     if (!stored) {
         m_facts->setText(stored.error().detail);
         if (!m_stored)
-            m_preview->say(stored.error().detail);
+            m_preview->showMessage(stored.error().detail);
         for (QWidget *tab : std::initializer_list<QWidget *>{m_versions, m_grants, m_usage, m_problems})
             showFailure(*tab, stored.error());
         return Q_EMIT ready();

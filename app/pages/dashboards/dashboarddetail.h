@@ -17,7 +17,7 @@ class ProblemsPane;
 class UsagePane;
 class VersionsPane;
 
-/// One dashboard: preview, JSON, versions, permissions, usage and problems. Only the tab that is seen asks.
+/// Tabs for one dashboard: preview, JSON, versions, permissions, usage and problems. Only the visible tab sends requests.
 class DashboardDetail final : public QWidget
 {
     Q_OBJECT
@@ -25,7 +25,7 @@ class DashboardDetail final : public QWidget
 public:
     DashboardDetail(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent);
 
-    /// One without a uid: none.
+    /// An empty uid clears the view.
     void open(const ContentHit &dashboard);
     void refresh();
     [[nodiscard]] const QString &uid() const { return m_uid; }
@@ -33,15 +33,15 @@ public:
     void showJson();
 
 Q_SIGNALS:
-    /// It shows the dashboard, or why not.
+    /// Emitted when the dashboard or an error is shown.
     void ready();
     void saved();
-    void pageWanted(const QString &id, const QString &object);
+    void pageRequested(const QString &id, const QString &object);
 
 private:
-    void take(const Result<StoredDashboard> &stored);
+    void apply(const Result<StoredDashboard> &stored);
     void feedTab();
-    void makeTabs();
+    void createTabs();
 
     ClusterClient &m_client;
     QLabel *m_title, *m_facts;

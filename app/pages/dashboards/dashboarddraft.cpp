@@ -11,7 +11,7 @@ namespace mdash::console {
 
 DashboardDraft::DashboardDraft(ClusterClient &client, Jobs &jobs, DraftFiles &files, const StoredDashboard &stored, QObject *parent)
     : QObject(parent), m_client(client), m_jobs(jobs), m_files(files), m_base(stored), m_newest(stored),
-      m_document(JsonEditor::makeDocument(QString::fromStdString(stored.text), this)), m_file(DraftFiles::newFileFor(stored.uid))
+      m_document(JsonEditor::createDocument(QString::fromStdString(stored.text), this)), m_file(DraftFiles::newFileFor(stored.uid))
 {
     m_keeping.setSingleShot(true);
     m_keeping.setInterval(500);
@@ -23,7 +23,7 @@ DashboardDraft::DashboardDraft(ClusterClient &client, Jobs &jobs, DraftFiles &fi
     });
 }
 
-DashboardDraft::DashboardDraft(ClusterClient &client, Jobs &jobs, DraftFiles &files, const KeptDraft &kept, QObject *parent)
+DashboardDraft::DashboardDraft(ClusterClient &client, Jobs &jobs, DraftFiles &files, const SavedDraft &kept, QObject *parent)
     : DashboardDraft(client, jobs, files,
                      StoredDashboard{kept.uid, kept.title, kept.id, {.version = kept.version, .folderUid = kept.folderUid}, kept.base},
                      parent)
@@ -39,10 +39,10 @@ DashboardDraft::DashboardDraft(ClusterClient &client, Jobs &jobs, DraftFiles &fi
 
 void DashboardDraft::onTyped()
 {
-    while (!m_formerBases.empty() && m_document->availableUndoSteps() < m_formerBases.back().first) {
-        m_base = m_formerBases.back().second; // else saving would silently take back what the other one did
-        m_formerBases.pop_back();
-        set(Phase::Overtaken);
+    while (!m_previousBases.empty() && m_document->availableUndoSteps() < m_previousBases.back().first) {
+        m_base = m_previousBases.back().second; // otherwise saving would silently revert the other user's changes
+        m_previousBases.pop_back();
+        set(Phase::Outdated);
     }
     if (!m_keeping.isActive())
         m_keeping.start();
@@ -57,7 +57,7 @@ void DashboardDraft::setMessage(const QString &message)
 void DashboardDraft::keep()
 {
     m_keeping.stop();
-    if (!isPrecious()) {
+    if (!hasUnsavedWork()) {
         if (std::exchange(m_keptHash, 0) != 0)
             m_files.drop(m_file);
         return;
@@ -70,13 +70,13 @@ void DashboardDraft::keep()
                   m_file});
 }
 
-/// toPlainText() would make spaces of no-break spaces.
+/// Uses the raw text, because toPlainText() replaces no-break spaces with spaces.
 QString DashboardDraft::text() const
 {
     return m_document->toRawText().replace(QChar::ParagraphSeparator, u'\n');
 }
 
-bool DashboardDraft::isPrecious() const
+bool DashboardDraft::hasUnsavedWork() const
 {
     return m_document->isModified() || m_phase == Phase::Saving;
 }
@@ -85,7 +85,7 @@ void DashboardDraft::set(Phase phase, const QString &problem)
 {
     m_phase = phase;
     m_problem = problem;
-    if (!isPrecious())
+    if (!hasUnsavedWork())
         keep();
     Q_EMIT changed();
 }
@@ -99,12 +99,12 @@ void DashboardDraft::follow(const StoredDashboard &stored)
     if (isSameDashboard && stored.meta.version == m_base.meta.version)
         m_base = stored;
     else if (m_document->isModified() && text().toStdString() != stored.text)
-        set(Phase::Overtaken);
+        set(Phase::Outdated);
     else
         takeNewest();
 }
 
-/// Replaces only what differs, so that the cursor and the view stay where they are.
+/// Replaces only the part that differs, so that the cursor and the scroll position are kept.
 void DashboardDraft::replaceText(const QString &now)
 {
     const QString old = text();
@@ -121,10 +121,10 @@ void DashboardDraft::replaceText(const QString &now)
 void DashboardDraft::rebase(const StoredDashboard &base, const std::string &now)
 {
     const int steps = m_document->availableUndoSteps();
-    const bool wasOvertaken = m_phase == Phase::Overtaken;
+    const bool wasSuperseded = m_phase == Phase::Outdated;
     replaceText(QString::fromStdString(now));
-    if (wasOvertaken && m_document->availableUndoSteps() > steps)
-        m_formerBases.emplace_back(steps + 1, m_base);
+    if (wasSuperseded && m_document->availableUndoSteps() > steps)
+        m_previousBases.emplace_back(steps + 1, m_base);
     m_base = base;
     m_document->setModified(now != base.text);
     onTyped();
@@ -139,21 +139,22 @@ void DashboardDraft::takeNewest()
 void DashboardDraft::takeMerged(const StoredDashboard &theirs, const std::string &merged)
 {
     rebase(theirs, merged);
-    set(theirs.meta.version == m_newest.meta.version ? Phase::Merged : Phase::Overtaken);
+    set(theirs.meta.version == m_newest.meta.version ? Phase::Merged : Phase::Outdated);
 }
 
 void DashboardDraft::save()
 {
     const QString typed = text();
-    const auto order = saveOrder(m_base, typed.toStdString(), m_message);
-    if (!order)
-        return set(Phase::Failed, order.error().detail);
+    auto request = saveRequest(m_base, typed.toStdString(), m_message);
+    if (!request)
+        return set(Phase::Failed, request.error().detail);
     set(Phase::Saving);
-    const Jobs::Number job = m_jobs.start(tr("Save %1").arg(m_base.title));
-    giveOnce(m_client, this, *order, [this, job, typed](const Result<void> &result) {
+    const ChangeJob change = startChangeJob(m_client, m_jobs, tr("Save %1").arg(m_base.title));
+    request->call.ticket = change.ticket;
+    sendIdempotent(m_client, this, *request, [this, job = change.number, typed](const Result<void> &result) {
         if (!result) {
             m_jobs.fail(job, result.error());
-            return onRefused(result.error());
+            return onRejected(result.error());
         }
         m_jobs.finish(job);
         onSaved(typed);
@@ -175,7 +176,7 @@ void DashboardDraft::onSaved(const QString &typed)
     m_base.text = typed.toStdString();
     m_newest = m_base;
     m_message.clear();
-    m_formerBases.clear();
+    m_previousBases.clear();
     m_document->setModified(false);
     m_document->setModified(text() != typed);
     set(Phase::Saved);
@@ -183,7 +184,7 @@ void DashboardDraft::onSaved(const QString &typed)
     Q_EMIT saved();
 }
 
-void DashboardDraft::onRefused(const Error &error)
+void DashboardDraft::onRejected(const Error &error)
 {
     if (error.messageId == "dashboards.notFound"_L1)
         return set(Phase::Deleted);
@@ -193,7 +194,7 @@ void DashboardDraft::onRefused(const Error &error)
         set(Phase::Failed, error.detail);
         if (!stored)
             return;
-        m_newest = *stored; // also with a lower version: it may have been deleted and made anew
+        m_newest = *stored; // even if its version is lower: it may have been deleted and recreated
         follow(*stored);
     });
 }

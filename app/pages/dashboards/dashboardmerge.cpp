@@ -1,7 +1,8 @@
 #include "pages/dashboards/dashboardmerge.h"
 
+#include "base/try.h"
 #include "base/utf8.h"
-#include "models/dashboarddifference.h"
+#include "models/dashboarddiff.h"
 #include "models/dashboardtext.h"
 #include "pages/dashboards/jsonmerge.h"
 #include "panels/upgrade/dashboardfile.h"
@@ -21,11 +22,11 @@ struct MergeTexts
     Q_DECLARE_TR_FUNCTIONS(DashboardChanges)
 };
 
-/// A dashboard as schema v2 has it: panels by name, and a frame whose lists name them.
+/// A dashboard in the structure of schema v2: panels by name, and a frame whose lists reference them.
 struct MergeSide
 {
     JsonTree panels = JsonTree::object(), frame;
-    std::string schema; // empty: classic
+    std::string schema; // empty for a classic dashboard
 
     [[nodiscard]] bool isV2() const { return !schema.empty(); }
 };
@@ -35,15 +36,15 @@ std::string placedName(const JsonTree &entry)
     return std::string(entry["spec"]["element"]["name"].text());
 }
 
-void takeOutPanels(JsonTree &holder, JsonTree &panels)
+void takeOutPanels(JsonTree &container, JsonTree &panels)
 {
-    if (holder["rows"].isArray()) {
-        for (JsonTree &row : holder.at("rows").writableElements())
+    if (container["rows"].isArray()) {
+        for (JsonTree &row : container.at("rows").writableElements())
             takeOutPanels(row, panels);
     }
-    if (!holder["panels"].isArray())
+    if (!container["panels"].isArray())
         return;
-    for (JsonTree &entry : holder.at("panels").writableElements()) {
+    for (JsonTree &entry : container.at("panels").writableElements()) {
         std::string name = "panel-" + (entry["id"].isNull() ? entry["title"].json() : entry["id"].json());
         while (panels.has(name))
             name += '+';
@@ -57,17 +58,17 @@ void takeOutPanels(JsonTree &holder, JsonTree &panels)
     }
 }
 
-void putBackPanels(JsonTree &holder, JsonTree &panels)
+void putBackPanels(JsonTree &container, JsonTree &panels)
 {
-    if (holder["rows"].isArray()) {
-        for (JsonTree &row : holder.at("rows").writableElements())
+    if (container["rows"].isArray()) {
+        for (JsonTree &row : container.at("rows").writableElements())
             putBackPanels(row, panels);
     }
-    if (!holder["panels"].isArray())
+    if (!container["panels"].isArray())
         return;
     JsonTree list = JsonTree::array();
-    for (JsonTree &place : holder.at("panels").writableElements()) {
-        if (!panels.has(placedName(place))) // each side put it somewhere else
+    for (JsonTree &place : container.at("panels").writableElements()) {
+        if (!panels.has(placedName(place))) // the two sides moved the panel to different places
             continue;
         JsonTree panel = panels.take(placedName(place)).take("spec");
         putBackPanels(place, panels);
@@ -75,27 +76,26 @@ void putBackPanels(JsonTree &holder, JsonTree &panels)
             panel.set("panels", place.take("panels"));
         list.append(std::move(panel));
     }
-    holder.set("panels", std::move(list));
+    container.set("panels", std::move(list));
 }
 
 Result<MergeSide> mergeSideOf(std::string_view text)
 {
-    return dashboardInFile(text)
-        .and_then([](const std::string &json) { return JsonDocument::parse(json); })
-        .map([](const JsonDocument &document) {
-            MergeSide side{.frame = JsonTree(document.root())};
-            side.frame.remove("version"); // which no draft has
-            if (dashboardFormOf(document.root()).isV2) {
-                side.schema = storedVersionOf(document.root());
-                side.panels = JsonTree::object(std::exchange(side.frame.at("elements"), JsonTree::object()).members());
-            } else {
-                takeOutPanels(side.frame, side.panels);
-            }
-            return side;
-        });
+    const std::string json = TRY(dashboardInFile(text));
+    return JsonDocument::parse(json).map([](const JsonDocument &document) {
+        MergeSide side{.frame = JsonTree(document.root())};
+        side.frame.remove("version"); // drafts have no version
+        if (dashboardFormOf(document.root()).isV2) {
+            side.schema = storedVersionOf(document.root());
+            side.panels = JsonTree::object(std::exchange(side.frame.at("elements"), JsonTree::object()).members());
+        } else {
+            takeOutPanels(side.frame, side.panels);
+        }
+        return side;
+    });
 }
 
-/// Gives the places of the panels in @p names their new name, or removes them where that is empty.
+/// Renames the frame's references to the panels in @p names. An empty new name removes the reference.
 void renamePlaces(JsonTree &frame, const std::map<std::string, std::string> &names)
 {
     if (frame.isObject()) {
@@ -113,7 +113,7 @@ void renamePlaces(JsonTree &frame, const std::map<std::string, std::string> &nam
     }
 }
 
-/// Queries for the results of a panel, and the filters of annotations, name panels by id.
+/// Updates references by panel id: queries that reuse another panel's results, and annotation filters.
 void renumberPanelUses(JsonTree &value, const std::map<std::int64_t, std::int64_t> &ids)
 {
     const auto renumber = [&ids](JsonTree &id) {
@@ -135,7 +135,7 @@ void renumberPanelUses(JsonTree &value, const std::map<std::int64_t, std::int64_
     }
 }
 
-/// Editors give a new panel the next id, so two people who each add one give the same.
+/// Editors assign the next free id to a new panel, so panels added on both sides can have the same id.
 void renumberNewPanels(const MergeSide &base, MergeSide &mine, const MergeSide &theirs)
 {
     std::int64_t id = 0;
@@ -162,7 +162,7 @@ void renumberNewPanels(const MergeSide &base, MergeSide &mine, const MergeSide &
     renumberPanelUses(mine.frame, ids);
 }
 
-/// Notes conflicts by part, and says who wins each.
+/// Groups conflicts by dashboard part and decides which side wins each.
 class PartConflicts
 {
 public:
@@ -172,25 +172,25 @@ public:
     {
         const std::string name = conflict.path.value(0).toStdString();
         const QString title = fromUtf8((mine.panels.has(name) ? mine : theirs).panels[name]["spec"]["title"].text(name));
-        return note(u"panel/"_s + conflict.path.value(0), MergeTexts::tr("Panel %1").arg(title), conflict.path.mid(2), conflict);
+        return record(u"panel/"_s + conflict.path.value(0), MergeTexts::tr("Panel %1").arg(title), conflict.path.mid(2), conflict);
     }
     bool ofFrame(const JsonConflict &conflict)
     {
         const QString top = conflict.path.value(0);
         const qsizetype named = top == "variables"_L1 ? 1 : top == "templating"_L1 ? 2 : -1;
         if (const QString name = conflict.path.value(named); !name.isEmpty())
-            return note(u"variable/"_s + name, MergeTexts::tr("Variable %1").arg(name), conflict.path.mid(named + 1), conflict);
+            return record(u"variable/"_s + name, MergeTexts::tr("Variable %1").arg(name), conflict.path.mid(named + 1), conflict);
         if (top == "layout"_L1 || top == "panels"_L1 || top == "rows"_L1)
-            return note(u"layout"_s, MergeTexts::tr("Layout"), conflict.path, conflict);
-        return note(u"setting/"_s + top, MergeTexts::tr("Settings"), conflict.path, conflict);
+            return record(u"layout"_s, MergeTexts::tr("Layout"), conflict.path, conflict);
+        return record(u"setting/"_s + top, MergeTexts::tr("Settings"), conflict.path, conflict);
     }
 
     std::vector<MergeConflict> all;
 
 private:
-    bool note(const QString &key, const QString &name, const QStringList &path, const JsonConflict &conflict)
+    bool record(const QString &key, const QString &name, const QStringList &path, const JsonConflict &conflict)
     {
-        // Panels push each other up and down; nobody chose that.
+        // The y position changes as a side effect when other panels move, so it is not reported as a conflict.
         if (path == QStringList{u"gridPos"_s, u"y"_s} || (key == "layout"_L1 && path.endsWith(u"y"_s)))
             return true;
         auto found = std::ranges::find(all, key, &MergeConflict::key);
@@ -201,15 +201,16 @@ private:
             found->lines += u' ' + path.join(u'.') + u":\n"_s;
         }
         const auto linesOf = [](const JsonTree *value) { return value ? QString::fromStdString(withLines(value->json())) : QString(); };
-        found->lines += lineDifference(linesOf(conflict.theirs), linesOf(conflict.mine)) + u'\n';
+        found->lines += lineDiff(linesOf(conflict.theirs), linesOf(conflict.mine)) + u'\n';
         return !m_yielded.contains(key);
     }
 
     const QSet<QString> &m_yielded;
 };
 
-/// Places follow their panels: that of a deleted one goes everywhere, and one that stays against a deletion counts as newly placed.
-void settlePlaces(const JsonTree &panels, MergeSide &base, MergeSide &mine, MergeSide &theirs)
+/// Aligns the frames with the merged panels. A deleted panel is removed from every frame. A panel that is kept although one side deleted it
+/// counts as newly placed.
+void resolvePositions(const JsonTree &panels, MergeSide &base, MergeSide &mine, MergeSide &theirs)
 {
     std::map<std::string, std::string> gone, rescued;
     for (const auto &each : base.panels.members()) {
@@ -228,24 +229,24 @@ void settlePlaces(const JsonTree &panels, MergeSide &base, MergeSide &mine, Merg
 Result<MergedDashboard> mergeDashboards(std::string_view baseText, std::string_view myText, std::string_view theirText,
                                         const QSet<QString> &yielded)
 {
-    auto base = mergeSideOf(baseText), mine = mergeSideOf(myText), theirs = mergeSideOf(theirText);
-    if (!base || !mine || !theirs)
-        return tl::unexpected(!base ? base.error() : !mine ? mine.error() : theirs.error());
-    if (base->schema != mine->schema || base->schema != theirs->schema)
-        return fail(ErrorCode::InvalidInput, MergeTexts::tr("The two cannot be merged, since one of them went to another schema."));
-    renumberNewPanels(*base, *mine, *theirs);
+    auto base = TRY(mergeSideOf(baseText));
+    auto mine = TRY(mergeSideOf(myText));
+    auto theirs = TRY(mergeSideOf(theirText));
+    if (base.schema != mine.schema || base.schema != theirs.schema)
+        return fail(ErrorCode::InvalidInput, MergeTexts::tr("The versions cannot be merged, because they use different schemas."));
+    renumberNewPanels(base, mine, theirs);
     PartConflicts conflicts(yielded);
-    JsonTree panels = mergedJson(base->panels, mine->panels, theirs->panels,
-                                 [&](const JsonConflict &conflict) { return conflicts.ofPanel(conflict, *mine, *theirs); });
-    settlePlaces(panels, *base, *mine, *theirs);
+    JsonTree panels = mergedJson(base.panels, mine.panels, theirs.panels,
+                                 [&](const JsonConflict &conflict) { return conflicts.ofPanel(conflict, mine, theirs); });
+    resolvePositions(panels, base, mine, theirs);
     JsonTree whole =
-        mergedJson(base->frame, mine->frame, theirs->frame, [&](const JsonConflict &conflict) { return conflicts.ofFrame(conflict); });
-    if (base->isV2()) {
+        mergedJson(base.frame, mine.frame, theirs.frame, [&](const JsonConflict &conflict) { return conflicts.ofFrame(conflict); });
+    if (base.isV2()) {
         whole.set("elements", std::move(panels));
     } else {
         putBackPanels(whole, panels);
-        for (const auto &homeless : panels.members()) // its row is gone
-            whole.at("panels").append(homeless.second["spec"]);
+        for (const auto &orphaned : panels.members()) // the panel's row was deleted
+            whole.at("panels").append(orphaned.second["spec"]);
     }
     return MergedDashboard{withLines(whole.json()), std::move(conflicts.all)};
 }

@@ -9,24 +9,24 @@
 
 namespace mdash::console {
 
-/// A panel, a variable, the layout or a setting in which both sides changed the same thing differently.
+/// A panel, variable, layout or setting in which both sides changed the same value differently.
 struct MergeConflict
 {
-    QString key; // the same in each merge of the same three texts
+    QString key; // stable across merges of the same three texts
     QString name; // such as `Panel CPU`
-    QStringList what; // paths of members; empty if one side deleted the part
-    QString lines; // from theirs to mine, see lineDifference()
+    QStringList what; // field paths; empty if one side deleted the part
+    QString lines; // diff from theirs to mine, see lineDiff()
 };
 
 struct MergedDashboard
 {
-    std::string text; // with lines
-    std::vector<MergeConflict> conflicts; // also those that @p yielded settles
+    std::string text; // pretty-printed JSON
+    std::vector<MergeConflict> conflicts; // includes those that the caller resolved in favour of theirs
 };
 
-/// The changes that @p mine and @p theirs made to @p base, together. Panels are told apart by id, wherever they stand; two new ones with
-/// the same id both stay. In a conflict mine counts, unless its key is among @p yielded.
-/// Fails with InvalidInput if a text is no dashboard, or if they are not all of one schema.
+/// Three-way merge of the changes that @p mine and @p theirs made to @p base. Panels are matched by id regardless of their position. Two
+/// new panels with the same id are both kept. Mine wins a conflict unless its key is in @p yielded. Fails with InvalidInput if a text is
+/// not a dashboard or the schemas differ.
 [[nodiscard]] Result<MergedDashboard> mergeDashboards(std::string_view base, std::string_view mine, std::string_view theirs,
                                                       const QSet<QString> &yielded = {});
 

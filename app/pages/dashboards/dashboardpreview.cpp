@@ -1,6 +1,6 @@
 #include "pages/dashboards/dashboardpreview.h"
 
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/dashboardtext.h"
 #include "models/offthread.h"
 #include "models/texts.h"
@@ -33,17 +33,17 @@ std::vector<view::Annotation> annotationsAt(const DashboardContent &content, con
 
 } // namespace
 
-void askForViews(ClusterClient &client, QObject *context, const QString &uid, view::ViewRequest request,
-                 const std::function<void(const Result<DashboardContent> &)> &done)
+void fetchViews(ClusterClient &client, QObject *context, const QString &uid, view::ViewRequest request,
+                const std::function<void(const Result<DashboardContent> &)> &done)
 {
     request.browserZone = QTimeZone::systemTimeZoneId().toStdString();
     request.everyTab = true;
     const ApiCall call{.path = dashboardPath(uid) + "/view"_L1, .method = "POST", .body = jsonOf(request)};
-    client.send(call, context, [context, done](const Result<ApiAnswer> &answer) {
-        if (!answer)
-            return done(tl::unexpected(answer.error()));
+    client.send(call, context, [context, done](const Result<ApiResponse> &response) {
+        if (!response)
+            return done(tl::unexpected(response.error()));
         offThread(
-            context, [body = answer->body] { return readDashboardContent(body); }, done);
+            context, [body = response->body] { return readDashboardContent(body); }, done);
     });
 }
 
@@ -64,16 +64,16 @@ DashboardPreview::DashboardPreview(ClusterClient &client, QWidget *parent)
     connect(&m_scrolled, &QTimer::timeout, this, &DashboardPreview::loadSeen);
     connect(m_area->verticalScrollBar(), &QScrollBar::valueChanged, &m_scrolled, qOverload<>(&QTimer::start));
     connect(m_bar, &PreviewBar::chosen, this, &DashboardPreview::load);
-    say(tr("Select a dashboard to preview it."));
+    showMessage(tr("Select a dashboard to preview it."));
 }
 
 void DashboardPreview::open(const QString &uid)
 {
     m_uid = uid;
     m_openRows.clear();
-    m_wanted.reset();
+    m_pendingSelection.reset();
     m_bar->forgetVariables();
-    say(uid.isEmpty() ? tr("Select a dashboard to preview it.") : tr("Loading…"));
+    showMessage(uid.isEmpty() ? tr("Select a dashboard to preview it.") : tr("Loading…"));
 }
 
 void DashboardPreview::follow(int version)
@@ -82,12 +82,12 @@ void DashboardPreview::follow(int version)
         load();
 }
 
-void DashboardPreview::ask(view::ViewRequest request, const std::function<void(const Result<DashboardContent> &)> &done)
+void DashboardPreview::fetch(view::ViewRequest request, const std::function<void(const Result<DashboardContent> &)> &done)
 {
     m_bar->fill(request);
     request.rows = m_openRows;
-    askForViews(m_client, this, m_uid, request, [this, done, question = m_question](const Result<DashboardContent> &content) {
-        if (question == m_question)
+    fetchViews(m_client, this, m_uid, request, [this, done, requestId = m_requestId](const Result<DashboardContent> &content) {
+        if (requestId == m_requestId)
             done(content);
     });
 }
@@ -96,19 +96,19 @@ void DashboardPreview::load()
 {
     if (m_uid.isEmpty())
         return;
-    ++m_question;
+    ++m_requestId;
     const view::WindowSize window{static_cast<double>(m_area->viewport()->width()), m_area->viewport()->height() * 2.0};
-    ask({.window = window}, [this](const Result<DashboardContent> &content) {
+    fetch({.window = window}, [this](const Result<DashboardContent> &content) {
         if (content) {
-            m_bar->offer(*content);
+            m_bar->showVariables(*content);
             Q_EMIT loaded(*content);
         }
         if (content && content->problem.isEmpty() && !content->dashboard.layout.empty())
             return layOut(*content);
         const int version = content && content->problem.isEmpty() ? m_version : 0;
-        say(!content                     ? content.error().detail
-            : content->problem.isEmpty() ? tr("%1 has no panels yet.").arg(QString::fromStdString(content->dashboard.title))
-                                         : serverText(content->problem));
+        showMessage(!content                     ? content.error().detail.english()
+                    : content->problem.isEmpty() ? tr("%1 has no panels yet.").arg(QString::fromStdString(content->dashboard.title))
+                                                 : serverText(content->problem));
         m_version = version;
         Q_EMIT ready();
     });
@@ -128,33 +128,33 @@ void DashboardPreview::loadSeen()
     }
     if (wanted.empty())
         return;
-    ask({.panels = wanted}, [this, cards](const Result<DashboardContent> &content) {
+    fetch({.panels = wanted}, [this, cards](const Result<DashboardContent> &content) {
         for (const auto &[place, guard] : cards) {
             PanelCard *card = guard;
             if (const PanelView *view = content ? content->viewOf(place) : nullptr; view && card)
                 m_toDraw.push_back({card, *view, annotationsAt(*content, place)});
             else if (card)
-                card->say(content ? serverText(content->problem) : content.error().detail, true);
+                card->showMessage(content ? serverText(content->problem) : content.error().detail.english(), true);
         }
         drawNext();
     });
 }
 
-void DashboardPreview::say(const QString &sentence)
+void DashboardPreview::showMessage(const QString &message)
 {
-    ++m_question;
+    ++m_requestId;
     m_version = 0;
     m_panels.clear();
     m_toDraw.clear();
     m_canvas = nullptr;
-    auto *label = new QLabel(sentence);
+    auto *label = new QLabel(message);
     label->setTextFormat(Qt::PlainText);
     label->setAlignment(Qt::AlignCenter);
     label->setWordWrap(true);
     m_area->setWidget(label);
 }
 
-QWidget *DashboardPreview::makeRow(const view::Placed &place, QWidget *canvas)
+QWidget *DashboardPreview::createRow(const view::Placed &place, QWidget *canvas)
 {
     const bool isClosed = place.collapsed.value_or(false);
     auto *row = new QToolButton(canvas);
@@ -177,7 +177,7 @@ void DashboardPreview::layOut(const DashboardContent &content)
     for (const view::Placed &place : content.dashboard.layout) {
         if (place.type == "row") {
             if (place.h > 0)
-                m_panels.push_back({place, makeRow(place, canvas)});
+                m_panels.push_back({place, createRow(place, canvas)});
             continue;
         }
         auto *card = new PanelCard(QString::fromStdString(place.title), canvas);
@@ -185,19 +185,19 @@ void DashboardPreview::layOut(const DashboardContent &content)
         if (view)
             m_toDraw.push_back({card, *view, annotationsAt(content, place)});
         else
-            card->say(tr("Loading…"), false);
-        m_panels.push_back({place, card, view ? nullptr : card, makeJsonButton(place, card)});
+            card->showMessage(tr("Loading…"), false);
+        m_panels.push_back({place, card, view ? nullptr : card, createJsonButton(place, card)});
     }
     const int position = m_area->verticalScrollBar()->value();
     m_canvas = canvas;
     arrange();
     m_area->setWidget(canvas);
     m_area->verticalScrollBar()->setValue(position);
-    showWanted();
+    showRequested();
     drawNext();
 }
 
-QWidget *DashboardPreview::makeJsonButton(const view::Placed &place, PanelCard *card)
+QWidget *DashboardPreview::createJsonButton(const view::Placed &place, PanelCard *card)
 {
     const QString title = QString::fromStdString(place.title);
     auto *button = new QToolButton(card);
@@ -208,9 +208,9 @@ QWidget *DashboardPreview::makeJsonButton(const view::Placed &place, PanelCard *
     button->setFixedSize(24, 20);
     card->setTitleButton(button);
     card->addAction(plainCaption(button->accessibleName()), button,
-                    &QToolButton::click); // also where the card is too narrow for the button
+                    &QToolButton::click); // also works if the card is too narrow for the button
     card->setContextMenuPolicy(Qt::ActionsContextMenu);
-    connect(button, &QToolButton::clicked, this, [this, id = place.id, title] { Q_EMIT jsonWanted(id, title); });
+    connect(button, &QToolButton::clicked, this, [this, id = place.id, title] { Q_EMIT jsonRequested(id, title); });
     return button;
 }
 
@@ -218,32 +218,32 @@ void DashboardPreview::goToPanel(qint64 id, const QString &title)
 {
     if (id == 0 && title.isEmpty())
         return;
-    m_wanted.emplace(id, title.toStdString());
+    m_pendingSelection.emplace(id, title.toStdString());
     if (m_canvas)
-        showWanted();
+        showRequested();
 }
 
-void DashboardPreview::showWanted()
+void DashboardPreview::showRequested()
 {
-    if (!m_wanted)
+    if (!m_pendingSelection)
         return;
-    auto found = std::ranges::find(m_panels, m_wanted->first, [](const Shown &each) { return qint64(each.place.id); });
+    auto found = std::ranges::find(m_panels, m_pendingSelection->first, [](const Shown &each) { return qint64(each.place.id); });
     if (found == m_panels.end())
-        found = std::ranges::find(m_panels, m_wanted->second, [](const Shown &each) { return each.place.title; });
+        found = std::ranges::find(m_panels, m_pendingSelection->second, [](const Shown &each) { return each.place.title; });
     if (found != m_panels.end()) {
         m_area->verticalScrollBar()->setValue(found->widget->y());
         (found->toJson ? found->toJson : found->widget)->setFocus(Qt::TabFocusReason);
-        return m_wanted.reset();
+        return m_pendingSelection.reset();
     }
     bool opens = false;
     for (const Shown &each : m_panels) {
         if (each.place.collapsed.value_or(false))
             opens |= !std::exchange(m_openRows[std::to_string(each.place.id)], true);
     }
-    opens ? load() : m_wanted.reset();
+    opens ? load() : m_pendingSelection.reset();
 }
 
-/// One panel a turn of the event loop, so that the window answers in between.
+/// Draws one panel per event loop iteration to keep the window responsive.
 void DashboardPreview::drawNext()
 {
     if (m_toDraw.empty())

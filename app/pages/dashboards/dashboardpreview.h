@@ -12,11 +12,11 @@ namespace mdash::console {
 class PanelCard;
 class PreviewBar;
 
-/// Has a node run the dashboard @p uid, with all its tabs. Calls @p done unless @p context is gone.
-void askForViews(ClusterClient &client, QObject *context, const QString &uid, view::ViewRequest request,
-                 const std::function<void(const Result<DashboardContent> &)> &done);
+/// Runs dashboard @p uid on the server, including all its tabs. Calls @p done unless @p context was destroyed.
+void fetchViews(ClusterClient &client, QObject *context, const QString &uid, view::ViewRequest request,
+                const std::function<void(const Result<DashboardContent> &)> &done);
 
-/// A dashboard's panels, drawn in their places from what a node worked out for them. Those further down are asked for when they are seen.
+/// Draws a dashboard's panels from the views that the server computes. Panels further down are fetched when they scroll into view.
 class DashboardPreview final : public QWidget
 {
     Q_OBJECT
@@ -25,19 +25,19 @@ public:
     explicit DashboardPreview(ClusterClient &client, QWidget *parent = nullptr);
 
     void open(const QString &uid);
-    /// Asks anew unless it shows this version.
+    /// Reloads the preview unless it already shows @p version.
     void follow(int version);
-    /// Scrolls to the panel with @p id, else to that with @p title, once it is laid out; opens closed rows for it.
+    /// Scrolls to the panel with @p id, or else the one with @p title, once the layout is loaded. Expands collapsed rows to find it.
     void goToPanel(qint64 id, const QString &title);
-    /// Instead of panels.
-    void say(const QString &sentence);
+    /// Shows a message instead of the panels.
+    void showMessage(const QString &message);
 
 Q_SIGNALS:
-    /// It shows a dashboard, or why not.
+    /// Emitted when the dashboard or an error is shown.
     void ready();
-    /// With the first panels of @p content.
+    /// @p content contains only the first panels.
     void loaded(const mdash::DashboardContent &content);
-    void jsonWanted(qint64 id, const QString &title);
+    void jsonRequested(qint64 id, const QString &title);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -53,17 +53,17 @@ private:
     {
         view::Placed place;
         QWidget *widget = nullptr;
-        PanelCard *awaiting = nullptr; // the same, until it is asked for
-        QWidget *toJson = nullptr; // a button on the card
+        PanelCard *awaiting = nullptr; // same as widget until its data is requested
+        QWidget *toJson = nullptr; // the card's button that opens the JSON
     };
 
     void load();
     void loadSeen();
-    void ask(view::ViewRequest request, const std::function<void(const Result<DashboardContent> &)> &done);
+    void fetch(view::ViewRequest request, const std::function<void(const Result<DashboardContent> &)> &done);
     void layOut(const DashboardContent &content);
-    [[nodiscard]] QWidget *makeRow(const view::Placed &place, QWidget *canvas);
-    [[nodiscard]] QWidget *makeJsonButton(const view::Placed &place, PanelCard *card);
-    void showWanted();
+    [[nodiscard]] QWidget *createRow(const view::Placed &place, QWidget *canvas);
+    [[nodiscard]] QWidget *createJsonButton(const view::Placed &place, PanelCard *card);
+    void showRequested();
     void drawNext();
     void arrange();
 
@@ -71,14 +71,14 @@ private:
     PreviewBar *m_bar;
     QScrollArea *m_area;
     QString m_uid;
-    int m_version = 0; // that was asked for
+    int m_version = 0; // last requested version
     std::map<std::string, bool> m_openRows;
     QWidget *m_canvas = nullptr;
     std::vector<Shown> m_panels;
     std::vector<ToDraw> m_toDraw;
-    std::optional<std::pair<qint64, std::string>> m_wanted; // id and title
+    std::optional<std::pair<qint64, std::string>> m_pendingSelection; // id and title
     QTimer m_scrolled;
-    int m_question = 0; // the newest; answers of older ones are dropped
+    int m_requestId = 0; // id of the latest request; older responses are ignored
 };
 
 } // namespace mdash::console

@@ -1,7 +1,6 @@
-// What DashboardsPage offers to do.
+// The actions of DashboardsPage.
 #include "models/dashboardexport.h"
 #include "models/dashboardtext.h"
-#include "pages/dashboards/binpane.h"
 #include "pages/dashboards/dashboarddetail.h"
 #include "pages/dashboards/dashboardsharing.h"
 #include "pages/dashboards/dashboardspage.h"
@@ -9,6 +8,7 @@
 #include "pages/dashboards/folderbar.h"
 #include "pages/dashboards/importpane.h"
 #include "pages/dashboards/movebar.h"
+#include "pages/dashboards/trashpane.h"
 #include "pages/dashboards/treedragging.h"
 #include "widgets/buttons.h"
 #include "widgets/filechoice.h"
@@ -25,7 +25,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-QAction *DashboardsPage::act(const QString &text, const QString &iconName, std::function<void()> run)
+QAction *DashboardsPage::action(const QString &text, const QString &iconName, std::function<void()> run)
 {
     auto *action = new QAction(icon(iconName), text, this);
     connect(action, &QAction::triggered, this, std::move(run));
@@ -42,20 +42,20 @@ QAction *DashboardsPage::menuOf(const QString &text, const QString &iconName, co
     return opener;
 }
 
-void DashboardsPage::makeFileActs()
+void DashboardsPage::createFileActions()
 {
     const auto importing = [this](const QString &text, bool isDirectory) {
-        return act(text, isDirectory ? u"folder"_s : u"file-text"_s, [this, isDirectory] {
+        return action(text, isDirectory ? u"folder"_s : u"file-text"_s, [this, isDirectory] {
             choosePaths(tr("Import dashboards"), isDirectory, [this](const QStringList &paths) { importFrom(paths); });
         });
     };
     const auto exporting = [this](const QString &text, bool isAll) {
-        return act(text, u"folder"_s, [this, isAll] {
+        return action(text, u"folder"_s, [this, isAll] {
             choosePaths(tr("Export to a directory"), true, [this, isAll](const QStringList &paths) { exportTree(paths.value(0), isAll); });
         });
     };
-    m_onOne = {act(tr("Export as one file…"), u"file-text"_s, [this] { exportOne(false); }),
-               act(tr("Export for sharing…"), u"share-2"_s, [this] { exportOne(true); })};
+    m_onOne = {action(tr("Export as one file…"), u"file-text"_s, [this] { exportOne(false); }),
+               action(tr("Export for sharing…"), u"share-2"_s, [this] { exportOne(true); })};
     m_onDashboards = {exporting(tr("Export the selection to a directory…"), false)};
     QAction *exports =
         menuOf(tr("Export"), u"download"_s, m_onOne + m_onDashboards + QList{exporting(tr("Export all to a directory…"), true)});
@@ -65,42 +65,42 @@ void DashboardsPage::makeFileActs()
         primary(menuOf(tr("Import"), u"upload"_s, {importing(tr("Import files…"), false), importing(tr("Import a directory…"), true)})));
 }
 
-void DashboardsPage::makeFolderActs()
+void DashboardsPage::createFolderActions()
 {
-    QAction *make = changesCluster(act(tr("New folder…"), u"folder-plus"_s, [this] {
+    QAction *create = changesCluster(action(tr("New folder…"), u"folder-plus"_s, [this] {
         const auto tops = selectedTops();
         const ContentHit near = tops.empty() ? ContentHit() : tops.front();
-        m_naming->askForNew(isFolderHit(near) ? near.uid : near.folderUid.value_or(QString()), m_hits);
+        m_naming->promptForNew(isFolderHit(near) ? near.uid : near.folderUid.value_or(QString()), m_hits);
     }));
-    QAction *rename = changesCluster(act(tr("Rename folder…"), u"pencil"_s, [this] {
+    QAction *rename = changesCluster(action(tr("Rename folder…"), u"pencil"_s, [this] {
         if (const auto tops = selectedTops(); !tops.empty())
-            m_naming->askToRename(tops.front());
+            m_naming->promptForRename(tops.front());
     }));
     rename->setShortcut(Qt::Key_F2);
     rename->setShortcutContext(Qt::WidgetShortcut);
     m_view->addAction(rename);
     m_onFolder = {rename};
-    addPageAction(act(tr("Recently deleted"), u"archive-restore"_s, [this] { showInstead(m_bin); }));
-    addPageAction(needsPermission(make, u"folders:create"_s));
+    addPageAction(action(tr("Recently deleted"), u"archive-restore"_s, [this] { showInstead(m_trash); }));
+    addPageAction(needsPermission(create, u"folders:create"_s));
 }
 
-void DashboardsPage::makeActs()
+void DashboardsPage::createActions()
 {
-    QAction *browse = act(tr("Open in browser"), u"external-link"_s, [this] { openInBrowser(); });
-    QAction *relocate = changesCluster(act(tr("Move…"), u"folder-input"_s, [this] { m_move->ask(selectedTops(), m_hits); }));
-    QAction *remove = changesCluster(act(tr("Delete…"), u"trash-2"_s, [this] { m_deletion->ask(selectedTops(), m_hits); }));
+    QAction *browse = action(tr("Open in browser"), u"external-link"_s, [this] { openInBrowser(); });
+    QAction *relocate = changesCluster(action(tr("Move…"), u"folder-input"_s, [this] { m_move->prompt(selectedTops(), m_hits); }));
+    QAction *remove = changesCluster(action(tr("Delete…"), u"trash-2"_s, [this] { m_deletion->prompt(selectedTops(), m_hits); }));
     remove->setShortcut(QKeySequence::Delete);
     remove->setShortcutContext(Qt::WidgetShortcut);
     m_view->addAction(remove);
     m_onAny = {browse, relocate, remove};
-    QAction *edit = act(tr("Edit JSON"), u"code"_s, [this] { m_detail->showJson(); });
+    QAction *edit = action(tr("Edit JSON"), u"code"_s, [this] { m_detail->showJson(); });
     m_onOne.append(edit);
     for (QAction *action : {browse, edit, m_onFolder.first(), relocate, destructive(remove)})
         m_bar->add(action);
     m_view->setDefaultAction(edit);
     const auto *dragging = new TreeDragging(*m_view);
     connect(dragging, &TreeDragging::filesDropped, this, [this](const QStringList &paths, const QString &uid) { importFrom(paths, uid); });
-    connect(dragging, &TreeDragging::selectionDropped, this, [this](const QString &uid) { m_move->ask(selectedTops(), m_hits, uid); });
+    connect(dragging, &TreeDragging::selectionDropped, this, [this](const QString &uid) { m_move->prompt(selectedTops(), m_hits, uid); });
     setAcceptDrops(true);
 }
 
@@ -137,8 +137,8 @@ void DashboardsPage::exportTree(const QString &directory, bool isAll)
     std::vector<ContentHit> dashboards = isAll ? m_hits : selectedDashboards();
     std::erase_if(dashboards, isFolderHit);
     if (!directory.isEmpty())
-        runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(titlesText(dashboards), directory),
-                  treeExportOrders(dashboards, DashboardFolders(m_hits), directory), {});
+        runBatch(m_client, m_jobs, this, tr("Export %1 to %2").arg(titlesText(dashboards), directory),
+                 treeExportRequests(dashboards, DashboardFolders(m_hits), directory), {});
 }
 
 void DashboardsPage::exportOne(bool isForSharing)
@@ -147,7 +147,7 @@ void DashboardsPage::exportOne(bool isForSharing)
         chooseFileToWrite(this, tr("Export"), fileNameOf(one.title, one.uid), [this, one, isForSharing](const QString &path) {
             if (isForSharing)
                 return exportForSharing(m_client, m_jobs, one, path);
-            runOrders(m_client, m_jobs, this, tr("Export %1 to %2").arg(one.title, path), {fileExportOrder(one, path)}, {});
+            runBatch(m_client, m_jobs, this, tr("Export %1 to %2").arg(one.title, path), {fileExportRequest(one, path)}, {});
         });
     }
 }
@@ -159,6 +159,8 @@ void DashboardsPage::openInBrowser()
         return;
     QUrl address = m_client.state().node;
     address.setPath(tops.front().url, QUrl::TolerantMode);
+    if (m_client.organisation() != 0)
+        address.setQuery(u"orgId=%1"_s.arg(m_client.organisation()));
     if (!QDesktopServices::openUrl(address))
         m_jobs.fail(m_jobs.start(tr("Open in browser")),
                     {ErrorCode::Unavailable, tr("No browser could be started for %1.").arg(address.toString()), {}, {}});

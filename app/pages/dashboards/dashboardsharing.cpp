@@ -1,7 +1,7 @@
 #include "pages/dashboards/dashboardsharing.h"
 
 #include "base/utf8.h"
-#include "client/wholefile.h"
+#include "client/fileio.h"
 #include "models/dashboardtext.h"
 #include "models/offthread.h"
 #include "panels/schemav2/conversions.h"
@@ -29,7 +29,7 @@ void visitJsonObjects(JsonTree &tree, const std::function<void(JsonTree &)> &vis
 /// The `__inputs` of a classic dashboard.
 struct SharedInputs
 {
-    /// `${DS_MAIN_PROMETHEUS}`, the same for the same @p label.
+    /// Returns a reference such as `${DS_MAIN_PROMETHEUS}`. The same @p label always gets the same reference.
     std::string referenceTo(const QString &prefix, const QString &label, JsonTree input)
     {
         static const QRegularExpression others(u"[^A-Z0-9]+"_s);
@@ -47,9 +47,9 @@ struct SharedInputs
     std::map<QString, std::string> names;
 };
 
-void leaveSourceOpen(JsonTree &holder, const std::vector<DataSourceReport> &sources, SharedInputs &inputs)
+void leaveSourceOpen(JsonTree &container, const std::vector<DataSourceReport> &sources, SharedInputs &inputs)
 {
-    const QString named = fromUtf8(holder["datasource"].text(holder["datasource"]["uid"].text()));
+    const QString named = fromUtf8(container["datasource"].text(container["datasource"]["uid"].text()));
     auto source = std::ranges::find(sources, named, &DataSourceReport::uid);
     if (source == sources.end())
         source = std::ranges::find(sources, named, &DataSourceReport::name);
@@ -58,7 +58,7 @@ void leaveSourceOpen(JsonTree &holder, const std::vector<DataSourceReport> &sour
     const std::string type = source->type.toStdString();
     const std::string reference =
         inputs.referenceTo(u"DS_"_s, source->name, JsonTree::object({{"type", "datasource"}, {"pluginId", type}}));
-    holder.set("datasource", JsonTree::object({{"type", type}, {"uid", reference}}));
+    container.set("datasource", JsonTree::object({{"type", type}, {"uid", reference}}));
 }
 
 void forgetFoundValues(JsonTree &variable, JsonTree onLoad, JsonTree noChoice)
@@ -73,7 +73,7 @@ JsonTree sharedClassic(JsonTree dashboard, const std::vector<DataSourceReport> &
     SharedInputs inputs;
     if (!library.members().empty())
         dashboard.set("__elements", library);
-    visitJsonObjects(dashboard, [&](JsonTree &holder) { leaveSourceOpen(holder, sources, inputs); });
+    visitJsonObjects(dashboard, [&](JsonTree &container) { leaveSourceOpen(container, sources, inputs); });
     for (JsonTree &variable : dashboard.at("templating").at("list").writableElements()) {
         if (const std::string type(variable["type"].text()); type == "query" || type == "datasource") {
             forgetFoundValues(variable, 1, JsonTree::object());
@@ -104,7 +104,7 @@ JsonTree sharedV2(const JsonValue &dashboard, const std::vector<DataSourceReport
     return spec.set("uid", dashboard["uid"].string());
 }
 
-/// One export under way.
+/// State of an export in progress.
 struct SharedExport
 {
     Q_DECLARE_TR_FUNCTIONS(DashboardSharing)
@@ -116,40 +116,45 @@ public:
     QString path;
     std::vector<DataSourceReport> sources = {};
     std::optional<JsonDocument> dashboard = {};
-    QStringList libraryUids = {}; // that are still to be read
+    QStringList libraryUids = {}; // library panels still to fetch
     JsonTree library = {};
 };
 
-/// Library panels that are gone, or not to be seen, stay references.
-void finishSharedExport(const std::shared_ptr<SharedExport> &act)
+/// Library panels that were deleted or that the user cannot view remain references.
+void finishSharedExport(const std::shared_ptr<SharedExport> &action)
 {
-    if (act->libraryUids.isEmpty()) {
+    if (action->libraryUids.isEmpty()) {
         return offThread(
-            &act->client, [act] { return writeWhole(act->path, sharedText(act->dashboard.value().root(), act->sources, act->library)); },
-            [act](const Result<void> &written) { written ? act->jobs.finish(act->job) : act->jobs.fail(act->job, written.error()); });
+            &action->client,
+            [action] {
+                return writeAtomically(action->path, sharedText(action->dashboard.value().root(), action->sources, action->library));
+            },
+            [action](const Result<void> &written) {
+                written ? action->jobs.finish(action->job) : action->jobs.fail(action->job, written.error());
+            });
     }
-    const QString uid = QString::fromLatin1(QUrl::toPercentEncoding(act->libraryUids.takeFirst()));
-    act->client.send({.path = u"/api/library-elements/"_s + uid}, &act->client, [act](const Result<ApiAnswer> &answer) {
-        const auto read = answer.and_then([](const ApiAnswer &whole) { return JsonDocument::parse(whole.body.toStdString()); });
+    const QString uid = QString::fromLatin1(QUrl::toPercentEncoding(action->libraryUids.takeFirst()));
+    action->client.send({.path = u"/api/library-elements/"_s + uid}, &action->client, [action](const Result<ApiResponse> &response) {
+        const auto read = response.and_then([](const ApiResponse &whole) { return JsonDocument::parse(whole.body.toStdString()); });
         if (!read && read.error().code != ErrorCode::NotFound && read.error().code != ErrorCode::Forbidden)
-            return act->jobs.fail(act->job, read.error());
+            return action->jobs.fail(action->job, read.error());
         if (read) {
             const JsonValue element = read->root()["result"];
             for (const std::string_view name : {"name", "uid", "kind", "model"})
-                act->library.at(element["uid"].string()).set(name, JsonTree(element[name]));
+                action->library.at(element["uid"].string()).set(name, JsonTree(element[name]));
         }
-        finishSharedExport(act);
+        finishSharedExport(action);
     });
 }
 
-Result<void> takeDashboardToShare(SharedExport &act, const DashboardReport &report)
+Result<void> takeDashboardToShare(SharedExport &action, const DashboardReport &report)
 {
-    return JsonDocument::parse(report.dashboard.text).map([&act](const JsonDocument &document) {
-        act.dashboard = document;
+    return JsonDocument::parse(report.dashboard.text).map([&action](const JsonDocument &document) {
+        action.dashboard = document;
         JsonTree tree = dashboardFormOf(document.root()).isV2 ? JsonTree() : JsonTree(document.root());
-        visitJsonObjects(tree, [&act](JsonTree &each) {
-            if (const QString uid = fromUtf8(each["libraryPanel"]["uid"].text()); !uid.isEmpty() && !act.libraryUids.contains(uid))
-                act.libraryUids.append(uid);
+        visitJsonObjects(tree, [&action](JsonTree &each) {
+            if (const QString uid = fromUtf8(each["libraryPanel"]["uid"].text()); !uid.isEmpty() && !action.libraryUids.contains(uid))
+                action.libraryUids.append(uid);
         });
     });
 }
@@ -166,20 +171,22 @@ std::string sharedText(const JsonValue &dashboard, const std::vector<DataSourceR
 void exportForSharing(ClusterClient &client, Jobs &jobs, const ContentHit &dashboard, const QString &path)
 {
     const Jobs::Number job = jobs.start(SharedExport::tr("Export %1 to %2").arg(dashboard.title, path));
-    const auto act = std::make_shared<SharedExport>(SharedExport{client, jobs, job, path});
-    const auto onDashboard = [act](const Result<DashboardReport> &report) {
+    const auto action = std::make_shared<SharedExport>(SharedExport{client, jobs, job, path});
+    const auto onDashboard = [action](const Result<DashboardReport> &report) {
         offThread(
-            &act->client,
-            [act, report] { return report.and_then([&act](const DashboardReport &whole) { return takeDashboardToShare(*act, whole); }); },
-            [act](const Result<void> &taken) { taken ? finishSharedExport(act) : act->jobs.fail(act->job, taken.error()); });
+            &action->client,
+            [action, report] {
+                return report.and_then([&action](const DashboardReport &whole) { return takeDashboardToShare(*action, whole); });
+            },
+            [action](const Result<void> &taken) { taken ? finishSharedExport(action) : action->jobs.fail(action->job, taken.error()); });
     };
-    client.ask<std::vector<DataSourceReport>>(
+    client.fetch<std::vector<DataSourceReport>>(
         {.path = u"/api/datasources"_s}, &client,
-        [act, onDashboard, uid = dashboard.uid](const Result<std::vector<DataSourceReport>> &sources) {
+        [action, onDashboard, uid = dashboard.uid](const Result<std::vector<DataSourceReport>> &sources) {
             if (!sources)
-                return act->jobs.fail(act->job, sources.error());
-            act->sources = *sources;
-            act->client.ask<DashboardReport>({.path = storedDashboardPath(uid)}, &act->client, onDashboard);
+                return action->jobs.fail(action->job, sources.error());
+            action->sources = *sources;
+            action->client.fetch<DashboardReport>({.path = storedDashboardPath(uid)}, &action->client, onDashboard);
         });
 }
 

@@ -1,7 +1,6 @@
 #include "pages/dashboards/dashboardspage.h"
 
 #include "models/dashboardfolders.h"
-#include "pages/dashboards/binpane.h"
 #include "pages/dashboards/dashboarddetail.h"
 #include "pages/dashboards/deletionbar.h"
 #include "pages/dashboards/editorpane.h"
@@ -9,6 +8,7 @@
 #include "pages/dashboards/grantspane.h"
 #include "pages/dashboards/importpane.h"
 #include "pages/dashboards/movebar.h"
+#include "pages/dashboards/trashpane.h"
 #include "widgets/banner.h"
 #include "widgets/detailpane.h"
 #include "widgets/filterbar.h"
@@ -31,12 +31,12 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
       m_view(new RowsView(m_tree, m_splitter)), m_side(new QStackedWidget(m_splitter)),
       m_detail(new DashboardDetail(client, jobs, draftsFolder, m_side)), m_folderGrants(new GrantsPane(client, jobs, m_side)),
       m_nothing(new DetailPane(tr("Select one dashboard or folder."), m_side)), m_import(new ImportPane(client, jobs, this)),
-      m_bin(new BinPane(client, jobs, this))
+      m_trash(new TrashPane(client, jobs, this))
 {
     m_bar = new FilterBar(*m_view, tr("Filter, such as tag:linux node"), this);
-    makeFolderActs();
-    makeFileActs();
-    makeActs();
+    createFolderActions();
+    createFileActions();
+    createActions();
     m_view->setRootIsDecorated(true);
     m_view->setWideColumn(0);
     m_view->setAccessibleName(tr("Dashboards"));
@@ -45,14 +45,14 @@ DashboardsPage::DashboardsPage(ClusterClient &client, Jobs &jobs, const QString 
     m_side->addWidget(m_folderGrants);
     m_side->addWidget(m_nothing);
     m_view->setIndentation(14);
-    m_splitter->setSizes({1'000, 2'100}); // scaled to the real width
+    m_splitter->setSizes({1'000, 2'100}); // proportions, scaled to the actual width
     m_splitter->setChildrenCollapsible(false);
     for (QWidget *part : std::initializer_list<QWidget *>{m_bar, m_drafts, m_naming, m_move, m_deletion})
         body().addWidget(part);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_splitter, m_import, m_bin})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_splitter, m_import, m_trash})
         body().addWidget(part, 1);
     m_import->hide();
-    m_bin->hide();
+    m_trash->hide();
     connectParts();
     connectDrafts();
     onSelection();
@@ -62,7 +62,7 @@ void DashboardsPage::connectParts()
 {
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         if (!m_isUpdating && m_view->selectionModel()->hasSelection())
-            m_wanted.clear();
+            m_pendingSelection.clear();
         onSelection();
     });
     connect(m_bar->findChild<QLineEdit *>(), &QLineEdit::textChanged, this, &DashboardsPage::followFilter);
@@ -74,19 +74,19 @@ void DashboardsPage::connectParts()
         if (!std::exchange(m_isDetailReady, true))
             setReady();
     });
-    connect(m_detail, &DashboardDetail::pageWanted, this, &Page::pageWanted);
+    connect(m_detail, &DashboardDetail::pageRequested, this, &Page::pageRequested);
     connect(m_detail, &DashboardDetail::saved, this, &DashboardsPage::refresh);
     connect(m_move, &MoveBar::done, this, &DashboardsPage::refresh);
     connect(m_deletion, &DeletionBar::done, this, &DashboardsPage::refresh);
     connect(m_naming, &FolderBar::done, this, [this](const QString &uid) {
-        m_wanted = uid;
+        m_pendingSelection = uid;
         m_view->setFocus();
         refresh();
     });
     connect(m_import, &ImportPane::imported, this, &DashboardsPage::refresh);
-    connect(m_bin, &BinPane::restored, this, &DashboardsPage::refresh);
+    connect(m_trash, &TrashPane::restored, this, &DashboardsPage::refresh);
     connect(m_import, &ImportPane::closed, this, [this] { showInstead(nullptr); });
-    connect(m_bin, &BinPane::closed, this, [this] { showInstead(nullptr); });
+    connect(m_trash, &TrashPane::closed, this, [this] { showInstead(nullptr); });
 }
 
 void DashboardsPage::connectDrafts()
@@ -95,13 +95,13 @@ void DashboardsPage::connectDrafts()
     connect(&editor, &EditorPane::draftsChanged, this, &DashboardsPage::showTree, Qt::QueuedConnection);
     connect(&editor, &EditorPane::resumed, this, [this](const std::vector<ContentHit> &dashboards) {
         m_offered = dashboards.front().uid;
-        m_drafts->say(State::Info, {}, tr("Unsaved drafts were recovered: %1.").arg(titlesText(dashboards)), tr("Show"));
+        m_drafts->showMessage(State::Info, {}, tr("Unsaved drafts were recovered: %1.").arg(titlesText(dashboards)), tr("Show"));
     });
-    connect(&editor.files(), &DraftFiles::failed, this, [this](const QString &sentence) {
+    connect(&editor.files(), &DraftFiles::failed, this, [this](const QString &message) {
         m_offered.clear();
-        m_drafts->say(State::Warning, {}, sentence, tr("Close"));
+        m_drafts->showMessage(State::Warning, {}, message, tr("Close"));
     });
-    connect(m_drafts, &Banner::acted, this, [this] {
+    connect(m_drafts, &Banner::actionTriggered, this, [this] {
         m_drafts->clear();
         if (m_offered.isEmpty())
             return;
@@ -115,7 +115,7 @@ void DashboardsPage::showInstead(const QWidget *pane)
     m_bar->setVisible(!pane);
     m_splitter->setVisible(!pane);
     m_import->setVisible(pane == m_import);
-    m_bin->setVisible(pane == m_bin);
+    m_trash->setVisible(pane == m_trash);
     if (pane)
         m_deletion->hide();
     else
@@ -125,16 +125,16 @@ void DashboardsPage::showInstead(const QWidget *pane)
 void DashboardsPage::refresh()
 {
     refreshBadge();
-    askForHits(1, {});
+    fetchHits(1, {});
     m_side->currentWidget() == m_folderGrants ? m_folderGrants->refresh() : m_detail->refresh();
 }
 
 void DashboardsPage::refreshBadge()
 {
-    m_detail->editor().files().findLeft();
+    m_detail->editor().files().findAbandoned();
 }
 
-void DashboardsPage::askForHits(int page, std::vector<ContentHit> before)
+void DashboardsPage::fetchHits(int page, std::vector<ContentHit> before)
 {
     constexpr std::size_t perPage = 5'000;
     const auto onHits = [this, page, before = std::move(before)](const Result<std::vector<ContentHit>> &hits) {
@@ -143,32 +143,32 @@ void DashboardsPage::askForHits(int page, std::vector<ContentHit> before)
         std::vector<ContentHit> all = before;
         all.insert(all.end(), hits->begin(), hits->end());
         if (hits->size() == perPage && page < 10)
-            return askForHits(page + 1, std::move(all));
-        take(std::move(all));
+            return fetchHits(page + 1, std::move(all));
+        apply(std::move(all));
     };
-    m_client.ask<std::vector<ContentHit>>({.path = u"/api/search?limit=%1&page=%2"_s.arg(perPage).arg(page)}, this, onHits);
+    m_client.fetch<std::vector<ContentHit>>({.path = u"/api/search?limit=%1&page=%2"_s.arg(perPage).arg(page)}, this, onHits);
 }
 
-void DashboardsPage::take(std::vector<ContentHit> hits)
+void DashboardsPage::apply(std::vector<ContentHit> hits)
 {
     const bool isFirst = m_hits.empty();
     if (!std::exchange(m_hasHits, true) || hits != m_hits) {
         m_hits = std::move(hits);
         m_import->follow(m_hits);
-        m_bin->follow(m_hits);
+        m_trash->follow(m_hits);
         showTree();
     }
     if (isFirst && !m_openBeforeFilter)
         m_view->expandToDepth(0);
     if (const auto first = std::ranges::find_if_not(m_hits, isFolderHit);
-        isFirst && !m_openBeforeFilter && m_wanted.isEmpty() && m_view->selectedKeys().isEmpty() && first != m_hits.end())
-        m_wanted = first->uid;
-    selectWanted();
+        isFirst && !m_openBeforeFilter && m_pendingSelection.isEmpty() && m_view->selectedKeys().isEmpty() && first != m_hits.end())
+        m_pendingSelection = first->uid;
+    selectRequested();
     if (m_detail->uid().isEmpty() || m_isDetailReady)
         setReady();
 }
 
-/// A draft keeps its row when its dashboard is deleted, and the open dashboard stays open when it goes to another folder.
+/// A draft keeps its row if its dashboard is deleted. The open dashboard stays open if it moves to another folder.
 void DashboardsPage::showTree()
 {
     std::vector<ContentHit> hits = m_hits;
@@ -188,7 +188,7 @@ void DashboardsPage::showTree()
     }
     if (!m_tree.find(u"dashboard/"_s + m_detail->uid()).isValid())
         m_detail->open({});
-    if (m_view->selectedKeys() != selected || m_side->currentWidget() == m_folderGrants) // it may have another title
+    if (m_view->selectedKeys() != selected || m_side->currentWidget() == m_folderGrants) // the folder may have been renamed
         onSelection();
     if (m_openBeforeFilter)
         m_view->expandAll();
@@ -201,21 +201,21 @@ void DashboardsPage::showTree()
 void DashboardsPage::showObject(const QString &object)
 {
     if (object.startsWith("bin/"_L1)) {
-        showInstead(m_bin);
-        return m_bin->offer(object.section(u'/', 1));
+        showInstead(m_trash);
+        return m_trash->showItem(object.section(u'/', 1));
     }
     if (object.isEmpty())
         return;
     if (m_splitter->isHidden())
         showInstead(nullptr);
-    m_wanted = object;
-    selectWanted();
+    m_pendingSelection = object;
+    selectRequested();
 }
 
-/// A filter that hides it is cleared.
-void DashboardsPage::selectWanted()
+/// Clears the filter if it hides the requested row.
+void DashboardsPage::selectRequested()
 {
-    const QString uid = m_wanted;
+    const QString uid = m_pendingSelection;
     for (const QString &key : QStringList{u"dashboard/"_s + uid, u"folder/"_s + uid}) {
         if (uid.isEmpty() || !m_tree.find(key).isValid())
             continue;
@@ -223,11 +223,11 @@ void DashboardsPage::selectWanted()
             m_bar->setText({});
             m_view->selectKey(key);
         }
-        return m_wanted.clear();
+        return m_pendingSelection.clear();
     }
 }
 
-/// Opens the folders with matches, and afterwards those that were open before.
+/// Expands all folders while a filter is active, and restores the previous expansion afterwards.
 void DashboardsPage::followFilter()
 {
     if (!m_bar->text().trimmed().isEmpty()) {

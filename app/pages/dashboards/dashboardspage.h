@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/dashboardrows.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "widgets/page.h"
 
 class QSplitter;
@@ -9,7 +9,7 @@ class QStackedWidget;
 
 namespace mdash::console {
 
-class BinPane;
+class TrashPane;
 class DashboardDetail;
 class DeletionBar;
 class FilterBar;
@@ -19,22 +19,22 @@ class ImportPane;
 class MoveBar;
 class RowsView;
 
-/// Dashboards by folder: look at one, edit, import, export, move, delete.
+/// The tree of folders and dashboards, with preview, editing, import, export, move and delete.
 class DashboardsPage final : public Page
 {
     Q_OBJECT
 
 public:
-    /// Without @p draftsFolder, drafts end with the page.
+    /// If @p draftsFolder is empty, drafts are lost when the page is destroyed.
     DashboardsPage(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent = nullptr);
 
     void refresh() override;
     void refreshBadge() override;
-    /// The uid of a dashboard or a folder.
+    /// @p object is the uid of a dashboard or folder.
     void showObject(const QString &object) override;
     [[nodiscard]] QStringList unsavedChanges() const override;
 
-    /// Begins the dry run of files and directories.
+    /// Starts an import preview of the files and directories in @p paths.
     void importFrom(const QStringList &paths, const std::optional<QString> &folderUid = {});
     void exportTree(const QString &directory, bool isAll);
 
@@ -43,27 +43,27 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
-    QAction *act(const QString &text, const QString &iconName, std::function<void()> run);
+    QAction *action(const QString &text, const QString &iconName, std::function<void()> run);
     [[nodiscard]] QAction *menuOf(const QString &text, const QString &iconName, const QList<QAction *> &actions);
-    void makeActs();
-    void makeFileActs();
-    void makeFolderActs();
+    void createActions();
+    void createFileActions();
+    void createFolderActions();
     void connectParts();
     void connectDrafts();
-    /// @p pane instead of the tree; null: the tree again.
+    /// Shows @p pane instead of the tree. Null shows the tree again.
     void showInstead(const QWidget *pane);
-    void askForHits(int page, std::vector<ContentHit> before);
-    void take(std::vector<ContentHit> hits);
+    void fetchHits(int page, std::vector<ContentHit> before);
+    void apply(std::vector<ContentHit> hits);
     void showTree();
-    void selectWanted();
+    void selectRequested();
     void followFilter();
     void onSelection();
     void choosePaths(const QString &title, bool isDirectory, std::function<void(const QStringList &)> chosen);
     void exportOne(bool isForSharing);
     void openInBrowser();
-    /// Selected dashboards, and those in selected folders.
+    /// The selected dashboards, including those in selected folders.
     [[nodiscard]] std::vector<ContentHit> selectedDashboards() const;
-    /// Selected dashboards and folders that are in no selected folder.
+    /// The selected dashboards and folders that are not inside another selected folder.
     [[nodiscard]] std::vector<ContentHit> selectedTops() const;
 
     ClusterClient &m_client;
@@ -81,13 +81,13 @@ private:
     GrantsPane *m_folderGrants;
     QWidget *m_nothing;
     ImportPane *m_import;
-    BinPane *m_bin;
+    TrashPane *m_trash;
     QList<QAction *> m_onOne, m_onFolder, m_onDashboards, m_onAny;
     std::vector<ContentHit> m_hits;
-    QString m_wanted; // by showObject(), until it is listed or another is selected
-    QSet<QString> m_openFolders; // keys; the view forgets them when a filter hides their rows
-    std::optional<QStringList> m_openBeforeFilter; // keys of folders; none while nothing is filtered
-    QString m_offered; // uid of a draft from the disk
+    QString m_pendingSelection; // requested by showObject(); kept until it is listed or the user selects another row
+    QSet<QString> m_openFolders; // row keys; the view loses the expansion of rows that a filter hides
+    std::optional<QStringList> m_openBeforeFilter; // folder keys; nullopt while no filter is active
+    QString m_offered; // uid of a draft recovered from disk
     bool m_isDetailReady = false, m_hasHits = false, m_isUpdating = false;
 };
 

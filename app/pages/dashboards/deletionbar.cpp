@@ -3,7 +3,7 @@
 #include "api/administration.h"
 #include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
-#include "pages/dashboards/binitems.h"
+#include "pages/dashboards/trashitems.h"
 #include "widgets/banner.h"
 
 #include <QHBoxLayout>
@@ -21,14 +21,14 @@ DeletionBar::DeletionBar(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->setContentsMargins({});
     layout->addWidget(m_banner, 1);
     layout->addWidget(m_close);
-    connect(m_banner, &Banner::acted, this, [this] {
+    connect(m_banner, &Banner::actionTriggered, this, [this] {
         hide();
-        if (const auto act = std::exchange(m_act, {}))
-            act();
+        if (const auto action = std::exchange(m_action, {}))
+            action();
     });
     connect(m_banner, &Banner::cancelled, m_close, &QPushButton::click);
     connect(m_close, &QPushButton::clicked, this, [this] {
-        ++m_question;
+        ++m_requestId;
         hide();
     });
     hide();
@@ -39,57 +39,57 @@ void DeletionBar::keyPressEvent(QKeyEvent *event)
     event->matches(QKeySequence::Cancel) ? m_close->click() : QWidget::keyPressEvent(event);
 }
 
-void DeletionBar::ask(const std::vector<ContentHit> &doomed, const std::vector<ContentHit> &hits)
+void DeletionBar::prompt(const std::vector<ContentHit> &toDelete, const std::vector<ContentHit> &hits)
 {
-    ++m_question;
-    m_doomed = doomed;
+    ++m_requestId;
+    m_toDelete = toDelete;
     m_hits = hits;
     m_contents.clear();
     m_uses.clear();
-    m_caveat.clear();
-    m_banner->say(State::Info, {}, tr("Checking what depends on %1…").arg(titlesText(m_doomed)));
+    m_warning.clear();
+    m_banner->showMessage(State::Info, {}, tr("Checking what depends on %1…").arg(titlesText(m_toDelete)));
     m_close->setText(tr("Cancel"));
     m_close->show();
     show();
     m_close->setFocus();
-    askForContent(0);
+    fetchContent(0);
 }
 
-void DeletionBar::askForContent(std::size_t next)
+void DeletionBar::fetchContent(std::size_t next)
 {
-    if (next >= m_doomed.size())
-        return sayImpact();
-    if (!isFolderHit(m_doomed[next]))
-        return askForUses(next);
-    m_client.ask<FolderContent>(
-        {.path = contentPath(m_doomed[next]) + "/counts"_L1}, this,
-        [this, next, question = m_question](const Result<FolderContent> &content) {
-            if (question != m_question)
+    if (next >= m_toDelete.size())
+        return showImpact();
+    if (!isFolderHit(m_toDelete[next]))
+        return fetchUses(next);
+    m_client.fetch<FolderContent>(
+        {.path = contentPath(m_toDelete[next]) + "/counts"_L1}, this,
+        [this, next, requestId = m_requestId](const Result<FolderContent> &content) {
+            if (requestId != m_requestId)
                 return;
             if (!content)
-                return m_banner->say(
+                return m_banner->showMessage(
                     State::Down, {},
                     tr("Nothing was deleted, because the contents of the folder could not be counted: %1").arg(content.error().detail));
-            m_contents[m_doomed[next].uid] = *content;
-            askForUses(next);
+            m_contents[m_toDelete[next].uid] = *content;
+            fetchUses(next);
         });
 }
 
-void DeletionBar::askForUses(std::size_t next)
+void DeletionBar::fetchUses(std::size_t next)
 {
-    m_client.ask<DependantsReport>({.path = contentPath(m_doomed[next]) + "/usage"_L1}, this,
-                                   [this, next, question = m_question](const Result<DependantsReport> &report) {
-                                       if (question != m_question)
-                                           return;
-                                       if (!report)
-                                           m_caveat = tr("Its dependencies could not be checked: %1").arg(report.error().detail);
-                                       for (const Dependants &each : report ? report->uses : std::vector<Dependants>())
-                                           m_uses[each.kind] += each.count;
-                                       askForContent(next + 1);
-                                   });
+    m_client.fetch<DependantsReport>({.path = contentPath(m_toDelete[next]) + "/usage"_L1}, this,
+                                     [this, next, requestId = m_requestId](const Result<DependantsReport> &report) {
+                                         if (requestId != m_requestId)
+                                             return;
+                                         if (!report)
+                                             m_warning = tr("Its dependencies could not be checked: %1").arg(report.error().detail);
+                                         for (const Dependants &each : report ? report->uses : std::vector<Dependants>())
+                                             m_uses[each.kind] += each.count;
+                                         fetchContent(next + 1);
+                                     });
 }
 
-void DeletionBar::sayImpact()
+void DeletionBar::showImpact()
 {
     const QHash<QString, QString> kinds{{u"rules"_s, tr("Alert rules that link to it: %1.")},
                                         {u"publicLinks"_s, tr("Public links that stop working: %1.")},
@@ -100,67 +100,66 @@ void DeletionBar::sayImpact()
         {&FolderContent::dashboards, tr("Dashboards that are also deleted: %1.")},
         {&FolderContent::folders, tr("Folders that are also deleted: %1.")},
         {&FolderContent::libraryPanels, tr("Library panels that are also deleted: %1.")}};
-    QStringList sentences;
-    for (const auto &[part, sentence] : parts) {
+    QStringList messages;
+    for (const auto &[part, message] : parts) {
         qint64 count = 0;
         for (const auto &[uid, content] : m_contents)
             count += content.*part;
         if (count > 0)
-            sentences.append(sentence.arg(count));
+            messages.append(message.arg(count));
     }
-    sentences.append(tr("You can restore it from “Recently deleted” for 30 days."));
-    const qsizetype own = sentences.size();
+    messages.append(tr("You can restore it from “Recently deleted” for 30 days."));
+    const qsizetype own = messages.size();
     for (const auto &[kind, count] : m_uses) {
         if (count > 0)
-            sentences.append(kinds.value(kind, tr("Other items that depend on it: %1.")).arg(count));
+            messages.append(kinds.value(kind, tr("Other items that depend on it: %1.")).arg(count));
     }
-    sentences.append(m_caveat.isEmpty() && sentences.size() == own ? tr("Nothing else depends on it.") : m_caveat);
-    m_act = [this] { run(); };
-    m_banner->askToDestroy(tr("Delete %1?").arg(titlesText(m_doomed)), sentences.join(u' ').trimmed(), tr("Delete"),
-                           m_doomed.size() == 1 ? m_doomed.front().title : QString::number(m_doomed.size()));
-    m_banner->focusCancel();
+    messages.append(m_warning.isEmpty() && messages.size() == own ? tr("Nothing else depends on it.") : m_warning);
+    m_action = [this] { run(); };
+    m_banner->confirmDestructive(tr("Delete %1?").arg(titlesText(m_toDelete)), messages.join(u' ').trimmed(), tr("Delete"),
+                                 m_toDelete.size() == 1 ? m_toDelete.front().title : QString::number(m_toDelete.size()));
     m_close->hide();
 }
 
-/// The node refuses a folder that has got its first alert rules since the question.
+/// The server rejects deleting a folder that had no alert rules at confirmation time but has some now.
 void DeletionBar::run()
 {
-    std::vector<Order> orders;
-    for (const ContentHit &each : m_doomed) {
+    std::vector<WriteRequest> requests;
+    for (const ContentHit &each : m_toDelete) {
         const bool hasRules = isFolderHit(each) && m_contents[each.uid].alertRules > 0;
-        orders.push_back({.about = each.title,
-                          .call = ApiCall::order("DELETE", contentPath(each) + (hasRules ? "?forceDeleteRules=true"_L1 : ""_L1)),
-                          .twice = Order::Twice::FindsNothing});
+        requests.push_back({.subject = each.title,
+                            .call = ApiCall::submit("DELETE", contentPath(each) + (hasRules ? "?forceDeleteRules=true"_L1 : ""_L1)),
+                            .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});
     }
-    runOrders(m_client, m_jobs, this, tr("Delete %1").arg(titlesText(m_doomed)), orders,
-              [this, doomed = m_doomed, hits = m_hits, question = m_question](const OrderResults &results) {
-                  Q_EMIT done();
-                  std::vector<ContentHit> deleted;
-                  for (std::size_t i = 0; i < results.size(); ++i) {
-                      if (results[i])
-                          deleted.push_back(doomed.at(i));
-                  }
-                  if (question != m_question || results.empty())
-                      return;
-                  deleted.empty() ? m_banner->say(State::Down, {}, results.front().error().detail) : offerUndo(deleted, hits);
-                  m_close->setText(tr("Close"));
-                  m_close->show();
-                  show();
-              });
+    runBatch(m_client, m_jobs, this, tr("Delete %1").arg(titlesText(m_toDelete)), requests,
+             [this, toDelete = m_toDelete, hits = m_hits, requestId = m_requestId](const BatchResults &results) {
+                 Q_EMIT done();
+                 std::vector<ContentHit> deleted;
+                 for (std::size_t i = 0; i < results.size(); ++i) {
+                     if (results[i])
+                         deleted.push_back(toDelete.at(i));
+                 }
+                 if (requestId != m_requestId || results.empty())
+                     return;
+                 deleted.empty() ? m_banner->showMessage(State::Down, {}, results.front().error().detail) : showUndo(deleted, hits);
+                 m_close->setText(tr("Close"));
+                 m_close->show();
+                 show();
+             });
 }
 
-void DeletionBar::offerUndo(const std::vector<ContentHit> &deleted, const std::vector<ContentHit> &hits)
+void DeletionBar::showUndo(const std::vector<ContentHit> &deleted, const std::vector<ContentHit> &hits)
 {
-    m_act = [this, deleted, hits] {
-        restoreFromBin(m_client, m_jobs, this, withContents(deleted, hits), hits, [this](const OrderResults &results) {
+    m_action = [this, deleted, hits] {
+        restoreFromTrash(m_client, m_jobs, this, withContents(deleted, hits), hits, [this](const BatchResults &results) {
             Q_EMIT done();
             if (const auto failed = std::ranges::find_if_not(results, &Result<void>::has_value); failed != results.end()) {
-                m_banner->say(State::Down, tr("Not everything was restored."), failed->error().detail);
+                m_banner->showMessage(State::Down, tr("Not everything was restored."), failed->error().detail);
                 show();
             }
         });
     };
-    m_banner->say(
+    m_banner->showMessage(
         State::Info, {},
         tr("Deleted: %1. Undo restores dashboards and folders with their permissions, public links and alert rules.").arg(deleted.size()),
         tr("Undo"));

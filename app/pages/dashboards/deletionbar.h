@@ -2,7 +2,7 @@
 
 #include "api/content.h"
 #include "api/contentdetails.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include <QWidget>
 
@@ -12,7 +12,7 @@ namespace mdash::console {
 
 class Banner;
 
-/// Says what deleting dashboards and folders would concern, deletes them, and brings them back from the bin.
+/// Shows the impact of deleting dashboards and folders, deletes them, and offers to restore them from the trash.
 class DeletionBar final : public QWidget
 {
     Q_OBJECT
@@ -20,8 +20,8 @@ class DeletionBar final : public QWidget
 public:
     DeletionBar(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// None of @p doomed is in a folder among them. @p hits is all that the cluster has.
-    void ask(const std::vector<ContentHit> &doomed, const std::vector<ContentHit> &hits);
+    /// No item of @p toDelete may be inside another one. @p hits is all current folders and dashboards.
+    void prompt(const std::vector<ContentHit> &toDelete, const std::vector<ContentHit> &hits);
 
 Q_SIGNALS:
     void done();
@@ -30,22 +30,22 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void askForContent(std::size_t next);
-    void askForUses(std::size_t next);
-    void sayImpact();
+    void fetchContent(std::size_t next);
+    void fetchUses(std::size_t next);
+    void showImpact();
     void run();
-    void offerUndo(const std::vector<ContentHit> &deleted, const std::vector<ContentHit> &hits);
+    void showUndo(const std::vector<ContentHit> &deleted, const std::vector<ContentHit> &hits);
 
     ClusterClient &m_client;
     Jobs &m_jobs;
     Banner *m_banner;
     QPushButton *m_close;
-    std::function<void()> m_act;
-    std::vector<ContentHit> m_doomed, m_hits;
+    std::function<void()> m_action;
+    std::vector<ContentHit> m_toDelete, m_hits;
     std::map<QString, FolderContent> m_contents; // by uid
     std::map<QString, qint64> m_uses; // by kind
-    QString m_caveat;
-    int m_question = 0; // the newest; answers of older ones are dropped
+    QString m_warning;
+    int m_requestId = 0; // id of the latest request; older responses are ignored
 };
 
 } // namespace mdash::console

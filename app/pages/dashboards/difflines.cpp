@@ -1,6 +1,6 @@
-#include "pages/dashboards/differencelines.h"
+#include "pages/dashboards/difflines.h"
 
-#include "models/dashboarddifference.h"
+#include "models/dashboarddiff.h"
 #include "widgets/colours.h"
 
 #include <QCheckBox>
@@ -13,14 +13,14 @@
 namespace mdash::console {
 namespace {
 
-QPlainTextEdit *makeDifferenceSide(const QString &name, QWidget *parent)
+QPlainTextEdit *createDiffSide(const QString &name, QWidget *parent)
 {
     auto *side = new QPlainTextEdit(parent);
     side->setAccessibleName(name);
     side->setReadOnly(true);
     side->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     side->setLineWrapMode(QPlainTextEdit::NoWrap);
-    side->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // so both sides have room for as many lines
+    side->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // so that both sides show the same number of lines
     side->setFont(QFont(QFontDatabase::systemFont(QFontDatabase::FixedFont).family()));
     return side;
 }
@@ -34,7 +34,7 @@ void showMarkedLines(QPlainTextEdit &side, const QString &lines, const QPalette 
         if (!isAdded && !block.text().startsWith(u'-'))
             continue;
         QTextCharFormat format;
-        format.setBackground(stateColours(palette, isAdded ? State::Ok : State::Down).ground);
+        format.setBackground(stateColours(palette, isAdded ? State::Ok : State::Down).background);
         format.setProperty(QTextFormat::FullWidthSelection, true);
         marks.append({QTextCursor(block), format});
     }
@@ -43,9 +43,9 @@ void showMarkedLines(QPlainTextEdit &side, const QString &lines, const QPalette 
 
 } // namespace
 
-DifferenceLines::DifferenceLines(QWidget *parent)
-    : QWidget(parent), m_left(makeDifferenceSide(tr("Difference by line"), this)),
-      m_right(makeDifferenceSide(tr("Added lines of the difference"), this)), m_isSideBySide(new QCheckBox(tr("Side by side"), this))
+DiffLines::DiffLines(QWidget *parent)
+    : QWidget(parent), m_left(createDiffSide(tr("Changes by line"), this)), m_right(createDiffSide(tr("Added lines"), this)),
+      m_isSideBySide(new QCheckBox(tr("Side by side"), this))
 {
     auto *sides = new QHBoxLayout;
     sides->addWidget(m_left);
@@ -55,18 +55,18 @@ DifferenceLines::DifferenceLines(QWidget *parent)
     layout->addLayout(sides, 1);
     layout->addWidget(m_isSideBySide);
     m_isSideBySide->setChecked(true);
-    connect(m_isSideBySide, &QCheckBox::toggled, this, &DifferenceLines::showLines);
+    connect(m_isSideBySide, &QCheckBox::toggled, this, &DiffLines::showLines);
     for (const auto &[one, other] : {std::pair(m_left, m_right), std::pair(m_right, m_left)})
         connect(one->verticalScrollBar(), &QScrollBar::valueChanged, other->verticalScrollBar(), &QScrollBar::setValue);
 }
 
-void DifferenceLines::setLines(const QString &lines)
+void DiffLines::setLines(const QString &lines)
 {
     m_lines = lines;
     showLines();
 }
 
-void DifferenceLines::showLines()
+void DiffLines::showLines()
 {
     const bool isSideBySide = m_isSideBySide->isChecked();
     const auto [left, right] = isSideBySide ? sidesOf(m_lines) : std::pair(m_lines, m_lines);
@@ -75,7 +75,7 @@ void DifferenceLines::showLines()
     m_right->setVisible(isSideBySide);
 }
 
-void DifferenceLines::changeEvent(QEvent *event)
+void DiffLines::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::PaletteChange)
         showLines();
@@ -84,4 +84,4 @@ void DifferenceLines::changeEvent(QEvent *event)
 
 } // namespace mdash::console
 
-#include "moc_differencelines.cpp"
+#include "moc_difflines.cpp"

@@ -7,15 +7,15 @@ class QPlainTextEdit;
 
 namespace mdash::console {
 
-/// The lines of a difference, side by side or one below the other.
-class DifferenceLines final : public QWidget
+/// A line diff, side by side or unified.
+class DiffLines final : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit DifferenceLines(QWidget *parent);
+    explicit DiffLines(QWidget *parent);
 
-    /// Of lineDifference().
+    /// @p lines is the output of lineDiff().
     void setLines(const QString &lines);
 
 protected:
@@ -24,7 +24,7 @@ protected:
 private:
     void showLines();
 
-    QPlainTextEdit *m_left, *m_right; // the left one has all lines unless they are side by side
+    QPlainTextEdit *m_left, *m_right; // in unified mode, the left one shows all lines
     QCheckBox *m_isSideBySide;
     QString m_lines;
 };

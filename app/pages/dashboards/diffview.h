@@ -6,29 +6,30 @@
 
 namespace mdash::console {
 
-class DifferenceLines;
+class DiffLines;
 class RowsView;
 
-/// How two dashboards differ: panel by panel, and the lines of the one that is selected.
-class DifferenceView final : public QSplitter
+/// The differences between two dashboards by panel, with a line diff of the selected panel.
+class DiffView final : public QSplitter
 {
     Q_OBJECT
 
 public:
-    explicit DifferenceView(QWidget *parent);
+    explicit DiffView(QWidget *parent);
 
     void compare(std::string before, std::string after);
-    /// Rows of a part, a word and what differs; each stands for its lines. What is selected stays, else it is the first.
+    /// Each row has a part, a kind of change and a summary, and its value is the line diff. Keeps the selection, or else selects the first
+    /// row.
     void list(const std::vector<Row> &rows);
     [[nodiscard]] RowsView &parts() { return *m_view; }
-    /// Instead of a difference.
-    void say(const QString &sentence);
+    /// Shows a message instead of a diff.
+    void showMessage(const QString &message);
 
 private:
     KeyedModel m_changes;
     RowsView *m_view;
-    DifferenceLines *m_lines;
-    int m_question = 0; // the newest; results of older ones are dropped
+    DiffLines *m_lines;
+    int m_requestId = 0; // id of the latest comparison; older results are ignored
 };
 
 } // namespace mdash::console

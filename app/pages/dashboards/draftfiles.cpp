@@ -1,7 +1,7 @@
 #include "pages/dashboards/draftfiles.h"
 
 #include "api/describedjson.h"
-#include "client/wholefile.h"
+#include "client/fileio.h"
 
 #include <QDir>
 #include <QUrl>
@@ -11,13 +11,13 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-using console::KeptDraft;
+using console::SavedDraft;
 
 template<>
-inline constexpr auto members<KeptDraft> =
-    std::tuple{member("uid", &KeptDraft::uid),         member("title", &KeptDraft::title),     member("folderUid", &KeptDraft::folderUid),
-               member("id", &KeptDraft::id),           member("version", &KeptDraft::version), member("typedAt", &KeptDraft::typedAt),
-               member("message", &KeptDraft::message), member("text", &KeptDraft::text),       member("base", &KeptDraft::base)};
+inline constexpr auto members<SavedDraft> = std::tuple{
+    member("uid", &SavedDraft::uid),         member("title", &SavedDraft::title),     member("folderUid", &SavedDraft::folderUid),
+    member("id", &SavedDraft::id),           member("version", &SavedDraft::version), member("typedAt", &SavedDraft::typedAt),
+    member("message", &SavedDraft::message), member("text", &SavedDraft::text),       member("base", &SavedDraft::base)};
 
 } // namespace mdash
 
@@ -39,34 +39,34 @@ QString DraftFiles::newFileFor(const QString &uid)
                                QUuid::createUuid().toString(QUuid::Id128));
 }
 
-bool DraftFiles::hold(const QString &file)
+bool DraftFiles::lock(const QString &file)
 {
     if (m_held.contains(file))
         return true;
     auto lock = std::make_unique<QLockFile>(QDir(m_directory).filePath(file + ".lock"_L1));
-    lock->setStaleLockTime(0); // only when its process is gone
+    lock->setStaleLockTime(0); // the lock is stale only if its process has exited
     if (!lock->tryLock())
         return false;
     m_held.emplace(file, std::move(lock));
     return true;
 }
 
-void DraftFiles::report(const QString &sentence)
+void DraftFiles::report(const QString &message)
 {
     QMetaObject::invokeMethod(
-        this, [this, sentence] { Q_EMIT failed(sentence); }, Qt::QueuedConnection);
+        this, [this, message] { Q_EMIT failed(message); }, Qt::QueuedConnection);
 }
 
-std::vector<KeptDraft> DraftFiles::takeLeft()
+std::vector<SavedDraft> DraftFiles::claimAbandoned()
 {
-    std::vector<KeptDraft> drafts;
+    std::vector<SavedDraft> drafts;
     for (const QFileInfo &place : QDir(m_directory).entryInfoList({u"*.json"_s}, QDir::Files, QDir::Time)) {
         const QString name = place.fileName(), ofDashboard = place.baseName() + u'.';
         const auto isOfDashboard = [&ofDashboard](const auto &held) { return held.first.startsWith(ofDashboard); };
-        if (m_unreadable.contains(name) || std::ranges::any_of(m_held, isOfDashboard) || !hold(name))
+        if (m_unreadable.contains(name) || std::ranges::any_of(m_held, isOfDashboard) || !lock(name))
             continue;
         QFile file(place.filePath());
-        auto draft = readAnswer<KeptDraft>(file.open(QIODevice::ReadOnly) ? file.read(32 << 20).toStdString() : std::string());
+        auto draft = readResponse<SavedDraft>(file.open(QIODevice::ReadOnly) ? file.read(32 << 20).toStdString() : std::string());
         if (draft && !draft->uid.isEmpty()) {
             draft->file = name;
             drafts.push_back(std::move(*draft));
@@ -74,33 +74,33 @@ std::vector<KeptDraft> DraftFiles::takeLeft()
         }
         m_held.erase(name);
         m_unreadable.insert(name);
-        if (file.exists()) // else its holder has just dropped it
-            report(tr("%1 cannot be read as a draft. It stays as it is.").arg(place.filePath()));
+        if (file.exists()) // otherwise its owner has just deleted it
+            report(tr("%1 is not a valid draft file and was left unchanged.").arg(place.filePath()));
     }
     return drafts;
 }
 
-void DraftFiles::findLeft()
+void DraftFiles::findAbandoned()
 {
     if (m_directory.isEmpty())
         return;
     m_thread.start([this] {
-        if (const auto drafts = takeLeft(); !drafts.empty())
+        if (const auto drafts = claimAbandoned(); !drafts.empty())
             QMetaObject::invokeMethod(
                 this, [this, drafts] { Q_EMIT found(drafts); }, Qt::QueuedConnection);
     });
 }
 
-void DraftFiles::keep(KeptDraft draft)
+void DraftFiles::keep(SavedDraft draft)
 {
     if (m_directory.isEmpty())
         return;
     m_thread.start([this, kept = std::move(draft)] {
         const QString path = QDir(m_directory).filePath(kept.file);
         const QFile::Permissions owner = QFile::ReadOwner | QFile::WriteOwner;
-        if (!QDir().mkpath(m_directory) || !QFile::setPermissions(m_directory, owner | QFile::ExeOwner) || !hold(kept.file))
-            return report(tr("Drafts cannot be kept in %1, so they end with this window.").arg(m_directory));
-        if (const auto written = writeWhole(path, jsonOf(kept)); !written)
+        if (!QDir().mkpath(m_directory) || !QFile::setPermissions(m_directory, owner | QFile::ExeOwner) || !lock(kept.file))
+            return report(tr("Drafts cannot be stored in %1, so they are lost when you close this window.").arg(m_directory));
+        if (const auto written = writeAtomically(path, jsonOf(kept)); !written)
             return report(written.error().detail);
         QFile::setPermissions(path, owner);
     });

@@ -3,7 +3,7 @@
 #include "models/dashboardtext.h"
 #include "models/offthread.h"
 #include "models/texts.h"
-#include "pages/dashboards/differenceview.h"
+#include "pages/dashboards/diffview.h"
 #include "pages/dashboards/editortools.h"
 #include "pages/dashboards/jsoneditor.h"
 #include "pages/dashboards/mergepane.h"
@@ -26,41 +26,42 @@ ContentHit hitOfDraft(const DashboardDraft &draft)
     return {.uid = stored.uid, .title = stored.title, .type = u"dash-db"_s, .folderUid = stored.meta.folderUid};
 }
 
-QString overtakingText(const DashboardMeta &meta)
+QString newerVersionText(const DashboardMeta &meta)
 {
     const qint64 age = QDateTime::fromString(meta.updated, Qt::ISODate).msecsTo(QDateTime::currentDateTimeUtc());
-    return EditorPane::tr("%1 saved version %2, %3 ago. Merge brings their changes into your text.")
+    return EditorPane::tr("%1 saved version %2, %3 ago. Choose Merge to add their changes to your draft.")
         .arg(meta.updatedBy, QString::number(meta.version), durationText(age));
 }
 
 } // namespace
 
 EditorPane::EditorPane(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_files(draftsFolder), m_phase(new Banner(this)), m_mistake(new Banner(this)),
-      m_editor(new JsonEditor(nullptr)), m_tools(new EditorTools(*m_editor, this)), m_merge(new MergePane(this)),
-      m_difference(new DifferenceView(this))
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_files(draftsFolder), m_phase(new Banner(this)), m_error(new Banner(this)),
+      m_editor(new JsonEditor(nullptr)), m_tools(new EditorTools(*m_editor, this)), m_merge(new MergePane(this)), m_diff(new DiffView(this))
 {
-    m_editor->setParent(this); // only now, so that Tab comes to it after its tools
+    m_editor->setParent(this); // set last, so that the editor follows its tools in the tab order
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(m_phase);
     layout->addWidget(m_tools);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_editor, m_merge, m_difference})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_editor, m_merge, m_diff})
         layout->addWidget(part, 1);
-    layout->addWidget(m_mistake);
-    layout->addLayout(makeButtons());
-    m_editor->setAccessibleName(tr("JSON of the dashboard"));
+    layout->addWidget(m_error);
+    layout->addLayout(createButtons());
+    m_editor->setAccessibleName(tr("Dashboard JSON"));
     m_pause.setSingleShot(true);
     m_pause.setInterval(400);
     connect(&m_files, &DraftFiles::found, this, &EditorPane::resume);
-    connect(m_merge, &MergePane::askingChanged, this, &EditorPane::showPhase);
-    connect(m_merge, &MergePane::failed, this, [this](const QString &sentence) { m_mistake->say(State::Warning, {}, sentence); });
+    connect(m_merge, &MergePane::conflictsChanged, this, &EditorPane::showPhase);
+    connect(m_merge, &MergePane::failed, this, [this](const QString &message) { m_error->showMessage(State::Warning, {}, message); });
     connect(&m_pause, &QTimer::timeout, this, [this] { check(); });
     connect(m_editor, &JsonEditor::textChanged, &m_pause, qOverload<>(&QTimer::start));
     connect(m_editor, &JsonEditor::tooLong, this, [this] {
-        m_mistake->say(State::Warning, {}, tr("The editor takes at most 2 MiB. Export a longer dashboard, and import its file."));
+        m_error->showMessage(
+            State::Warning, {},
+            tr("The editor supports at most 2 MiB. To change a larger dashboard, export it, edit the file and import it."));
     });
-    connect(m_mistake, &Banner::acted, this, [this] { m_editor->goToLine(m_editor->markedLine()); });
-    connect(m_phase, &Banner::acted, this, &EditorPane::resolve);
+    connect(m_error, &Banner::actionTriggered, this, [this] { m_editor->goToLine(m_editor->markedLine()); });
+    connect(m_phase, &Banner::actionTriggered, this, &EditorPane::resolve);
     showDraft();
 }
 
@@ -81,11 +82,11 @@ void EditorPane::resolve()
     });
 }
 
-QLayout *EditorPane::makeButtons()
+QLayout *EditorPane::createButtons()
 {
     m_message = new QLineEdit(this);
     m_message->setAccessibleName(tr("Version message"));
-    m_message->setPlaceholderText(tr("What you changed, and why"));
+    m_message->setPlaceholderText(tr("Describe your changes"));
     m_message->setMaxLength(500);
     m_compare = new QPushButton(tr("Show changes"), this);
     m_compare->setCheckable(true);
@@ -103,7 +104,7 @@ QLayout *EditorPane::makeButtons()
     connect(m_message, &QLineEdit::returnPressed, m_save, &QPushButton::click);
     connect(m_compare, &QPushButton::toggled, this, [this](bool isOn) {
         if (isOn && m_open)
-            m_difference->compare(m_open->newest().text, m_open->text().toStdString());
+            m_diff->compare(m_open->newest().text, m_open->text().toStdString());
         showPart();
     });
     connect(m_overwrite, &QPushButton::clicked, this, [this] { check(&DashboardDraft::overwrite); });
@@ -132,7 +133,7 @@ void EditorPane::open(const QString &uid)
     m_open = found == m_drafts.end() ? nullptr : found->second;
     showDraft();
     std::erase_if(m_drafts, [this](const auto &entry) {
-        const bool isDropped = entry.second != m_open && !entry.second->isPrecious();
+        const bool isDropped = entry.second != m_open && !entry.second->hasUnsavedWork();
         if (isDropped)
             entry.second->deleteLater();
         return isDropped;
@@ -143,7 +144,7 @@ void EditorPane::follow(const StoredDashboard &stored)
 {
     if (m_open)
         return m_open->follow(stored);
-    if (std::ssize(stored.text) > JsonEditor::longestText)
+    if (std::ssize(stored.text) > JsonEditor::maxTextLength)
         return Q_EMIT m_editor->tooLong();
     add(new DashboardDraft(m_client, m_jobs, m_files, stored, this));
 }
@@ -161,11 +162,11 @@ void EditorPane::add(DashboardDraft *draft)
     showDraft();
 }
 
-void EditorPane::resume(const std::vector<KeptDraft> &drafts)
+void EditorPane::resume(const std::vector<SavedDraft> &drafts)
 {
     std::vector<ContentHit> hits;
-    for (const KeptDraft &kept : drafts) {
-        if (const auto known = m_drafts.find(kept.uid); known != m_drafts.end() && known->second->isPrecious())
+    for (const SavedDraft &kept : drafts) {
+        if (const auto known = m_drafts.find(kept.uid); known != m_drafts.end() && known->second->hasUnsavedWork())
             continue;
         auto *draft = new DashboardDraft(m_client, m_jobs, m_files, kept, this);
         add(draft);
@@ -180,7 +181,7 @@ std::vector<ContentHit> EditorPane::drafted() const
 {
     std::vector<ContentHit> hits;
     for (const auto &[uid, draft] : m_drafts) {
-        if (draft->isPrecious())
+        if (draft->hasUnsavedWork())
             hits.push_back(hitOfDraft(*draft));
     }
     return hits;
@@ -188,11 +189,11 @@ std::vector<ContentHit> EditorPane::drafted() const
 
 void EditorPane::showDraft()
 {
-    ++m_question;
+    ++m_requestId;
     m_merge->end();
     m_compare->setChecked(false);
     m_editor->edit(m_open ? m_open->document() : nullptr);
-    m_mistake->clear();
+    m_error->clear();
     m_pause.start();
     showPhase();
 }
@@ -201,11 +202,11 @@ void EditorPane::showPhase()
 {
     using Phase = DashboardDraft::Phase;
     const Phase phase = m_open ? m_open->phase() : Phase::Editing;
-    const bool isReady = m_open && m_open->isPrecious() && phase != Phase::Saving && !m_merge->isAsking();
+    const bool isReady = m_open && m_open->hasUnsavedWork() && phase != Phase::Saving && !m_merge->hasConflicts();
     for (QPushButton *button : {m_compare, m_discard, m_overwrite})
         button->setEnabled(isReady);
-    m_overwrite->setVisible(phase == Phase::Overtaken);
-    m_save->setEnabled(isReady && phase != Phase::Overtaken);
+    m_overwrite->setVisible(phase == Phase::Outdated);
+    m_save->setEnabled(isReady && phase != Phase::Outdated);
     m_compare->setChecked(m_compare->isChecked() && isReady);
     showPart();
     if (const QString message = m_open ? m_open->message() : QString(); message != m_message->text())
@@ -216,17 +217,18 @@ void EditorPane::showPhase()
     switch (phase) {
     case Phase::Editing: return m_phase->clear();
     case Phase::Resumed:
-        return m_phase->say(State::Info, {},
-                            tr("This draft was recovered and is not saved yet. Last change: %1.").arg(timeText(m_open->typedAt())));
-    case Phase::Merged: return m_phase->say(State::Ok, {}, tr("Merged with version %1, and not saved yet.").arg(meta.version));
-    case Phase::Saving: return m_phase->say(State::Info, {}, tr("Saving…"));
-    case Phase::Saved: return m_phase->say(State::Ok, {}, tr("Saved as version %1.").arg(meta.version));
-    case Phase::Failed: return m_phase->say(State::Down, tr("Your draft is kept."), m_open->problem());
+        return m_phase->showMessage(State::Info, {},
+                                    tr("This draft was recovered and is not saved yet. Last change: %1.").arg(timeText(m_open->typedAt())));
+    case Phase::Merged: return m_phase->showMessage(State::Ok, {}, tr("Merged with version %1, and not saved yet.").arg(meta.version));
+    case Phase::Saving: return m_phase->showMessage(State::Info, {}, tr("Saving…"));
+    case Phase::Saved: return m_phase->showMessage(State::Ok, {}, tr("Saved as version %1.").arg(meta.version));
+    case Phase::Failed: return m_phase->showMessage(State::Down, tr("Your draft is kept."), m_open->problem());
     case Phase::Deleted:
-        return m_phase->say(State::Warning, tr("Your draft is kept."), tr("The dashboard was deleted in the meantime."),
-                            tr("Create it again"));
-    case Phase::Overtaken:
-        return m_phase->say(State::Warning, tr("Your draft is kept."), overtakingText(meta), m_merge->isAsking() ? QString() : tr("Merge"));
+        return m_phase->showMessage(State::Warning, tr("Your draft is kept."), tr("The dashboard was deleted in the meantime."),
+                                    tr("Create it again"));
+    case Phase::Outdated:
+        return m_phase->showMessage(State::Warning, tr("Your draft is kept."), newerVersionText(meta),
+                                    m_merge->hasConflicts() ? QString() : tr("Merge"));
     }
 }
 
@@ -237,15 +239,15 @@ void EditorPane::check(const std::function<void(DashboardDraft &)> &ifGood)
         return;
     offThread(
         this, [text = m_open->text(), uid = m_open->newest().uid] { return problemOfDraft(text.toUtf8(), uid); },
-        [this, ifGood, draft = QPointer(m_open), question = ++m_question](const std::optional<TextProblem> &problem) {
+        [this, ifGood, draft = QPointer(m_open), requestId = ++m_requestId](const std::optional<TextProblem> &problem) {
             if (DashboardDraft *checked = draft; !problem && ifGood && checked && checked->phase() != DashboardDraft::Phase::Saving)
                 ifGood(*checked);
-            if (question != m_question)
+            if (requestId != m_requestId)
                 return;
             m_editor->markLine(problem ? problem->line : 0);
             if (!problem)
-                return m_mistake->clear();
-            m_mistake->say(State::Down, tr("Line %1:").arg(problem->line), problem->sentence, tr("Go to line"));
+                return m_error->clear();
+            m_error->showMessage(State::Down, tr("Line %1:").arg(problem->line), problem->message, tr("Go to line"));
             if (ifGood)
                 m_editor->goToLine(problem->line);
         });
@@ -253,9 +255,9 @@ void EditorPane::check(const std::function<void(DashboardDraft &)> &ifGood)
 
 void EditorPane::showPart()
 {
-    const bool isEditing = !m_merge->isAsking() && !m_compare->isChecked();
-    m_merge->setVisible(m_merge->isAsking());
-    m_difference->setVisible(!m_merge->isAsking() && m_compare->isChecked());
+    const bool isEditing = !m_merge->hasConflicts() && !m_compare->isChecked();
+    m_merge->setVisible(m_merge->hasConflicts());
+    m_diff->setVisible(!m_merge->hasConflicts() && m_compare->isChecked());
     m_tools->setVisible(isEditing);
     m_editor->setVisible(isEditing);
 }

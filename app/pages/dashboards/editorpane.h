@@ -10,12 +10,12 @@ class QPushButton;
 namespace mdash::console {
 
 class Banner;
-class DifferenceView;
+class DiffView;
 class EditorTools;
 class JsonEditor;
 class MergePane;
 
-/// Edits dashboards as JSON. It keeps a draft of each that was changed and not saved.
+/// Edits dashboards as JSON. Keeps a draft for each dashboard with unsaved changes.
 class EditorPane final : public QWidget
 {
     Q_OBJECT
@@ -24,9 +24,9 @@ public:
     EditorPane(ClusterClient &client, Jobs &jobs, const QString &draftsFolder, QWidget *parent);
     ~EditorPane() override;
 
-    /// Shows its draft, if there is one.
+    /// Shows the dashboard's draft, if there is one.
     void open(const QString &uid);
-    /// The newest version of the open one.
+    /// @p stored is the latest version of the open dashboard.
     void follow(const StoredDashboard &stored);
     /// The dashboards that have a draft.
     [[nodiscard]] std::vector<ContentHit> drafted() const;
@@ -36,16 +36,16 @@ public:
 Q_SIGNALS:
     void draftsChanged();
     void saved();
-    /// These have drafts from the disk now.
+    /// Emitted when drafts of @p dashboards were recovered from disk.
     void resumed(const std::vector<mdash::ContentHit> &dashboards);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    [[nodiscard]] QLayout *makeButtons();
+    [[nodiscard]] QLayout *createButtons();
     void add(DashboardDraft *draft);
-    void resume(const std::vector<KeptDraft> &drafts);
+    void resume(const std::vector<SavedDraft> &drafts);
     void resolve();
     void showDraft();
     void showPhase();
@@ -58,15 +58,15 @@ private:
     std::map<QString, DashboardDraft *> m_drafts; // by uid
     QString m_uid;
     DashboardDraft *m_open = nullptr;
-    Banner *m_phase, *m_mistake;
+    Banner *m_phase, *m_error;
     JsonEditor *m_editor;
     EditorTools *m_tools;
     MergePane *m_merge;
-    DifferenceView *m_difference;
+    DiffView *m_diff;
     QLineEdit *m_message = nullptr;
     QPushButton *m_compare = nullptr, *m_discard = nullptr, *m_overwrite = nullptr, *m_save = nullptr;
     QTimer m_pause;
-    int m_question = 0; // the newest; results of older checks are dropped
+    int m_requestId = 0; // id of the latest check; older results are ignored
 };
 
 } // namespace mdash::console

@@ -22,7 +22,7 @@ namespace mdash::console {
 EditorTools::EditorTools(JsonEditor &editor, QWidget *parent)
     : QWidget(parent), m_editor(editor), m_search(new QLineEdit(this)), m_choice(new QComboBox(this)), m_hint(new QLabel(this))
 {
-    makeSearch();
+    createSearch();
     m_choice->setAccessibleName(tr("Go to a panel"));
     m_choice->setPlaceholderText(m_choice->accessibleName());
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -33,19 +33,19 @@ EditorTools::EditorTools(JsonEditor &editor, QWidget *parent)
     row->addWidget(m_search, 1);
     row->addWidget(m_choice);
     addTool(*row, tr("Show the panel in the preview"), u"eye"_s, Qt::CTRL | Qt::Key_G, [this] {
-        look([this](const CursorPlace &) {
+        locateCursor([this](const CursorContext &) {
             const int number = panelAtCursor();
-            const PanelPlace panel = number < 0 ? PanelPlace() : m_panels.at(static_cast<std::size_t>(number));
-            Q_EMIT previewWanted(panel.id, panel.title);
+            const PanelPosition panel = number < 0 ? PanelPosition() : m_panels.at(static_cast<std::size_t>(number));
+            Q_EMIT previewRequested(panel.id, panel.title);
         });
     });
     addTool(*row, tr("Suggest names or values"), u"puzzle"_s, Qt::CTRL | Qt::Key_Space,
-            [this] { look(std::bind_front(&EditorTools::offerChoices, this)); });
+            [this] { locateCursor(std::bind_front(&EditorTools::showChoices, this)); });
     addTool(*row, tr("Fold or unfold here"), u"chevron-down"_s, Qt::CTRL | Qt::Key_M, [this] { m_editor.toggleFold(); });
     addTool(*row, tr("Fold all panels, or unfold all"), u"layers"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_M, [this] {
-        look([this](const CursorPlace &) {
+        locateCursor([this](const CursorContext &) {
             std::vector<qsizetype> begins;
-            std::ranges::transform(m_panels, std::back_inserter(begins), &PanelPlace::begin);
+            std::ranges::transform(m_panels, std::back_inserter(begins), &PanelPosition::begin);
             m_editor.toggleFolds(begins);
         });
     });
@@ -57,28 +57,28 @@ EditorTools::EditorTools(JsonEditor &editor, QWidget *parent)
     layout->addWidget(m_hint);
     m_pause.setSingleShot(true);
     m_pause.setInterval(200);
-    connect(&m_pause, &QTimer::timeout, this, [this] { look(); });
+    connect(&m_pause, &QTimer::timeout, this, [this] { locateCursor(); });
     for (const auto changed : {&QPlainTextEdit::cursorPositionChanged, &QPlainTextEdit::textChanged})
         connect(&editor, changed, &m_pause, qOverload<>(&QTimer::start));
     connect(m_choice, &QComboBox::activated, this, [this](int number) {
         m_editor.goToPosition(m_panels.at(static_cast<std::size_t>(number)).begin);
-        m_choice->setFocus(); // arrow keys go on choosing
+        m_choice->setFocus(); // so that the arrow keys keep selecting panels
     });
 }
 
-void EditorTools::makeSearch()
+void EditorTools::createSearch()
 {
     m_search->setAccessibleName(tr("Find in the JSON"));
-    m_search->setPlaceholderText(tr("Find: Enter for the next, Shift+Enter for the previous"));
+    m_search->setPlaceholderText(tr("Find (Enter: next, Shift+Enter: previous)"));
     m_search->addAction(icon(u"search"_s), QLineEdit::LeadingPosition);
     QAction *none = m_search->addAction(icon(u"triangle-alert"_s), QLineEdit::TrailingPosition);
     none->setText(tr("Not found"));
     none->setVisible(false);
     connect(m_search, &QLineEdit::textChanged, none, [none] { none->setVisible(false); });
     connect(m_search, &QLineEdit::returnPressed, this, [this, none] {
-        none->setVisible(!m_editor.seek(m_search->text(), QGuiApplication::keyboardModifiers().testFlag(Qt::ShiftModifier)));
+        none->setVisible(!m_editor.findText(m_search->text(), QGuiApplication::keyboardModifiers().testFlag(Qt::ShiftModifier)));
     });
-    connect(&m_editor, &JsonEditor::searchWanted, this, [this] { m_search->setFocus(Qt::ShortcutFocusReason); });
+    connect(&m_editor, &JsonEditor::searchRequested, this, [this] { m_search->setFocus(Qt::ShortcutFocusReason); });
 }
 
 void EditorTools::addTool(QHBoxLayout &row, const QString &text, const QString &iconName, const QKeySequence &keys,
@@ -97,16 +97,16 @@ void EditorTools::addTool(QHBoxLayout &row, const QString &text, const QString &
 
 void EditorTools::goToPanel(qint64 id, const QString &title)
 {
-    m_wanted = PanelPlace{id, title};
-    look();
+    m_pendingSelection = PanelPosition{id, title};
+    locateCursor();
 }
 
-void EditorTools::look(const std::function<void(const CursorPlace &)> &then)
+void EditorTools::locateCursor(const std::function<void(const CursorContext &)> &then)
 {
     m_pause.stop();
     const QString text = m_editor.document()->toRawText();
     const int position = m_editor.textCursor().position();
-    const auto take = [this, then, text, position](const std::pair<CursorPlace, std::vector<PanelPlace>> &found) {
+    const auto take = [this, then, text, position](const std::pair<CursorContext, std::vector<PanelPosition>> &found) {
         if (position != m_editor.textCursor().position() || text != m_editor.document()->toRawText())
             return m_pause.start();
         const QStringList &path = found.first.path;
@@ -118,38 +118,38 @@ void EditorTools::look(const std::function<void(const CursorPlace &)> &then)
             then(found.first);
     };
     offThread(
-        this, [text, position] { return std::pair(cursorPlaceAt(text, position), panelPlacesIn(text)); }, take);
+        this, [text, position] { return std::pair(cursorContextAt(text, position), panelPositionsIn(text)); }, take);
 }
 
-void EditorTools::showPanels(const std::vector<PanelPlace> &panels)
+void EditorTools::showPanels(const std::vector<PanelPosition> &panels)
 {
-    if (!std::ranges::equal(panels, m_panels, {}, &PanelPlace::title, &PanelPlace::title)) {
+    if (!std::ranges::equal(panels, m_panels, {}, &PanelPosition::title, &PanelPosition::title)) {
         m_choice->clear();
-        for (const PanelPlace &panel : panels)
+        for (const PanelPosition &panel : panels)
             m_choice->addItem(panel.title.isEmpty() ? tr("Panel %1").arg(panel.id) : panel.title.left(100));
     }
     m_panels = panels;
-    if (const auto wanted = m_editor.isReadOnly() ? std::nullopt : std::exchange(m_wanted, std::nullopt)) {
-        auto found = std::ranges::find(panels, wanted->id, &PanelPlace::id);
+    if (const auto wanted = m_editor.isReadOnly() ? std::nullopt : std::exchange(m_pendingSelection, std::nullopt)) {
+        auto found = std::ranges::find(panels, wanted->id, &PanelPosition::id);
         if (found == panels.end())
-            found = std::ranges::find(panels, wanted->title, &PanelPlace::title);
+            found = std::ranges::find(panels, wanted->title, &PanelPosition::title);
         if (found != panels.end())
             m_editor.goToPosition(found->begin);
     }
     m_choice->setCurrentIndex(panelAtCursor());
 }
 
-/// The innermost one that has a part in the cursor's line.
+/// Returns the index of the innermost panel that overlaps the cursor's line, or -1.
 int EditorTools::panelAtCursor() const
 {
     const QTextBlock line = m_editor.textCursor().block();
-    const auto found = std::find_if(m_panels.rbegin(), m_panels.rend(), [&line](const PanelPlace &panel) {
+    const auto found = std::find_if(m_panels.rbegin(), m_panels.rend(), [&line](const PanelPosition &panel) {
         return panel.begin < line.position() + line.length() && panel.end > line.position();
     });
     return static_cast<int>(m_panels.rend() - found) - 1;
 }
 
-void EditorTools::offerChoices(const CursorPlace &place)
+void EditorTools::showChoices(const CursorContext &place)
 {
     if (m_editor.isReadOnly())
         return;

@@ -14,7 +14,7 @@ namespace mdash::console {
 
 class JsonEditor;
 
-/// Finds the way in the JSON of a dashboard: search, its panels, folds, and what the member at the cursor means.
+/// Navigation tools for dashboard JSON: search, panel list, folding, and a hint for the field at the cursor.
 class EditorTools final : public QWidget
 {
     Q_OBJECT
@@ -22,27 +22,27 @@ class EditorTools final : public QWidget
 public:
     EditorTools(JsonEditor &editor, QWidget *parent);
 
-    /// By its id, else by its title; as soon as there is a text.
+    /// Goes to the panel with @p id, or else the one with @p title, as soon as the editor has a text.
     void goToPanel(qint64 id, const QString &title);
 
 Q_SIGNALS:
-    void previewWanted(qint64 id, const QString &title);
+    void previewRequested(qint64 id, const QString &title);
 
 private:
-    void makeSearch();
+    void createSearch();
     void addTool(QHBoxLayout &row, const QString &text, const QString &iconName, const QKeySequence &keys, std::function<void()> run);
-    /// Calls @p then unless text or cursor have changed meanwhile.
-    void look(const std::function<void(const CursorPlace &)> &then = {});
-    void showPanels(const std::vector<PanelPlace> &panels);
-    void offerChoices(const CursorPlace &place);
+    /// Calls @p then unless the text or the cursor changes in the meantime.
+    void locateCursor(const std::function<void(const CursorContext &)> &then = {});
+    void showPanels(const std::vector<PanelPosition> &panels);
+    void showChoices(const CursorContext &place);
     [[nodiscard]] int panelAtCursor() const;
 
     JsonEditor &m_editor;
     QLineEdit *m_search;
     QComboBox *m_choice;
     QLabel *m_hint;
-    std::vector<PanelPlace> m_panels;
-    std::optional<PanelPlace> m_wanted;
+    std::vector<PanelPosition> m_panels;
+    std::optional<PanelPosition> m_pendingSelection;
     QTimer m_pause;
 };
 

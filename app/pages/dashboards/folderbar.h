@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/content.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include <QWidget>
 
@@ -14,7 +14,7 @@ namespace mdash::console {
 
 class Banner;
 
-/// Asks for the title of a folder, and makes or renames it. It stays, with what was typed, until that is done.
+/// Prompts for a folder title, then creates or renames the folder. Stays open with its input until the request succeeds.
 class FolderBar final : public QWidget
 {
     Q_OBJECT
@@ -22,8 +22,8 @@ class FolderBar final : public QWidget
 public:
     FolderBar(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    void askForNew(const QString &parentUid, const std::vector<ContentHit> &hits);
-    void askToRename(const ContentHit &folder);
+    void promptForNew(const QString &parentUid, const std::vector<ContentHit> &hits);
+    void promptForRename(const ContentHit &folder);
 
 Q_SIGNALS:
     void done(const QString &uid);
@@ -32,20 +32,20 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void ask(const ContentHit &folder, const QString &question, const QString &act);
+    void prompt(const ContentHit &folder, const QString &promptText, const QString &actionText);
     void run();
     void rename(const QString &title);
-    void give(const QString &act, const Order &order);
-    void refuse(const QString &sentence);
+    void submit(const QString &actionText, const WriteRequest &request);
+    void reject(const QString &message);
 
     ClusterClient &m_client;
     Jobs &m_jobs;
-    QLabel *m_question;
+    QLabel *m_promptText;
     QLineEdit *m_title;
     QComboBox *m_parent;
     QPushButton *m_cancel, *m_go;
     Banner *m_problem;
-    ContentHit m_folder; // a new one has no title
+    ContentHit m_folder; // the title is empty for a new folder
 };
 
 } // namespace mdash::console

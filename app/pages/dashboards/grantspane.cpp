@@ -23,7 +23,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// Each stands for a QStringList: the subject, empty if it is inherited; its name; and the permission.
+/// The row's value is a QStringList: the subject (empty if inherited), its name, and the permission.
 Row grantRow(const DashboardGrant &grant, const QString &title, std::size_t number)
 {
     const QString name = grant.userId > 0 ? grant.userLogin : grant.teamId > 0 ? grant.team : roleText(grant.role);
@@ -42,26 +42,26 @@ Row grantRow(const DashboardGrant &grant, const QString &title, std::size_t numb
             QStringList{grant.inherited ? QString() : subject, name, permission}};
 }
 
-/// Gives `users/7` or `teams/3`; an empty text if nobody has @p name.
+/// Passes `users/7` or `teams/3` to @p done, or an empty string if @p name is not found.
 void findGrantSubject(ClusterClient &client, QObject *context, bool isTeam, const QString &name,
                       const std::function<void(const Result<QString> &)> &done)
 {
     const QString encoded = QString::fromLatin1(QUrl::toPercentEncoding(name));
     if (isTeam) {
-        return client.ask<TeamPage>({.path = u"/api/teams/search?name="_s + encoded}, context, [done](const Result<TeamPage> &page) {
+        return client.fetch<TeamPage>({.path = u"/api/teams/search?name="_s + encoded}, context, [done](const Result<TeamPage> &page) {
             done(page.map(
                 [](const TeamPage &found) { return found.teams.empty() ? QString() : u"teams/%1"_s.arg(found.teams.front().id); }));
         });
     }
     using Members = std::vector<MemberHit>;
-    client.ask<Members>({.path = u"/api/org/users/lookup?limit=1000&query="_s + encoded}, context,
-                        [done, name](const Result<Members> &members) {
-                            done(members.map([&name](const Members &all) {
-                                const auto found = std::ranges::find_if(
-                                    all, [&name](const MemberHit &each) { return each.login.compare(name, Qt::CaseInsensitive) == 0; });
-                                return found == all.end() ? QString() : u"users/%1"_s.arg(found->userId);
-                            }));
-                        });
+    client.fetch<Members>({.path = u"/api/org/users/lookup?limit=1000&query="_s + encoded}, context,
+                          [done, name](const Result<Members> &members) {
+                              done(members.map([&name](const Members &all) {
+                                  const auto found = std::ranges::find_if(
+                                      all, [&name](const MemberHit &each) { return each.login.compare(name, Qt::CaseInsensitive) == 0; });
+                                  return found == all.end() ? QString() : u"users/%1"_s.arg(found->userId);
+                              }));
+                          });
 }
 
 } // namespace
@@ -69,7 +69,7 @@ void findGrantSubject(ClusterClient &client, QObject *context, bool isTeam, cons
 GrantsPane::GrantsPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs),
       m_grants({{u"who"_s, tr("Granted to")}, {u"permission"_s, tr("Permission")}, {u"source"_s, tr("Granted on")}}),
-      m_heading(new Heading({}, this, Heading::Level::Detail)), m_view(new RowsView(m_grants, this)), m_question(new Banner(this))
+      m_heading(new Heading({}, this, Heading::Level::Detail)), m_view(new RowsView(m_grants, this)), m_prompt(new Banner(this))
 {
     m_heading->setTextFormat(Qt::PlainText);
     m_heading->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -80,14 +80,14 @@ GrantsPane::GrantsPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->addWidget(m_heading);
     layout->addWidget(m_view, 1);
-    layout->addWidget(m_question);
-    layout->addLayout(makeForm());
+    layout->addWidget(m_prompt);
+    layout->addLayout(createForm());
     connect(m_view, &RowsView::selectionMoved, this, &GrantsPane::onSelection);
-    connect(m_question, &Banner::acted, this, [this] { order(m_object, m_view->selectedKeys().value(0), {}); });
+    connect(m_prompt, &Banner::actionTriggered, this, [this] { submit(m_object, m_view->selectedKeys().value(0), {}); });
     open({});
 }
 
-QLayout *GrantsPane::makeForm()
+QLayout *GrantsPane::createForm()
 {
     m_who = new QComboBox(this);
     m_who->setAccessibleName(tr("Granted to"));
@@ -116,9 +116,8 @@ QLayout *GrantsPane::makeForm()
     connect(m_revoke, &QAction::triggered, m_remove, &QPushButton::click);
     connect(m_remove, &QPushButton::clicked, this, [this] {
         const QString name = m_view->selectedValues().value(0).toStringList().value(1);
-        m_question->askToDestroy(tr("Revoke the permission of %1 on %2?").arg(name, m_object.title),
-                                 tr("Permissions from other entries and from parent folders remain."), tr("Revoke"), name);
-        m_question->focusCancel();
+        m_prompt->confirmDestructive(tr("Revoke the permission of %1 on %2?").arg(name, m_object.title),
+                                     tr("Permissions from other entries and from parent folders remain."), tr("Revoke"), name);
     });
     return row;
 }
@@ -152,19 +151,19 @@ void GrantsPane::refresh()
         m_grants.setRows(rows);
     };
     if (!m_object.uid.isEmpty())
-        m_client.ask<std::vector<DashboardGrant>>({.path = contentPath(m_object) + "/permissions"_L1}, this, take);
+        m_client.fetch<std::vector<DashboardGrant>>({.path = contentPath(m_object) + "/permissions"_L1}, this, take);
 }
 
 void GrantsPane::keyPressEvent(QKeyEvent *event)
 {
-    event->matches(QKeySequence::Cancel) ? m_question->clear() : QWidget::keyPressEvent(event);
+    event->matches(QKeySequence::Cancel) ? m_prompt->clear() : QWidget::keyPressEvent(event);
 }
 
 void GrantsPane::onSelection()
 {
     const QStringList chosen = m_view->selectedValues().value(0).toStringList();
     const QString subject = chosen.value(0);
-    m_question->clear();
+    m_prompt->clear();
     m_remove->setEnabled(!subject.isEmpty());
     m_revoke->setEnabled(!subject.isEmpty());
     if (subject.isEmpty() || m_name->isModified())
@@ -179,29 +178,30 @@ void GrantsPane::grant()
 {
     const QString who = m_who->currentData().toString(), name = m_name->text().trimmed(), permission = m_right->currentData().toString();
     if (who.contains(u'/'))
-        return order(m_object, who, permission);
+        return submit(m_object, who, permission);
     if (name.isEmpty()) {
-        m_question->say(State::Down, {}, tr("Enter a login or a team name."));
+        m_prompt->showMessage(State::Down, {}, tr("Enter a login or a team name."));
         return m_name->setFocus();
     }
     findGrantSubject(m_client, this, who == "teams"_L1, name, [this, name, permission, object = m_object](const Result<QString> &subject) {
         if (subject && !subject->isEmpty())
-            return order(object, *subject, permission);
-        m_question->say(State::Down, {}, subject ? tr("%1 was not found in this organisation.").arg(name) : subject.error().detail);
+            return submit(object, *subject, permission);
+        m_prompt->showMessage(State::Down, {},
+                              subject ? UserText(tr("%1 was not found in this organisation.").arg(name)) : subject.error().detail);
     });
 }
 
-void GrantsPane::order(const ContentHit &object, const QString &subject, const QString &permission)
+void GrantsPane::submit(const ContentHit &object, const QString &subject, const QString &permission)
 {
-    m_question->clear();
+    m_prompt->clear();
     const QString path = u"/api/access-control/%1/%2/%3"_s.arg(isFolderHit(object) ? u"folders"_s : u"dashboards"_s,
                                                                QString::fromLatin1(QUrl::toPercentEncoding(object.uid)), subject);
-    const Order change{.about = object.title,
-                       .call = ApiCall::order("POST", path, R"({"permission":)" + jsonText(permission) + '}'),
-                       .twice = Order::Twice::Harmless};
-    runOrders(m_client, m_jobs, this, tr("Change the permissions of %1").arg(object.title), {change}, [this](const OrderResults &results) {
+    const WriteRequest change{.subject = object.title,
+                              .call = ApiCall::submit("POST", path, R"({"permission":)" + jsonText(permission) + '}'),
+                              .idempotency = WriteRequest::Idempotency::Idempotent};
+    runBatch(m_client, m_jobs, this, tr("Change the permissions of %1").arg(object.title), {change}, [this](const BatchResults &results) {
         if (!results.empty() && !results.front())
-            return m_question->say(State::Down, {}, results.front().error().detail);
+            return m_prompt->showMessage(State::Down, {}, results.front().error().detail);
         m_name->setModified(false);
         refresh();
     });

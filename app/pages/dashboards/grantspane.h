@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/content.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include <QWidget>
 
@@ -15,7 +15,7 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// Who may view, edit or administer a dashboard or a folder; grants that, and takes it away.
+/// Lists, grants and revokes the View, Edit and Admin permissions on a dashboard or folder.
 class GrantsPane final : public QWidget
 {
     Q_OBJECT
@@ -23,7 +23,7 @@ class GrantsPane final : public QWidget
 public:
     GrantsPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// One without a uid: none.
+    /// An empty uid clears the pane.
     void open(const ContentHit &object);
     void refresh();
 
@@ -31,22 +31,22 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    [[nodiscard]] QLayout *makeForm();
+    [[nodiscard]] QLayout *createForm();
     void onSelection();
     void grant();
-    /// @p subject is the end of the address, such as `users/7`; an empty @p permission takes it away.
-    void order(const ContentHit &object, const QString &subject, const QString &permission);
+    /// @p subject is the end of the API path, such as `users/7`. An empty @p permission revokes it.
+    void submit(const ContentHit &object, const QString &subject, const QString &permission);
 
     ClusterClient &m_client;
     Jobs &m_jobs;
     KeyedModel m_grants;
-    QLabel *m_heading; // of a folder; a dashboard has its own
+    QLabel *m_heading; // shown only for folders; a dashboard already has a heading
     RowsView *m_view;
-    Banner *m_question;
+    Banner *m_prompt;
     QComboBox *m_who = nullptr, *m_right = nullptr;
     QLineEdit *m_name = nullptr;
     QPushButton *m_grant = nullptr, *m_remove = nullptr;
-    QAction *m_revoke = nullptr; // m_remove in the context menu
+    QAction *m_revoke = nullptr; // context menu equivalent of m_remove
     ContentHit m_object;
 };
 

@@ -19,17 +19,17 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr int fixedImportRows = 2; // of the form, above the inputs
+constexpr int fixedImportRows = 2; // form rows above the dashboard inputs
 
-Cell verdictCell(const ImportStep &step)
+Cell resultCell(const ImportStep &step)
 {
     const State writing = step.lacksSource ? State::Warning : State::Info;
-    switch (step.verdict) {
-    case ImportStep::Verdict::New: return {ImportPane::tr("New"), {}, writing};
-    case ImportStep::Verdict::Replace: return {ImportPane::tr("Replace"), {}, State::Warning};
-    case ImportStep::Verdict::Copy: return {ImportPane::tr("Copy"), {}, writing};
-    case ImportStep::Verdict::Keep: return {ImportPane::tr("Skipped"), {}, State::Skipped};
-    case ImportStep::Verdict::Refused: break;
+    switch (step.result) {
+    case ImportStep::Outcome::New: return {ImportPane::tr("New"), {}, writing};
+    case ImportStep::Outcome::Replace: return {ImportPane::tr("Replace"), {}, State::Warning};
+    case ImportStep::Outcome::Copy: return {ImportPane::tr("Copy"), {}, writing};
+    case ImportStep::Outcome::Keep: return {ImportPane::tr("Skipped"), {}, State::Skipped};
+    case ImportStep::Outcome::Rejected: break;
     }
     return {ImportPane::tr("Rejected"), {}, State::Down};
 }
@@ -38,16 +38,16 @@ Cell verdictCell(const ImportStep &step)
 
 ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs), m_summary(new Banner(this)), m_choices(new QWidget(this)),
-      m_form(new QFormLayout(m_choices)), m_folder(new QComboBox(m_choices)), m_clash(new QComboBox(m_choices)),
+      m_form(new QFormLayout(m_choices)), m_folder(new QComboBox(m_choices)), m_onConflict(new QComboBox(m_choices)),
       m_rows({{u"file"_s, tr("File")}, {u"result"_s, tr("Result")}, {u"target"_s, tr("Dashboard")}, {u"note"_s, tr("Note")}}),
       m_view(new RowsView(m_rows, this)), m_close(new QPushButton(tr("Close"), this)),
       m_run(changesCluster(new QPushButton(tr("Import"), this)))
 {
-    m_clash->addItems({tr("Skip it"), tr("Replace it"), tr("Import as a copy")}); // as ImportChoices::Clash
-    m_clash->setAccessibleName(tr("If the dashboard exists"));
+    m_onConflict->addItems({tr("Skip it"), tr("Replace it"), tr("Import as a copy")}); // in the order of ImportChoices::OnConflict
+    m_onConflict->setAccessibleName(tr("If the dashboard exists"));
     m_folder->setAccessibleName(tr("Destination folder"));
     m_form->addRow(m_folder->accessibleName(), m_folder);
-    m_form->addRow(m_clash->accessibleName(), m_clash);
+    m_form->addRow(m_onConflict->accessibleName(), m_onConflict);
     m_view->setAccessibleName(tr("Import preview"));
     m_view->setWideColumn(3);
     auto *area = new QScrollArea(this);
@@ -60,10 +60,10 @@ ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->addWidget(area, 1);
     layout->addWidget(m_view, 3);
     layout->addLayout(buttonRow(m_run, m_close));
-    for (const QComboBox *choice : {m_folder, m_clash})
+    for (const QComboBox *choice : {m_folder, m_onConflict})
         connect(choice, &QComboBox::activated, this, &ImportPane::plan);
     connect(m_run, &QPushButton::clicked, this, &ImportPane::run);
-    connect(m_summary, &Banner::acted, this, [this] {
+    connect(m_summary, &Banner::actionTriggered, this, [this] {
         for (auto each = m_outcomes.rbegin(); each != m_outcomes.rend(); ++each) {
             if (each->second)
                 m_files.erase(m_files.begin() + static_cast<std::ptrdiff_t>(each->first));
@@ -78,7 +78,7 @@ ImportPane::ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
 
 void ImportPane::forget()
 {
-    ++m_question;
+    ++m_requestId;
     setChoosing(false);
     m_files.clear();
     m_steps.clear();
@@ -95,33 +95,33 @@ void ImportPane::open(const QStringList &paths, const std::optional<QString> &fo
     forget();
     if (folderUid)
         m_folder->setCurrentIndex(std::max(0, m_folder->findData(*folderUid)));
-    m_summary->say(State::Info, {}, tr("Reading the files…"));
-    const auto onFiles = [this, question = m_question](const Result<std::vector<DashboardFile>> &files) {
-        if (question != m_question)
+    m_summary->showMessage(State::Info, {}, tr("Reading the files…"));
+    const auto onFiles = [this, requestId = m_requestId](const Result<std::vector<DashboardFile>> &files) {
+        if (requestId != m_requestId)
             return;
         if (!files || files->empty())
-            return m_summary->say(State::Warning, {}, files ? tr("No .json files were found.") : files.error().detail);
-        m_client.ask<std::vector<DataSourceReport>>(
-            {.path = u"/api/datasources"_s}, this, [this, question, files](const Result<std::vector<DataSourceReport>> &sources) {
-                if (question != m_question)
+            return m_summary->showMessage(State::Warning, {}, files ? UserText(tr("No .json files were found.")) : files.error().detail);
+        m_client.fetch<std::vector<DataSourceReport>>(
+            {.path = u"/api/datasources"_s}, this, [this, requestId, files](const Result<std::vector<DataSourceReport>> &sources) {
+                if (requestId != m_requestId)
                     return;
                 m_sourcesProblem =
                     sources ? QString() : QString(u' ' + tr("The data sources could not be listed: %1").arg(sources.error().detail));
-                take(*files, sources ? *sources : std::vector<DataSourceReport>());
+                apply(*files, sources ? *sources : std::vector<DataSourceReport>());
             });
     };
     offThread(
         this, [paths] { return readDashboardFiles(paths); }, onFiles);
 }
 
-void ImportPane::take(std::vector<DashboardFile> files, const std::vector<DataSourceReport> &sources)
+void ImportPane::apply(std::vector<DashboardFile> files, const std::vector<DataSourceReport> &sources)
 {
-    constexpr qsizetype mostInputs = 100;
+    constexpr qsizetype maxInputs = 100;
     m_files = std::move(files);
-    offerFolders(*m_folder, m_hits);
+    fillFolderChoices(*m_folder, m_hits);
     for (const DashboardFile &file : m_files) {
         for (const DashboardInput &input : file.inputs) {
-            if (!m_inputs.contains(inputKey(input)) && m_inputs.size() < mostInputs)
+            if (!m_inputs.contains(inputKey(input)) && m_inputs.size() < maxInputs)
                 addInput(input, sources);
         }
     }
@@ -147,7 +147,7 @@ void ImportPane::addInput(const DashboardInput &input, const std::vector<DataSou
         field = choice;
     } else {
         auto *line = new QLineEdit(m_choices);
-        line->setPlaceholderText(input.value); // files may propose different ones
+        line->setPlaceholderText(input.value); // only a placeholder, because files can have different defaults
         connect(line, &QLineEdit::textChanged, this, choose);
         choose({});
         field = line;
@@ -163,7 +163,7 @@ void ImportPane::follow(const std::vector<ContentHit> &hits)
     if (hits == m_hits)
         return;
     m_hits = hits;
-    offerFolders(*m_folder, m_hits);
+    fillFolderChoices(*m_folder, m_hits);
     plan();
 }
 
@@ -180,21 +180,22 @@ void ImportPane::plan()
     if (!m_isChoosing)
         return;
     m_outcomes.clear();
-    m_steps = planImport(m_files, m_hits,
-                         {m_folder->currentData().toString(), static_cast<ImportChoices::Clash>(m_clash->currentIndex()), m_inputs});
+    m_steps =
+        planImport(m_files, m_hits,
+                   {m_folder->currentData().toString(), static_cast<ImportChoices::OnConflict>(m_onConflict->currentIndex()), m_inputs});
     showSteps();
-    const auto count = [this](ImportStep::Verdict verdict) { return std::ranges::count(m_steps, verdict, &ImportStep::verdict); };
+    const auto count = [this](ImportStep::Outcome result) { return std::ranges::count(m_steps, result, &ImportStep::result); };
     std::size_t folders = 0;
     for (const ImportStep &step : m_steps)
         folders += step.newFolders.size();
-    m_summary->say(State::Info, tr("Nothing is imported yet."),
-                   tr("New: %1. Replaced: %2. Skipped: %3. Rejected: %4. New folders: %5.")
-                           .arg(count(ImportStep::Verdict::New) + count(ImportStep::Verdict::Copy))
-                           .arg(count(ImportStep::Verdict::Replace))
-                           .arg(count(ImportStep::Verdict::Keep))
-                           .arg(count(ImportStep::Verdict::Refused))
-                           .arg(folders) +
-                       (m_inputs.isEmpty() ? QString() : m_sourcesProblem));
+    m_summary->showMessage(State::Info, tr("Nothing is imported yet."),
+                           tr("New: %1. Replaced: %2. Skipped: %3. Rejected: %4. New folders: %5.")
+                                   .arg(count(ImportStep::Outcome::New) + count(ImportStep::Outcome::Copy))
+                                   .arg(count(ImportStep::Outcome::Replace))
+                                   .arg(count(ImportStep::Outcome::Keep))
+                                   .arg(count(ImportStep::Outcome::Rejected))
+                                   .arg(folders) +
+                               (m_inputs.isEmpty() ? QString() : m_sourcesProblem));
     m_run->setEnabled(std::ranges::any_of(m_steps, &ImportStep::writes));
 }
 
@@ -202,11 +203,11 @@ void ImportPane::showSteps()
 {
     std::vector<Row> rows;
     for (const ImportStep &step : m_steps) {
-        Cell result = verdictCell(step);
+        Cell result = resultCell(step);
         QString note = step.note;
         if (const auto outcome = m_outcomes.find(rows.size()); outcome != m_outcomes.end()) {
             result = outcome->second ? Cell{tr("Imported"), {}, State::Ok} : Cell{tr("Failed"), {}, State::Down};
-            note = outcome->second ? note : outcome->second.error().detail;
+            note = outcome->second ? UserText(note) : outcome->second.error().detail;
         }
         const QString target = step.folderText.isEmpty() ? step.file.title : step.folderText + u" / "_s + step.file.title;
         const auto brief = [](const QString &text) {
@@ -222,33 +223,33 @@ void ImportPane::run()
     setChoosing(false);
     m_isRunning = true;
     m_close->setEnabled(false);
-    m_summary->say(State::Info, {}, tr("Importing… You can cancel this under Jobs."));
+    m_summary->showMessage(State::Info, {}, tr("Importing… You can cancel this under Jobs."));
     offThread(
-        this, [steps = m_steps] { return importOrders(steps); },
-        [this](std::vector<Order> orders) {
-            runOrders(m_client, m_jobs, this, tr("Import dashboards"), std::move(orders),
-                      [this](const OrderResults &results) { report(results); });
+        this, [steps = m_steps] { return importRequests(steps); },
+        [this](std::vector<WriteRequest> requests) {
+            runBatch(m_client, m_jobs, this, tr("Import dashboards"), std::move(requests),
+                     [this](const BatchResults &results) { report(results); });
         });
 }
 
-void ImportPane::report(const OrderResults &results)
+void ImportPane::report(const BatchResults &results)
 {
-    std::size_t orders = 0, wanted = 0, done = 0;
+    std::size_t requests = 0, wanted = 0, done = 0;
     for (std::size_t i = 0; i < m_steps.size(); ++i) {
         if (!m_steps[i].writes())
             continue;
         ++wanted;
-        orders += m_steps[i].newFolders.size() + 1;
-        if (orders <= results.size()) {
-            m_outcomes.emplace(i, results[orders - 1]);
-            done += results[orders - 1] ? 1 : 0;
+        requests += m_steps[i].newFolders.size() + 1;
+        if (requests <= results.size()) {
+            m_outcomes.emplace(i, results[requests - 1]);
+            done += results[requests - 1] ? 1 : 0;
         }
     }
     m_isRunning = false;
     m_close->setEnabled(true);
     showSteps();
-    m_summary->say(done == wanted ? State::Ok : State::Warning, {}, tr("Imported: %1 of %2.").arg(done).arg(wanted),
-                   done == wanted ? QString() : tr("Preview the rest"));
+    m_summary->showMessage(done == wanted ? State::Ok : State::Warning, {}, tr("Imported: %1 of %2.").arg(done).arg(wanted),
+                           done == wanted ? QString() : tr("Preview the rest"));
     Q_EMIT imported();
 }
 

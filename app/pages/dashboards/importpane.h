@@ -13,7 +13,7 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// Says what importing some files would do, and does it when it is told to.
+/// Previews the import of dashboard files and runs it on confirmation.
 class ImportPane final : public QWidget
 {
     Q_OBJECT
@@ -21,9 +21,9 @@ class ImportPane final : public QWidget
 public:
     ImportPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Files and directories; begins a dry run into the folder @p folderUid, else into the one that was chosen last.
+    /// Starts a preview of importing the files and directories in @p paths into @p folderUid, or else into the last chosen folder.
     void open(const QStringList &paths, const std::optional<QString> &folderUid);
-    /// All that the cluster has.
+    /// @p hits is all current folders and dashboards.
     void follow(const std::vector<ContentHit> &hits);
 
 Q_SIGNALS:
@@ -31,11 +31,11 @@ Q_SIGNALS:
     void closed();
 
 private:
-    void take(std::vector<DashboardFile> files, const std::vector<DataSourceReport> &sources);
+    void apply(std::vector<DashboardFile> files, const std::vector<DataSourceReport> &sources);
     void addInput(const DashboardInput &input, const std::vector<DataSourceReport> &sources);
     void plan();
     void run();
-    void report(const OrderResults &results);
+    void report(const BatchResults &results);
     void showSteps();
     void setChoosing(bool isChoosing);
     void forget();
@@ -45,7 +45,7 @@ private:
     Banner *m_summary;
     QWidget *m_choices;
     QFormLayout *m_form;
-    QComboBox *m_folder, *m_clash;
+    QComboBox *m_folder, *m_onConflict;
     KeyedModel m_rows;
     RowsView *m_view;
     QPushButton *m_close, *m_run;
@@ -54,9 +54,9 @@ private:
     QHash<QString, QString> m_inputs;
     std::vector<ImportStep> m_steps;
     std::map<std::size_t, Result<void>> m_outcomes; // by step
-    QString m_sourcesProblem; // why no data source can be chosen
+    QString m_sourcesProblem; // error from listing the data sources
     bool m_isChoosing = false, m_isRunning = false;
-    int m_question = 0; // the newest; files of older ones are dropped
+    int m_requestId = 0; // id of the latest load; older results are ignored
 };
 
 } // namespace mdash::console

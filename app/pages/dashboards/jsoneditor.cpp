@@ -25,10 +25,10 @@ protected:
     {
         static const QRegularExpression token(uR"(("(?:[^"\\]++|\\.)*+")(\s*:)?|[-\w.+]+)"_s);
         for (const QRegularExpressionMatch &found : token.globalMatch(line.left(1'000))) {
-            const QString ink = found.capturedLength(1) > 0 ? u"codeString"_s : u"codeNumber"_s;
+            const QString textColour = found.capturedLength(1) > 0 ? u"codeString"_s : u"codeNumber"_s;
             if (found.capturedLength(2) == 0)
                 setFormat(static_cast<int>(found.capturedStart()), static_cast<int>(found.capturedLength()),
-                          colour(m_editor.palette(), ink));
+                          colour(m_editor.palette(), textColour));
         }
     }
 
@@ -39,7 +39,7 @@ private:
 } // namespace
 
 JsonEditor::JsonEditor(QWidget *parent)
-    : QPlainTextEdit(parent), m_gutter(new QWidget(this)), m_nothing(makeDocument({}, this)), m_colours(new JsonColours(this))
+    : QPlainTextEdit(parent), m_gutter(new QWidget(this)), m_nothing(createDocument({}, this)), m_colours(new JsonColours(this))
 {
     setFont(QFont(QFontDatabase::systemFont(QFontDatabase::FixedFont).family()));
     setLineWrapMode(NoWrap);
@@ -57,18 +57,18 @@ JsonEditor::JsonEditor(QWidget *parent)
     edit(nullptr);
 }
 
-QTextDocument *JsonEditor::makeDocument(const QString &text, QObject *owner)
+QTextDocument *JsonEditor::createDocument(const QString &text, QObject *owner)
 {
-    auto *made = new QTextDocument(text, owner);
-    made->setDocumentLayout(new QPlainTextDocumentLayout(made));
-    made->clearUndoRedoStacks();
-    made->setModified(false);
-    return made;
+    auto *created = new QTextDocument(text, owner);
+    created->setDocumentLayout(new QPlainTextDocumentLayout(created));
+    created->clearUndoRedoStacks();
+    created->setModified(false);
+    return created;
 }
 
 void JsonEditor::edit(QTextDocument *text)
 {
-    constexpr int longestColoured = 100'000; // all of it is coloured at once
+    constexpr int maxHighlightedLength = 100'000; // the whole document is highlighted at once
     setReadOnly(!text);
     QTextDocument *shown = text ? text : m_nothing;
     if (shown == document())
@@ -76,7 +76,7 @@ void JsonEditor::edit(QTextDocument *text)
     markLine(0);
     shown->setDefaultFont(font());
     setDocument(shown);
-    m_colours->setDocument(shown->characterCount() <= longestColoured ? shown : nullptr);
+    m_colours->setDocument(shown->characterCount() <= maxHighlightedLength ? shown : nullptr);
     placeGutter();
 }
 
@@ -86,7 +86,7 @@ void JsonEditor::markLine(int line)
     QList<QTextEdit::ExtraSelection> marks;
     if (m_marked > 0) {
         QTextCharFormat format;
-        format.setBackground(stateColours(palette(), State::Down).ground);
+        format.setBackground(stateColours(palette(), State::Down).background);
         format.setProperty(QTextFormat::FullWidthSelection, true);
         marks.append({QTextCursor(document()->findBlockByNumber(m_marked - 1)), format});
     }
@@ -133,7 +133,7 @@ void JsonEditor::toggleFolds(const std::vector<qsizetype> &positions)
     ensureCursorVisible();
 }
 
-/// The cursor leaves what is hidden.
+/// Moves the cursor out of hidden lines and repaints.
 void JsonEditor::showFolds()
 {
     QTextBlock line = textCursor().block();
@@ -144,12 +144,12 @@ void JsonEditor::showFolds()
         cursor.movePosition(QTextCursor::EndOfBlock);
         setTextCursor(cursor);
     }
-    Q_EMIT document()->documentLayout()->documentSizeChanged(document()->documentLayout()->documentSize()); // for the scroll bar
+    Q_EMIT document()->documentLayout()->documentSizeChanged(document()->documentLayout()->documentSize()); // updates the scroll bar
     viewport()->update();
     m_gutter->update();
 }
 
-bool JsonEditor::seek(const QString &words, bool isBackwards)
+bool JsonEditor::findText(const QString &words, bool isBackwards)
 {
     const QTextDocument::FindFlags flags = isBackwards ? QTextDocument::FindBackward : QTextDocument::FindFlags();
     QTextCursor found = document()->find(words, textCursor(), flags);
@@ -163,7 +163,7 @@ bool JsonEditor::seek(const QString &words, bool isBackwards)
 bool JsonEditor::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->matches(QKeySequence::Find)) {
-        event->accept(); // else the page's filter gets it
+        event->accept(); // otherwise the page's filter bar would take the shortcut
         return true;
     }
     const bool isHandled = QPlainTextEdit::event(event);
@@ -190,7 +190,7 @@ bool JsonEditor::eventFilter(QObject *watched, QEvent *event)
 void JsonEditor::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Find))
-        return Q_EMIT searchWanted();
+        return Q_EMIT searchRequested();
     if (!event->text().isEmpty() && !event->modifiers().testFlag(Qt::ControlModifier) && event->key() != Qt::Key_Escape &&
         isFolded(textCursor().block()))
         toggleFold();
@@ -203,7 +203,7 @@ void JsonEditor::keyPressEvent(QKeyEvent *event)
 void JsonEditor::insertFromMimeData(const QMimeData *source)
 {
     const QTextCursor replaced = textCursor();
-    if (source->text().size() + document()->characterCount() - (replaced.selectionEnd() - replaced.selectionStart()) > longestText)
+    if (source->text().size() + document()->characterCount() - (replaced.selectionEnd() - replaced.selectionStart()) > maxTextLength)
         return Q_EMIT tooLong();
     QPlainTextEdit::insertFromMimeData(source);
 }

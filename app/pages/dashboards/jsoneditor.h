@@ -6,35 +6,35 @@ class QSyntaxHighlighter;
 
 namespace mdash::console {
 
-/// JSON in colours, with line numbers, folds and a mark at one line. Tab leaves it.
+/// A JSON editor with syntax highlighting, line numbers, folding and one marked line. Tab moves the focus out of it.
 class JsonEditor final : public QPlainTextEdit
 {
     Q_OBJECT
 
 public:
-    /// Characters; more would stall the window.
-    static constexpr qsizetype longestText = 2 << 20;
+    /// In characters. A longer text would freeze the window.
+    static constexpr qsizetype maxTextLength = 2 << 20;
 
     explicit JsonEditor(QWidget *parent);
 
-    /// One that edit() takes.
-    [[nodiscard]] static QTextDocument *makeDocument(const QString &text, QObject *owner);
-    /// Null: nothing, and nothing can be typed.
+    /// Creates a document that is suitable for edit().
+    [[nodiscard]] static QTextDocument *createDocument(const QString &text, QObject *owner);
+    /// Null makes the editor empty and read-only.
     void edit(QTextDocument *text);
-    /// From 1; 0: none.
+    /// @p line is 1-based. 0 removes the mark.
     void markLine(int line);
     [[nodiscard]] int markedLine() const { return m_marked; }
     void goToLine(int line);
     void goToPosition(qsizetype position);
-    /// Folds the object or list at the cursor, or unfolds it.
+    /// Folds or unfolds the object or array at the cursor.
     void toggleFold();
-    /// Unfolds all; if nothing is folded, folds what begins at @p positions.
+    /// Unfolds everything. If nothing is folded, folds the blocks that start at @p positions.
     void toggleFolds(const std::vector<qsizetype> &positions);
-    /// Selects the next or the previous place, going round. False if there is none.
-    bool seek(const QString &words, bool isBackwards);
+    /// Selects the next or previous match, wrapping around. Returns false if there is no match.
+    bool findText(const QString &words, bool isBackwards);
 
 Q_SIGNALS:
-    void searchWanted();
+    void searchRequested();
     void tooLong();
 
 protected:
@@ -47,7 +47,7 @@ protected:
 private:
     void toggleFoldAt(const QTextBlock &head);
     void showFolds();
-    /// With the rectangle of each in the viewport.
+    /// Calls @p visit for each visible line with its rectangle in viewport coordinates.
     void forEachSeenLine(const std::function<void(const QTextBlock &, const QRectF &)> &visit) const;
     void placeGutter();
     void paintGutter();

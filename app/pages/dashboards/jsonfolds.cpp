@@ -12,10 +12,10 @@ namespace {
 struct FoldLabel final : QTextBlockUserData
 {
     QString text;
-    int depth = 3; // a panel of schema v2 has its title at depth 2
+    int depth = 3; // a schema v2 panel has its title at depth 2
 };
 
-void layOutAnew(QTextDocument &text, const QTextBlock &first, const QTextBlock &after)
+void relayout(QTextDocument &text, const QTextBlock &first, const QTextBlock &after)
 {
     text.markContentsDirty(first.position(), (after.isValid() ? after.position() : text.characterCount()) - first.position());
 }
@@ -70,7 +70,7 @@ void fold(QTextDocument &text, QTextBlock head)
         }
         line.setVisible(false);
     }
-    layOutAnew(text, head, line);
+    relayout(text, head, line);
 }
 
 void unfold(QTextDocument &text, QTextBlock line)
@@ -80,7 +80,7 @@ void unfold(QTextDocument &text, QTextBlock line)
     const QTextBlock head = line;
     for (line = head.next(); line.isValid() && !line.isVisible(); line = line.next())
         line.setVisible(true);
-    layOutAnew(text, head, line);
+    relayout(text, head, line);
 }
 
 bool unfoldAll(QTextDocument &text)

@@ -1,7 +1,7 @@
 #include "pages/dashboards/jsonmerge.h"
 
 #include "base/utf8.h"
-#include "models/dashboarddifference.h"
+#include "models/dashboarddiff.h"
 
 #include <QHash>
 
@@ -10,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// The members of an object or the entries of a list, by name.
+/// The fields of an object or the elements of an array, by name.
 struct NamedEntries
 {
     QStringList names;
@@ -54,7 +54,8 @@ NamedEntries entriesOfObject(const JsonTree &object)
     return entries;
 }
 
-/// An entry that took the place of one of @p base under another name counts as that one. Nothing if one has no identity.
+/// An element that replaces one of @p base at the same index under a new name is treated as renamed. Returns nullopt if any element has no
+/// identity.
 std::optional<NamedEntries> entriesOfList(const JsonTree &list, const NamedEntries &base)
 {
     NamedEntries own, entries;
@@ -67,16 +68,16 @@ std::optional<NamedEntries> entriesOfList(const JsonTree &list, const NamedEntri
         own.add(count == 1 ? name : u"%1 (%2)"_s.arg(name, QString::number(count)), entry);
     }
     for (qsizetype at = 0; const JsonTree &entry : list.elements()) {
-        const QString name = own.names.at(at), former = base.names.value(at);
+        const QString name = own.names.at(at), previous = base.names.value(at);
         const bool mayBeRenamed = entry.isObject() && !entry["spec"].has("element") && !entry["spec"].has("id");
-        entries.add(mayBeRenamed && !former.isEmpty() && !base.values.contains(name) && !own.values.contains(former) ? former : name,
+        entries.add(mayBeRenamed && !previous.isEmpty() && !base.values.contains(name) && !own.values.contains(previous) ? previous : name,
                     entry);
         ++at;
     }
     return entries;
 }
 
-/// The order of @p leading; what only @p other has stands before what followed it there.
+/// Keeps the order of @p leading. A name that only @p other has is inserted before its successor in @p other.
 QStringList interleavedNames(const NamedEntries &leading, const NamedEntries &other)
 {
     QHash<QString, QStringList> before;

@@ -7,13 +7,14 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// Goes through a text token by token, and knows the path of each.
+/// Tokenises a text and tracks the JSON path of each token.
 class JsonScanner
 {
 public:
     explicit JsonScanner(QStringView text) : m_text(text) {}
 
-    /// False at the end, before a word that begins after @p limit, and before a sign that stands at it or later.
+    /// Advances to the next token. Returns false at the end of the text, at a word that starts after @p limit, and at punctuation at or
+    /// after @p limit.
     bool next(qsizetype limit)
     {
         qsizetype at = end;
@@ -32,7 +33,7 @@ public:
     [[nodiscard]] bool isWord() const { return end > begin && !isSign(m_text[begin]); }
     [[nodiscard]] bool wantsName() const { return !m_levels.empty() && m_levels.back().wantsName; }
 
-    QStringList path; // after an opening bracket: that of its first member or entry
+    QStringList path; // after an opening bracket, the path of its first field or element
     qsizetype begin = 0, end = 0;
 
 private:
@@ -44,7 +45,7 @@ private:
 
     static bool isSign(QChar character) { return QStringView(u"{}[],:").contains(character); }
 
-    /// A text ends with its line at the latest.
+    /// An unterminated string ends at the end of its line.
     [[nodiscard]] qsizetype endOfWord() const
     {
         qsizetype at = begin + 1;
@@ -84,7 +85,7 @@ private:
     std::vector<Level> m_levels;
 };
 
-/// @p path is that within an object that has just been opened.
+/// @p path is the path inside an object that was just opened.
 bool opensPanel(const QStringList &path)
 {
     const QString list = path.value(path.size() - 3);
@@ -93,7 +94,7 @@ bool opensPanel(const QStringList &path)
            (list == "elements"_L1 && path.size() == 3);
 }
 
-void notePanelMember(PanelPlace &panel, const QStringList &path, QStringView value)
+void recordPanelMember(PanelPosition &panel, const QStringList &path, QStringView value)
 {
     if (path != QStringList{path.last()} && path != QStringList{u"spec"_s, path.last()})
         return;
@@ -105,12 +106,12 @@ void notePanelMember(PanelPlace &panel, const QStringList &path, QStringView val
 
 } // namespace
 
-CursorPlace cursorPlaceAt(QStringView text, qsizetype position)
+CursorContext cursorContextAt(QStringView text, qsizetype position)
 {
     JsonScanner scanner(text);
     while (scanner.next(position)) {
     }
-    CursorPlace place{scanner.path, scanner.wantsName(), position, position, {}};
+    CursorContext place{scanner.path, scanner.wantsName(), position, position, {}};
     if (scanner.isWord() && scanner.end >= position) {
         place.begin = scanner.begin;
         place.end = scanner.end;
@@ -119,10 +120,10 @@ CursorPlace cursorPlaceAt(QStringView text, qsizetype position)
     return place;
 }
 
-std::vector<PanelPlace> panelPlacesIn(QStringView text)
+std::vector<PanelPosition> panelPositionsIn(QStringView text)
 {
-    std::vector<PanelPlace> panels;
-    std::vector<std::pair<std::size_t, qsizetype>> open; // which, and the length of the paths of its members
+    std::vector<PanelPosition> panels;
+    std::vector<std::pair<std::size_t, qsizetype>> open; // panel index, and the path length of its fields
     for (JsonScanner scanner(text); scanner.next();) {
         const QStringList &path = scanner.path;
         if (scanner.token() == u'{' && opensPanel(path)) {
@@ -132,7 +133,7 @@ std::vector<PanelPlace> panelPlacesIn(QStringView text)
             panels[open.back().first].end = scanner.end;
             open.pop_back();
         } else if (!open.empty() && scanner.isWord() && !scanner.wantsName() && (path.last() == "id"_L1 || path.last() == "title"_L1)) {
-            notePanelMember(panels[open.back().first], path.mid(open.back().second - 1), scanner.token());
+            recordPanelMember(panels[open.back().first], path.mid(open.back().second - 1), scanner.token());
         }
     }
     return panels;

@@ -6,28 +6,28 @@
 
 namespace mdash::console {
 
-/// Where things stand in a text that is being typed, and so need not be good JSON. Positions count characters.
+/// Locates elements in a text that is being edited and may not be valid JSON. Positions are in characters.
 
-struct CursorPlace
+struct CursorContext
 {
-    QStringList path; // names of members and numbers of entries; the last is empty where a name is still to come
-    bool isName = false; // else a value stands here, or belongs here
-    qsizetype begin = 0, end = 0; // of that name or value; equal if there is none
-    QString typed; // of it before the position, without the quotation mark
+    QStringList path; // field names and array indices; the last is empty if the name is still missing
+    bool isName = false; // false if a value is at the position or is expected there
+    qsizetype begin = 0, end = 0; // range of the name or value; empty if there is none
+    QString typed; // its text before the position, without the quote
 };
-[[nodiscard]] CursorPlace cursorPlaceAt(QStringView text, qsizetype position);
+[[nodiscard]] CursorContext cursorContextAt(QStringView text, qsizetype position);
 
-struct PanelPlace
+struct PanelPosition
 {
-    qint64 id = 0; // 0: it has none
+    qint64 id = 0; // 0 if the panel has no id
     QString title;
     qsizetype begin = 0, end = 0;
-    friend bool operator==(const PanelPlace &, const PanelPlace &) = default;
+    friend bool operator==(const PanelPosition &, const PanelPosition &) = default;
 };
-/// Of a dashboard, classic or of schema v2; in the order of their begins.
-[[nodiscard]] std::vector<PanelPlace> panelPlacesIn(QStringView text);
+/// Returns the panels of a classic or schema v2 dashboard, ordered by start position.
+[[nodiscard]] std::vector<PanelPosition> panelPositionsIn(QStringView text);
 
-/// Brackets that @p line opens, less those that it closes.
+/// Returns the number of brackets that @p line opens minus the number that it closes.
 [[nodiscard]] int bracketsOpenedBy(QStringView line);
 
 } // namespace mdash::console

@@ -1,7 +1,7 @@
 #include "pages/dashboards/mergepane.h"
 
 #include "models/offthread.h"
-#include "pages/dashboards/differenceview.h"
+#include "pages/dashboards/diffview.h"
 #include "widgets/buttons.h"
 #include "widgets/rowsview.h"
 
@@ -13,15 +13,14 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-MergePane::MergePane(QWidget *parent)
-    : QWidget(parent), m_difference(new DifferenceView(this)), m_finish(new QPushButton(tr("Finish merge"), this))
+MergePane::MergePane(QWidget *parent) : QWidget(parent), m_diff(new DiffView(this)), m_finish(new QPushButton(tr("Finish merge"), this))
 {
     auto *about = new QLabel(
         tr("Both versions changed these parts. Choose one for each. Lines with − are theirs, and lines with + are yours. All other changes are kept."),
         this);
     about->setWordWrap(true);
-    m_difference->parts().setAccessibleName(tr("Conflicts"));
-    auto *mine = new QPushButton(tr("Keep mine"), this), *theirs = new QPushButton(tr("Take theirs"), this);
+    m_diff->parts().setAccessibleName(tr("Conflicts"));
+    auto *mine = new QPushButton(tr("Keep mine"), this), *theirs = new QPushButton(tr("Keep theirs"), this);
     auto *cancel = new QPushButton(tr("Cancel"), this);
     auto *buttons = new QHBoxLayout;
     for (QPushButton *button : {mine, theirs, cancel, primary(m_finish)})
@@ -32,7 +31,7 @@ MergePane::MergePane(QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->addWidget(about);
-    layout->addWidget(m_difference, 1);
+    layout->addWidget(m_diff, 1);
     layout->addLayout(buttons);
     connect(mine, &QPushButton::clicked, this, [this] { choose(false); });
     connect(theirs, &QPushButton::clicked, this, [this] { choose(true); });
@@ -51,12 +50,12 @@ void MergePane::begin(DashboardDraft &draft)
 
 void MergePane::end()
 {
-    ++m_question;
+    ++m_requestId;
     m_settled.clear();
     m_yielded.clear();
-    m_difference->say({});
+    m_diff->showMessage({});
     if (!std::exchange(m_conflicts, {}).empty())
-        Q_EMIT askingChanged();
+        Q_EMIT conflictsChanged();
 }
 
 void MergePane::merge(bool isSettled)
@@ -64,15 +63,15 @@ void MergePane::merge(bool isSettled)
     const DashboardDraft *draft = m_draft;
     if (!draft)
         return end();
-    const auto take = [this, isSettled, question = ++m_question](const Result<MergedDashboard> &merged) {
+    const auto take = [this, isSettled, requestId = ++m_requestId](const Result<MergedDashboard> &merged) {
         DashboardDraft *edited = m_draft;
-        if (question != m_question || !edited)
+        if (requestId != m_requestId || !edited)
             return;
         if (merged && !merged->conflicts.empty() && !isSettled) {
             m_conflicts = merged->conflicts;
             showConflicts();
-            Q_EMIT askingChanged();
-            return m_difference->parts().setFocus();
+            Q_EMIT conflictsChanged();
+            return m_diff->parts().setFocus();
         }
         end();
         if (!merged)
@@ -92,7 +91,7 @@ void MergePane::merge(bool isSettled)
 
 void MergePane::choose(bool isTheirs)
 {
-    for (const QString &key : m_difference->parts().selectedKeys()) {
+    for (const QString &key : m_diff->parts().selectedKeys()) {
         m_settled.insert(key);
         m_yielded.remove(key);
         if (isTheirs)
@@ -101,7 +100,7 @@ void MergePane::choose(bool isTheirs)
     showConflicts();
     const auto open = std::ranges::find_if(m_conflicts, [this](const MergeConflict &each) { return !m_settled.contains(each.key); });
     if (open != m_conflicts.end())
-        m_difference->parts().selectKey(open->key);
+        m_diff->parts().selectKey(open->key);
 }
 
 void MergePane::showConflicts()
@@ -110,10 +109,10 @@ void MergePane::showConflicts()
     for (const auto &[key, name, what, lines] : m_conflicts) {
         const Cell choice = !m_settled.contains(key) ? Cell{tr("Not chosen"), {}, State::Warning}
                                                      : Cell{m_yielded.contains(key) ? tr("Theirs") : tr("Mine"), {}, State::Ok};
-        const QString members = what.isEmpty() ? tr("One of you deleted it.") : what.join(u", "_s);
+        const QString members = what.isEmpty() ? tr("One version deleted it.") : what.join(u", "_s);
         rows.push_back({key, {{name, {}}, choice, {members, {}, State::None, members}}, {}, lines});
     }
-    m_difference->list(rows);
+    m_diff->list(rows);
     m_finish->setEnabled(m_settled.size() == std::ssize(m_conflicts));
 }
 

@@ -9,9 +9,9 @@ class QPushButton;
 
 namespace mdash::console {
 
-class DifferenceView;
+class DiffView;
 
-/// Merges a draft with the version that overtook it. It is shown only to ask who wins where both changed the same.
+/// Merges a draft with a newer stored version. The pane is shown only when the user has to resolve conflicts.
 class MergePane final : public QWidget
 {
     Q_OBJECT
@@ -21,25 +21,25 @@ public:
 
     void begin(DashboardDraft &draft);
     void end();
-    [[nodiscard]] bool isAsking() const { return !m_conflicts.empty(); }
+    [[nodiscard]] bool hasConflicts() const { return !m_conflicts.empty(); }
 
 Q_SIGNALS:
-    void askingChanged();
-    void failed(const QString &sentence);
+    void conflictsChanged();
+    void failed(const QString &message);
 
 private:
     void merge(bool isSettled);
     void choose(bool isTheirs);
     void showConflicts();
 
-    DifferenceView *m_difference;
+    DiffView *m_diff;
     QPushButton *m_finish;
     QPointer<DashboardDraft> m_draft;
     QString m_mine;
     StoredDashboard m_theirs;
     std::vector<MergeConflict> m_conflicts;
     QSet<QString> m_settled, m_yielded; // keys
-    int m_question = 0; // the newest; results of older ones are dropped
+    int m_requestId = 0; // id of the latest merge; older results are ignored
 };
 
 } // namespace mdash::console

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/content.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include <QWidget>
 
@@ -10,7 +10,7 @@ class QLabel;
 
 namespace mdash::console {
 
-/// Asks where dashboards and folders shall go, and moves them there.
+/// Prompts for a destination folder and moves dashboards and folders there.
 class MoveBar final : public QWidget
 {
     Q_OBJECT
@@ -18,8 +18,8 @@ class MoveBar final : public QWidget
 public:
     MoveBar(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Folders among @p moved take along what is in them. @p folderUid is proposed; empty: the top.
-    void ask(const std::vector<ContentHit> &moved, const std::vector<ContentHit> &hits, const std::optional<QString> &folderUid = {});
+    /// Folders in @p moved are moved with their contents. @p folderUid is preselected, and an empty uid means the root.
+    void prompt(const std::vector<ContentHit> &moved, const std::vector<ContentHit> &hits, const std::optional<QString> &folderUid = {});
 
 Q_SIGNALS:
     void done();
@@ -32,7 +32,7 @@ private:
 
     ClusterClient &m_client;
     Jobs &m_jobs;
-    QLabel *m_question;
+    QLabel *m_promptText;
     QComboBox *m_folder;
     std::vector<ContentHit> m_moved;
 };

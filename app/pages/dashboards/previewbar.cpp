@@ -1,7 +1,7 @@
 #include "pages/dashboards/previewbar.h"
 
 #include "base/utf8.h"
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/texts.h"
 #include "widgets/icons.h"
 #include "widgets/rangechoice.h"
@@ -15,12 +15,12 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr int fieldsInARow = 3;
+constexpr int fieldsPerRow = 3;
 
-void offerOptions(QComboBox &field, const view::VariableLine &variable)
+void fillOptions(QComboBox &field, const view::VariableLine &variable)
 {
     field.clear();
-    field.setToolTip(plainTip(serverText(fromUtf8(variable.error))));
+    field.setToolTip(plainTip(serverText(variable.error)));
     if (variable.includeAll)
         field.addItem(PreviewBar::tr("All"), u"$__all"_s);
     for (const view::VariableOption &option : variable.options) {
@@ -39,7 +39,7 @@ void offerOptions(QComboBox &field, const view::VariableLine &variable)
 
 } // namespace
 
-PreviewBar::PreviewBar(QWidget *parent) : QWidget(parent), m_grid(new QGridLayout(this)), m_range(makeRangeChoice(this))
+PreviewBar::PreviewBar(QWidget *parent) : QWidget(parent), m_grid(new QGridLayout(this)), m_range(createRangeChoice(this))
 {
     m_grid->setContentsMargins({});
     m_range->insertItem(0, tr("Saved time range"));
@@ -52,7 +52,7 @@ PreviewBar::PreviewBar(QWidget *parent) : QWidget(parent), m_grid(new QGridLayou
     first->addWidget(m_range, 1);
     first->addWidget(again);
     m_grid->addLayout(first, 0, 0);
-    for (int column = 0; column < fieldsInARow; ++column)
+    for (int column = 0; column < fieldsPerRow; ++column)
         m_grid->setColumnStretch(column, 1);
     connect(m_range, &QComboBox::activated, this, &PreviewBar::chosen);
     connect(again, &QToolButton::clicked, this, &PreviewBar::chosen);
@@ -71,13 +71,13 @@ void PreviewBar::removeFields()
     m_names.clear();
 }
 
-void PreviewBar::offer(const DashboardContent &content)
+void PreviewBar::showVariables(const DashboardContent &content)
 {
-    constexpr std::size_t mostFields = 14;
+    constexpr std::size_t maxFields = 14;
     std::vector<std::string> names;
     for (const std::string &name : content.dashboard.variables) {
         const auto found = content.variables.find(name);
-        if (found != content.variables.end() && found->second.hide != 2 && found->second.type != "adhoc" && names.size() < mostFields)
+        if (found != content.variables.end() && found->second.hide != 2 && found->second.type != "adhoc" && names.size() < maxFields)
             names.push_back(name);
     }
     if (names != m_names) {
@@ -86,7 +86,7 @@ void PreviewBar::offer(const DashboardContent &content)
             addField(content.variables.at(name));
     }
     for (std::size_t i = 0; i < names.size(); ++i)
-        offerOptions(*m_fields[i], content.variables.at(names[i]));
+        fillOptions(*m_fields[i], content.variables.at(names[i]));
 }
 
 void PreviewBar::addField(const view::VariableLine &variable)
@@ -105,11 +105,11 @@ void PreviewBar::addField(const view::VariableLine &variable)
     setTabOrder(m_fields.empty() ? m_range : m_fields.back(), field);
     m_names.push_back(variable.name);
     m_fields.push_back(field);
-    const auto place = static_cast<int>(m_fields.size());
-    m_grid->addWidget(cell, place / fieldsInARow, place % fieldsInARow);
+    const auto position = static_cast<int>(m_fields.size());
+    m_grid->addWidget(cell, position / fieldsPerRow, position % fieldsPerRow);
     connect(field, &QComboBox::activated, this, [this, field, name = variable.name] {
         if (!field->currentData().isValid() && !field->isEditable())
-            return; // stands for the several that are saved
+            return; // this item represents the saved multi-value selection
         m_values[name] = {(field->currentData().isValid() ? field->currentData().toString() : field->currentText()).toStdString()};
         Q_EMIT chosen();
     });

@@ -17,10 +17,10 @@ class PreviewBar final : public QWidget
 public:
     explicit PreviewBar(QWidget *parent);
 
-    /// Another dashboard: its variables resolve by themselves, and the range stays.
+    /// Call when the dashboard changes. Resets the variable selection and keeps the time range.
     void forgetVariables();
-    void offer(const DashboardContent &content);
-    /// Writes what was chosen into @p request.
+    void showVariables(const DashboardContent &content);
+    /// Writes the selected time range and variable values to @p request.
     void fill(view::ViewRequest &request) const;
 
 Q_SIGNALS:
@@ -33,7 +33,7 @@ private:
     QGridLayout *m_grid;
     QComboBox *m_range;
     std::vector<std::string> m_names;
-    std::vector<QComboBox *> m_fields; // as m_names
+    std::vector<QComboBox *> m_fields; // in the order of m_names
     std::map<std::string, std::vector<std::string>> m_values;
 };
 

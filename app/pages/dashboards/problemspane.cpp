@@ -1,7 +1,7 @@
 #include "pages/dashboards/problemspane.h"
 
 #include "base/utf8.h"
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/texts.h"
 #include "pages/dashboards/dashboardpreview.h"
 #include "widgets/freshness.h"
@@ -17,20 +17,20 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// Those of panels stand for a QVariantList of id and title.
+/// The value of a panel's row is a QVariantList of the panel's id and title.
 struct ProblemRows
 {
-    void add(bool isError, const QString &part, const QString &sentence, const QVariant &panel = {})
+    void add(bool isError, const QString &part, const QString &message, const QVariant &panel = {})
     {
         const Cell weight =
             isError ? Cell{ProblemsPane::tr("Error"), 0, State::Down} : Cell{ProblemsPane::tr("Warning"), 1, State::Warning};
-        all.push_back({QString::number(all.size()), {weight, {part.left(80), {}}, {sentence, {}, State::None, sentence}}, {}, panel});
+        all.push_back({QString::number(all.size()), {weight, {part.left(80), {}}, {message, {}, State::None, message}}, {}, panel});
     }
     void addNotices(const std::vector<Notice> &notices, const QString &part, const QVariant &panel = {})
     {
         for (const Notice &notice : notices) {
             if (notice.severity != "info")
-                add(notice.severity == "error", part, serverText(fromUtf8(notice.text)), panel);
+                add(notice.severity == "error", part, serverText(notice.text), panel);
         }
     }
 
@@ -51,15 +51,15 @@ std::vector<Row> problemRowsOf(const DashboardContent &content)
                                         : ProblemsPane::tr("It does not exist. Another one of the same type is used instead."));
     }
     for (const auto &[name, variable] : content.variables) {
-        if (!variable.error.empty())
-            rows.add(true, ProblemsPane::tr("Variable %1").arg(fromUtf8(name)), serverText(fromUtf8(variable.error)));
+        if (!variable.error.isEmpty())
+            rows.add(true, ProblemsPane::tr("Variable %1").arg(fromUtf8(name)), serverText(variable.error));
     }
     for (const auto &[key, view] : content.views) {
         const QString title = fromUtf8(view.title),
                       part = ProblemsPane::tr("Panel %1").arg(title.isEmpty() ? QString::number(key.first) : title);
         const QVariantList panel{qint64(key.first), title};
         if (view.error)
-            rows.add(view.state == view::PanelState::Error, part, serverText(fromUtf8(view.error->message)), panel);
+            rows.add(view.state == view::PanelState::Error, part, serverText(view.error->message), panel);
         rows.addNotices(view.notices, part, panel);
     }
     return rows.all;
@@ -86,13 +86,13 @@ ProblemsPane::ProblemsPane(ClusterClient &client, QWidget *parent)
     connect(again, &QPushButton::clicked, this, &ProblemsPane::check);
     connect(m_view, &RowsView::activated, this, [this](const QModelIndex &index) {
         if (const QVariantList panel = index.data(KeyedModel::ValueRole).toList(); !panel.isEmpty())
-            Q_EMIT jsonWanted(panel.first().toLongLong(), panel.last().toString());
+            Q_EMIT jsonRequested(panel.first().toLongLong(), panel.last().toString());
     });
 }
 
 void ProblemsPane::open(const QString &uid)
 {
-    ++m_question;
+    ++m_requestId;
     m_uid = uid;
     m_version = 0;
     m_status->clear();
@@ -106,7 +106,7 @@ void ProblemsPane::follow(int version)
         check();
 }
 
-void ProblemsPane::glimpse(const DashboardContent &content)
+void ProblemsPane::inspect(const DashboardContent &content)
 {
     if (content.dashboard.version != m_version)
         list(problemRowsOf(content));
@@ -120,11 +120,11 @@ void ProblemsPane::check()
     run({.panels = std::vector<view::WantedPanel>()});
 }
 
-/// Asks for the layout alone until it knows all closed rows.
+/// Requests only the layout until all collapsed rows are expanded, then runs the panels.
 void ProblemsPane::run(const view::ViewRequest &request)
 {
-    askForViews(m_client, this, m_uid, request, [this, request, question = ++m_question](const Result<DashboardContent> &content) {
-        if (question != m_question)
+    fetchViews(m_client, this, m_uid, request, [this, request, requestId = ++m_requestId](const Result<DashboardContent> &content) {
+        if (requestId != m_requestId)
             return;
         if (!content) {
             showFailure(*this, content.error());

@@ -12,7 +12,8 @@ namespace mdash::console {
 
 class RowsView;
 
-/// What goes wrong when a node runs a dashboard as it was saved: failing queries and variables, missing data sources, unknown panels.
+/// Problems found by running the saved dashboard on the server: failing queries and variables, missing data sources and unknown panel
+/// types.
 class ProblemsPane final : public QWidget
 {
     Q_OBJECT
@@ -21,14 +22,14 @@ public:
     ProblemsPane(ClusterClient &client, QWidget *parent);
 
     void open(const QString &uid);
-    /// Runs all panels, unless it has for this version.
+    /// Runs all panels, unless they already ran for @p version.
     void follow(int version);
-    /// What the preview came across; it counts until all panels have run.
-    void glimpse(const DashboardContent &content);
+    /// Shows the problems that the preview found, until all panels have run.
+    void inspect(const DashboardContent &content);
 
 Q_SIGNALS:
     void counted(int problems);
-    void jsonWanted(qint64 id, const QString &title);
+    void jsonRequested(qint64 id, const QString &title);
 
 private:
     void check();
@@ -40,8 +41,8 @@ private:
     RowsView *m_view;
     QLabel *m_status;
     QString m_uid;
-    int m_version = 0; // that was asked for
-    int m_question = 0; // the newest; answers of older ones are dropped
+    int m_version = 0; // last requested version
+    int m_requestId = 0; // id of the latest request; older responses are ignored
 };
 
 } // namespace mdash::console

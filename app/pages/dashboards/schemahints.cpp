@@ -17,7 +17,8 @@ struct HintTexts
 
 struct SchemaMember
 {
-    const char *owners; // ends of the paths of objects that have it, with `*` for any step; empty: the dashboard
+    // Space-separated path suffixes of the objects that have this field. `*` matches any step. Empty means the dashboard itself.
+    const char *owners;
     const char *name;
     QString hint = {};
     QStringList values = {};
@@ -47,49 +48,50 @@ const std::vector<SchemaMember> &schemaMembers()
     static const QStringList truths{u"true"_s, u"false"_s};
     static const std::vector<SchemaMember> all{
         {"", "title", HintTexts::tr("The name of the dashboard.")},
-        {"", "uid", HintTexts::tr("Names the dashboard in addresses. It cannot be changed here.")},
+        {"", "uid", HintTexts::tr("Identifies the dashboard in URLs. It cannot be changed here.")},
         {"", "description"},
-        {"", "tags", HintTexts::tr("A list of words to find it by.")},
+        {"", "tags", HintTexts::tr("Tags for searching and filtering.")},
         {"", "editable", {}, truths},
-        {"", "refresh", HintTexts::tr("How often it refreshes, such as 30s; empty for never."), quotedAll({"", "10s", "30s", "1m", "5m"})},
-        {"", "timezone", HintTexts::tr("The zone that times are shown in: browser, utc, or one such as Europe/Berlin."),
-         quotedAll({"browser", "utc"})},
+        {"", "refresh", HintTexts::tr("The auto refresh interval, such as 30s. Empty turns it off."),
+         quotedAll({"", "10s", "30s", "1m", "5m"})},
+        {"", "timezone", HintTexts::tr("The time zone: browser, utc, or a name such as Europe/Berlin."), quotedAll({"browser", "utc"})},
         {"",
          "graphTooltip",
-         HintTexts::tr("What panels share of the pointer: 0 nothing, 1 the crosshair, 2 the tool tip."),
+         HintTexts::tr("The graph tooltip: 0 default, 1 shared crosshair, 2 shared tooltip."),
          {u"0"_s, u"1"_s, u"2"_s}},
-        {"", "schemaVersion", HintTexts::tr("The age of this JSON. Older forms are upgraded when they are shown.")},
-        {"", "time", HintTexts::tr("The time range that it opens with.")},
+        {"", "schemaVersion", HintTexts::tr("The schema version of this JSON. Older versions are upgraded for display.")},
+        {"", "time", HintTexts::tr("The default time range.")},
         {"", "templating"},
         {"", "annotations"},
         {"", "links"},
         {"", "panels", HintTexts::tr("The panels and rows.")},
         {"", "elements", HintTexts::tr("The panels by name. The layout sets their positions.")},
         {"", "layout"},
-        {"", "variables", HintTexts::tr("The variables, which queries and titles name as $name.")},
-        {"", "timeSettings", HintTexts::tr("The time range that it opens with.")},
-        {"templating", "list", HintTexts::tr("The variables, which queries and titles name as $name.")},
+        {"", "variables", HintTexts::tr("The variables. Use them as $name in queries and titles.")},
+        {"", "timeSettings", HintTexts::tr("The default time range.")},
+        {"templating", "list", HintTexts::tr("The variables. Use them as $name in queries and titles.")},
         {"time timeSettings", "from", HintTexts::tr("A time such as now-6h, or a date."),
          quotedAll({"now-1h", "now-6h", "now-24h", "now-7d"})},
         {"time timeSettings", "to", HintTexts::tr("A time such as now-6h, or a date."), quotedAll({"now"})},
-        {"panels/* elements/*/spec", "id", HintTexts::tr("A number that no other panel of the dashboard has.")},
+        {"panels/* elements/*/spec", "id", HintTexts::tr("The panel ID, unique within the dashboard.")},
         {"panels/* elements/*/spec", "title", HintTexts::tr("Shown above the panel. It may contain variables.")},
         {"panels/* elements/*/spec", "description"},
         {"panels/* elements/*/spec", "transparent", {}, truths},
         {"panels/* elements/*/spec", "links"},
-        {"panels/*", "type", HintTexts::tr("How the panel draws its data."), quotedAll(known.panels)},
-        {"vizConfig", "group", HintTexts::tr("How the panel draws its data."), quotedAll(known.panels)},
-        {"panels/*", "gridPos", HintTexts::tr("Place and size, in a grid of 24 columns.")},
-        {"panels/* targets/* list/*", "datasource", HintTexts::tr("The type and uid of the data source; without it, the default one.")},
+        {"panels/*", "type", HintTexts::tr("The visualization type."), quotedAll(known.panels)},
+        {"vizConfig", "group", HintTexts::tr("The visualization type."), quotedAll(known.panels)},
+        {"panels/*", "gridPos", HintTexts::tr("Position and size in a grid of 24 columns.")},
+        {"panels/* targets/* list/*", "datasource",
+         HintTexts::tr("The type and uid of the data source. If omitted, the default data source is used.")},
         {"panels/*", "targets", HintTexts::tr("The queries.")},
         {"data/spec", "queries", HintTexts::tr("The queries.")},
         {"panels/* vizConfig/spec", "fieldConfig",
          HintTexts::tr("Units, limits, colours and thresholds: defaults for all fields, overrides for some.")},
-        {"panels/* vizConfig/spec", "options", HintTexts::tr("Settings of this kind of panel.")},
-        {"panels/* data/spec", "transformations", HintTexts::tr("Steps that change the data before it is drawn, in this order.")},
+        {"panels/* vizConfig/spec", "options", HintTexts::tr("The options of this visualization.")},
+        {"panels/* data/spec", "transformations", HintTexts::tr("Transformations, applied in this order before the data is drawn.")},
         {"panels/*", "repeat", HintTexts::tr("The name of a variable: the panel is shown once for each of its values.")},
         {"panels/*", "repeatDirection", {}, quotedAll({"h", "v"})},
-        {"panels/* queryOptions", "interval", HintTexts::tr("The least distance of points, such as 1m.")},
+        {"panels/* queryOptions", "interval", HintTexts::tr("The minimum interval between data points, such as 1m.")},
         {"panels/* queryOptions", "maxDataPoints"},
         {"panels/* queryOptions", "timeFrom"},
         {"panels/* queryOptions", "timeShift"},
@@ -101,13 +103,13 @@ const std::vector<SchemaMember> &schemaMembers()
         {"items/*/spec", "height", HintTexts::tr("The height, in rows of the grid.")},
         {"datasource", "type"},
         {"datasource", "uid", HintTexts::tr("The uid of a data source, or a variable such as ${source}.")},
-        {"targets/* queries/*/spec", "refId", HintTexts::tr("Names the query within its panel: A, B and so on.")},
+        {"targets/* queries/*/spec", "refId", HintTexts::tr("Identifies the query within its panel: A, B and so on.")},
         {"targets/*", "hide", {}, truths},
         {"targets/* query/spec", "expr"},
         {"targets/* query/spec", "legendFormat"},
         {"fieldConfig", "defaults"},
         {"fieldConfig", "overrides"},
-        {"defaults", "unit", HintTexts::tr("How values are written."),
+        {"defaults", "unit", HintTexts::tr("The unit in which values are formatted."),
          quotedAll({"short", "percent", "percentunit", "bytes", "Bps", "s", "ms", "reqps"})},
         {"defaults", "decimals"},
         {"defaults", "min"},
@@ -121,7 +123,7 @@ const std::vector<SchemaMember> &schemaMembers()
         {"mappings/*", "type", {}, quotedAll(known.mappings)},
         {"panels/*/transformations/*", "id", {}, quotedAll(known.transformations)},
         {"spec/transformations/*", "group", {}, quotedAll(known.transformations)},
-        {"templating/list/* variables/*/spec", "name", HintTexts::tr("Queries and titles name the variable as $name.")},
+        {"templating/list/* variables/*/spec", "name", HintTexts::tr("The variable name. Use it as $name in queries and titles.")},
         {"templating/list/* variables/*/spec", "label"},
         {"templating/list/* variables/*/spec", "query"},
         {"templating/list/* variables/*/spec", "regex"},
@@ -150,7 +152,7 @@ QString schemaHintFor(const QStringList &path)
     return hint;
 }
 
-QStringList schemaChoicesAt(const CursorPlace &place)
+QStringList schemaChoicesAt(const CursorContext &place)
 {
     QStringList choices = place.isName ? QStringList() : schemaMemberAt(place.path).values;
     for (const SchemaMember &each : schemaMembers()) {

@@ -4,11 +4,11 @@
 
 namespace mdash::console {
 
-/// What the usual members of a dashboard mean, classic or of schema v2.
+/// Hints and completions for the common fields of classic and schema v2 dashboards.
 
-/// Of the innermost member of @p path that has one; else empty.
+/// Returns the hint of the innermost field in @p path that has one, or an empty string.
 [[nodiscard]] QString schemaHintFor(const QStringList &path);
-/// Names or values that fit at @p place and begin with what is typed there, as JSON.
-[[nodiscard]] QStringList schemaChoicesAt(const CursorPlace &place);
+/// Returns, as JSON, the names or values that are valid at @p place and start with the typed text.
+[[nodiscard]] QStringList schemaChoicesAt(const CursorContext &place);
 
 } // namespace mdash::console

@@ -1,28 +1,28 @@
 #pragma once
 
 #include "api/content.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 namespace mdash::console {
 
 /// A folder or dashboard that was deleted in the last 30 days.
-struct BinItem
+struct TrashItem
 {
-    ContentHit hit; // with uid, title, type and folderUid
-    QString deletedAt; // ISO time
+    ContentHit hit; // only uid, title, type and folderUid are set
+    QString deletedAt; // ISO 8601
     bool hasPublicLink = false;
-    QStringList alertRules = {}; // titles of those that are restored with it
+    QStringList alertRules = {}; // titles of the rules that are restored with it
 };
 
-/// @p tops and all of @p hits that is in them, each folder before what it holds.
+/// Returns @p tops and all their descendants in @p hits. Each folder precedes its contents.
 [[nodiscard]] std::vector<ContentHit> withContents(std::vector<ContentHit> tops, const std::vector<ContentHit> &hits);
 
-/// Up to 5,000 of each kind. The node sends each dashboard whole, so this is not for every refresh.
-void readBin(ClusterClient &client, QObject *context, std::function<void(const Result<std::vector<BinItem>> &)> done);
+/// Fetches up to 5,000 folders and 5,000 dashboards. The response contains complete dashboards, so do not call this on every refresh.
+void readTrash(ClusterClient &client, QObject *context, std::function<void(const Result<std::vector<TrashItem>> &)> done);
 
-/// Brings @p items back from the bin as a job, each in the schema that it had; folders must stand before what is in them. One whose
-/// folder is neither among them nor among @p hits comes to the top. Calls @p done unless @p context is gone.
-void restoreFromBin(ClusterClient &client, Jobs &jobs, QObject *context, std::vector<ContentHit> items, const std::vector<ContentHit> &hits,
-                    std::function<void(const OrderResults &)> done);
+/// Starts a job that restores @p items from the trash, each in its original schema. Folders must precede their contents. An item whose
+/// folder is in neither @p items nor @p hits is restored to the root. Calls @p done unless @p context was destroyed.
+void restoreFromTrash(ClusterClient &client, Jobs &jobs, QObject *context, std::vector<ContentHit> items,
+                      const std::vector<ContentHit> &hits, std::function<void(const BatchResults &)> done);
 
 } // namespace mdash::console

@@ -1,4 +1,4 @@
-#include "pages/dashboards/binpane.h"
+#include "pages/dashboards/trashpane.h"
 
 #include "models/dashboardfolders.h"
 #include "models/dashboardrows.h"
@@ -18,10 +18,10 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-BinPane::BinPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
+TrashPane::TrashPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : QWidget(parent), m_client(client), m_jobs(jobs),
       m_rows({{u"name"_s, tr("Name")}, {u"deleted"_s, tr("Deleted at")}, {u"folder"_s, tr("Folder")}}), m_view(new RowsView(m_rows, this)),
-      m_question(new Banner(this)), m_restore(changesCluster(new QAction(icon(u"archive-restore"_s), tr("Restore…"), this)))
+      m_prompt(new Banner(this)), m_restore(changesCluster(new QAction(icon(u"archive-restore"_s), tr("Restore…"), this)))
 {
     m_view->setAccessibleName(tr("Recently deleted"));
     m_view->setWideColumn(0);
@@ -40,81 +40,81 @@ BinPane::BinPane(ClusterClient &client, Jobs &jobs, QWidget *parent)
     layout->setContentsMargins({});
     layout->addLayout(head);
     layout->addWidget(bar);
-    layout->addWidget(m_question);
+    layout->addWidget(m_prompt);
     layout->addWidget(m_view, 1);
     connect(m_view, &RowsView::selectionMoved, this, [this] {
-        m_question->clear();
+        m_prompt->clear();
         m_restore->setEnabled(m_view->selectionModel()->hasSelection());
     });
-    connect(m_restore, &QAction::triggered, this, &BinPane::ask);
-    connect(m_question, &Banner::acted, this, &BinPane::restore);
-    connect(close, &QPushButton::clicked, this, &BinPane::closed);
+    connect(m_restore, &QAction::triggered, this, &TrashPane::fetch);
+    connect(m_prompt, &Banner::actionTriggered, this, &TrashPane::restore);
+    connect(close, &QPushButton::clicked, this, &TrashPane::closed);
 }
 
-void BinPane::keyPressEvent(QKeyEvent *event)
+void TrashPane::keyPressEvent(QKeyEvent *event)
 {
     if (!event->matches(QKeySequence::Cancel))
         return QWidget::keyPressEvent(event);
-    if (m_question->isHidden())
+    if (m_prompt->isHidden())
         Q_EMIT closed();
-    m_question->clear();
+    m_prompt->clear();
 }
 
-void BinPane::showEvent(QShowEvent *event)
+void TrashPane::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     m_view->setFocus();
     read();
 }
 
-void BinPane::follow(const std::vector<ContentHit> &hits)
+void TrashPane::follow(const std::vector<ContentHit> &hits)
 {
     m_hits = hits;
     if (isVisible())
         read();
 }
 
-void BinPane::read()
+void TrashPane::read()
 {
     m_isStale = std::exchange(m_isReading, true);
     if (m_isStale)
         return;
-    readBin(m_client, this, [this](const Result<std::vector<BinItem>> &items) {
+    readTrash(m_client, this, [this](const Result<std::vector<TrashItem>> &items) {
         m_isReading = false;
         showOutcome(*m_view, items);
-        items ? list(*items) : m_question->say(State::Warning, {}, items.error().detail);
+        items ? list(*items) : m_prompt->showMessage(State::Warning, {}, items.error().detail);
         if (m_isStale)
             read();
-        else if (items && !m_wanted.isEmpty())
-            askAboutWanted();
+        else if (items && !m_pendingSelection.isEmpty())
+            confirmRequested();
     });
 }
 
-void BinPane::offer(const QString &uid)
+void TrashPane::showItem(const QString &uid)
 {
-    m_wanted = uid;
+    m_pendingSelection = uid;
     read();
 }
 
-void BinPane::askAboutWanted()
+void TrashPane::confirmRequested()
 {
-    const QString uid = std::exchange(m_wanted, {});
+    const QString uid = std::exchange(m_pendingSelection, {});
     if (m_view->selectKey(u"dash-db/"_s + uid) || m_view->selectKey(u"dash-folder/"_s + uid))
         m_restore->trigger();
     else
-        m_question->say(State::Warning, {}, tr("%1 is not among the recently deleted items.").arg(uid));
+        m_prompt->showMessage(State::Warning, {}, tr("%1 is not among the recently deleted items.").arg(uid));
 }
 
-void BinPane::list(const std::vector<BinItem> &items)
+void TrashPane::list(const std::vector<TrashItem> &items)
 {
     m_items = items;
     m_deleted.clear();
-    std::ranges::transform(items, std::back_inserter(m_deleted), &BinItem::hit);
+    std::ranges::transform(items, std::back_inserter(m_deleted), &TrashItem::hit);
     std::vector<ContentHit> all = m_hits;
     all.insert(all.end(), m_deleted.begin(), m_deleted.end());
     const DashboardFolders folders(all);
     std::vector<Row> rows;
-    for (const BinItem &item : items) {
+    for (const TrashItem &item : items) {
         const ContentHit &hit = item.hit;
         const QString &deletedAt = item.deletedAt;
         const QString path = folders.pathText(hit.folderUid.value_or(QString()));
@@ -128,7 +128,7 @@ void BinPane::list(const std::vector<BinItem> &items)
     m_rows.setRows(rows);
 }
 
-void BinPane::ask()
+void TrashPane::fetch()
 {
     const DashboardFolders folders(m_deleted);
     QSet<QString> known;
@@ -143,17 +143,16 @@ void BinPane::ask()
             }
         }
     }
-    m_question->ask(tr("Restore %1?").arg(titlesText(m_chosen)), effectText(), tr("Restore"));
-    m_question->focusCancel();
+    m_prompt->confirm(tr("Restore %1?").arg(titlesText(m_chosen)), effectText(), tr("Restore"));
 }
 
-QString BinPane::effectText() const
+QString TrashPane::effectText() const
 {
     QSet<QString> chosen;
     for (const ContentHit &hit : m_chosen)
         chosen.insert(hit.type + hit.uid);
     QStringList links, rules;
-    for (const BinItem &item : m_items) {
+    for (const TrashItem &item : m_items) {
         if (!chosen.contains(item.hit.type + item.hit.uid))
             continue;
         if (item.hasPublicLink)
@@ -168,16 +167,16 @@ QString BinPane::effectText() const
     return text.join(u' ');
 }
 
-void BinPane::restore()
+void TrashPane::restore()
 {
-    m_question->clear();
-    restoreFromBin(m_client, m_jobs, this, m_chosen, m_hits, [this](const OrderResults &results) {
+    m_prompt->clear();
+    restoreFromTrash(m_client, m_jobs, this, m_chosen, m_hits, [this](const BatchResults &results) {
         if (const auto failed = std::ranges::find_if_not(results, &Result<void>::has_value); failed != results.end())
-            m_question->say(State::Down, {}, failed->error().detail);
+            m_prompt->showMessage(State::Down, {}, failed->error().detail);
         Q_EMIT restored();
     });
 }
 
 } // namespace mdash::console
 
-#include "moc_binpane.cpp"
+#include "moc_trashpane.cpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pages/dashboards/binitems.h"
+#include "pages/dashboards/trashitems.h"
 
 #include <QWidget>
 
@@ -11,18 +11,18 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// The folders and dashboards that were deleted in the last 30 days, and the way back for them.
-class BinPane final : public QWidget
+/// Lists and restores the folders and dashboards that were deleted in the last 30 days.
+class TrashPane final : public QWidget
 {
     Q_OBJECT
 
 public:
-    BinPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
+    TrashPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// All that the cluster has. While it is shown, it reads the bin anew.
+    /// @p hits is all current folders and dashboards. Reloads the trash if the pane is visible.
     void follow(const std::vector<ContentHit> &hits);
-    /// Selects it once the bin is read, and asks whether to bring it back.
-    void offer(const QString &uid);
+    /// Selects the item once the trash is loaded, and asks whether to restore it.
+    void showItem(const QString &uid);
 
 Q_SIGNALS:
     void restored();
@@ -34,9 +34,9 @@ protected:
 
 private:
     void read();
-    void list(const std::vector<BinItem> &items);
-    void askAboutWanted();
-    void ask();
+    void list(const std::vector<TrashItem> &items);
+    void confirmRequested();
+    void fetch();
     [[nodiscard]] QString effectText() const;
     void restore();
 
@@ -44,11 +44,11 @@ private:
     Jobs &m_jobs;
     KeyedModel m_rows;
     RowsView *m_view;
-    Banner *m_question;
+    Banner *m_prompt;
     QAction *m_restore;
     std::vector<ContentHit> m_hits, m_deleted, m_chosen;
-    std::vector<BinItem> m_items;
-    QString m_wanted; // uid
+    std::vector<TrashItem> m_items;
+    QString m_pendingSelection; // uid
     bool m_isReading = false, m_isStale = false;
 };
 

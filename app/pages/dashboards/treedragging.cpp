@@ -65,8 +65,8 @@ bool TreeDragging::onMove(const QMouseEvent &event)
     return true;
 }
 
-/// No folder goes into itself, and something has to move.
-bool TreeDragging::takesSelection(const QModelIndex &folder) const
+/// Rejects dropping a folder into itself, and a drop that would move nothing.
+bool TreeDragging::acceptsSelection(const QModelIndex &folder) const
 {
     for (QModelIndex above = folder; above.isValid(); above = above.parent()) {
         if (m_view.selectionModel()->isSelected(above))
@@ -85,8 +85,8 @@ void TreeDragging::onDrag(QDropEvent &event)
         folder = folder.parent();
     const QStringList files = filesOf(event);
     const bool isSelection = event.mimeData()->hasFormat(format) && (!event.source() || event.source() == &m_view);
-    const bool isTaken = isSelection ? takesSelection(folder) : !files.isEmpty();
-    event.setDropAction(isSelection ? Qt::MoveAction : Qt::CopyAction); // a file manager deletes what it thinks was moved
+    const bool isTaken = isSelection ? acceptsSelection(folder) : !files.isEmpty();
+    event.setDropAction(isSelection ? Qt::MoveAction : Qt::CopyAction); // a file manager deletes the source files after a move
     event.setAccepted(event.type() == QEvent::DragEnter ? isSelection || isTaken : isTaken);
     const QRect row = m_view.visualRect(folder), all = m_view.viewport()->rect();
     m_mark->setGeometry(folder.isValid() ? QRect(0, row.top(), all.width(), row.height()) : all);

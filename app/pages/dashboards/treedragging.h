@@ -13,19 +13,19 @@ namespace mdash::console {
 
 class RowsView;
 
-/// Lets the selected rows of a tree of ContentHits be dragged onto its folders, and files, too. A dashboard stands for its folder, the
-/// space below the rows for the top.
+/// Drag and drop of selected rows and local files onto the folders in a tree of ContentHits. Dropping on a dashboard targets its folder.
+/// Dropping below the rows targets the root.
 class TreeDragging final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// Of a drag of the selection; it has no data.
+    /// MIME type for dragging the selection. It carries no data.
     static constexpr QLatin1StringView format{"application/x-mdash-selection"};
 
     explicit TreeDragging(RowsView &view);
 
-    /// Empty unless all that is dragged is files of this machine.
+    /// Returns an empty list unless all dragged items are local files.
     [[nodiscard]] static QStringList filesOf(const QDropEvent &event);
 
 Q_SIGNALS:
@@ -38,11 +38,11 @@ protected:
 private:
     bool onMove(const QMouseEvent &event);
     void onDrag(QDropEvent &event);
-    [[nodiscard]] bool takesSelection(const QModelIndex &folder) const;
+    [[nodiscard]] bool acceptsSelection(const QModelIndex &folder) const;
 
     RowsView &m_view;
-    QFrame *m_mark; // around the folder that would take it
-    std::optional<QPoint> m_pressed; // on a row
+    QFrame *m_mark; // outlines the target folder
+    std::optional<QPoint> m_pressed; // position of a mouse press on a row
 };
 
 } // namespace mdash::console

@@ -34,7 +34,7 @@ std::vector<Row> dependantRowsOf(const DependantsReport &report)
     return rows;
 }
 
-std::vector<Row> askedSourceRowsOf(const std::string &text, const std::vector<DataSourceReport> &sources)
+std::vector<Row> requestedSourceRowsOf(const std::string &text, const std::vector<DataSourceReport> &sources)
 {
     std::vector<DataSourceEntry> entries;
     for (const DataSourceReport &source : sources)
@@ -68,7 +68,7 @@ UsagePane::UsagePane(ClusterClient &client, QWidget *parent)
     (new QVBoxLayout(this))->addWidget(m_view);
     connect(m_view, &RowsView::activated, this, [this](const QModelIndex &row) {
         if (const QStringList place = row.data(KeyedModel::ValueRole).toStringList(); !place.value(0).isEmpty())
-            Q_EMIT pageWanted(place.value(0), place.value(1));
+            Q_EMIT pageRequested(place.value(0), place.value(1));
     });
 }
 
@@ -84,20 +84,20 @@ void UsagePane::open(const QString &uid)
 
 void UsagePane::follow(const StoredDashboard &stored)
 {
-    m_client.ask<DependantsReport>(
+    m_client.fetch<DependantsReport>(
         {.path = dashboardPath(m_uid) + "/usage"_L1}, this, [this, uid = m_uid](const Result<DependantsReport> &report) {
             if (uid != m_uid)
                 return;
-            setFreshness(*this, Freshness::Fresh); // a failure is one of the rows
+            setFreshness(*this, Freshness::Fresh); // a failure is shown as a row
             m_dependants = report ? dependantRowsOf(*report)
                                   : std::vector<Row>{{u"error"_s, {{tr("Unknown"), {}, State::Unknown}, {report.error().detail, {}}}}};
             list();
         });
     if (stored.meta.version != m_version)
-        askForSources(stored);
+        fetchSources(stored);
 }
 
-void UsagePane::askForSources(const StoredDashboard &stored)
+void UsagePane::fetchSources(const StoredDashboard &stored)
 {
     const auto take = [this, uid = m_uid, version = stored.meta.version](std::vector<Row> rows) {
         if (uid != m_uid)
@@ -106,12 +106,12 @@ void UsagePane::askForSources(const StoredDashboard &stored)
         m_sources = std::move(rows);
         list();
     };
-    m_client.ask<std::vector<DataSourceReport>>(
+    m_client.fetch<std::vector<DataSourceReport>>(
         {.path = u"/api/datasources"_s}, this,
         [this, take, uid = m_uid, text = stored.text](const Result<std::vector<DataSourceReport>> &sources) {
             if (sources)
                 return offThread(
-                    this, [text, all = *sources] { return askedSourceRowsOf(text, all); }, take);
+                    this, [text, all = *sources] { return requestedSourceRowsOf(text, all); }, take);
             if (uid != m_uid)
                 return;
             m_sources = {{u"sources"_s, {{tr("Data source"), {}}, {sources.error().detail, {}, State::Unknown}}}};

@@ -8,7 +8,7 @@ namespace mdash::console {
 
 class RowsView;
 
-/// What depends on a dashboard, and which data sources it asks.
+/// Lists the dependants of a dashboard and the data sources that it queries.
 class UsagePane final : public QWidget
 {
     Q_OBJECT
@@ -20,18 +20,18 @@ public:
     void follow(const StoredDashboard &stored);
 
 Q_SIGNALS:
-    void pageWanted(const QString &id, const QString &object);
+    void pageRequested(const QString &id, const QString &object);
 
 private:
-    void askForSources(const StoredDashboard &stored);
+    void fetchSources(const StoredDashboard &stored);
     void list();
 
     ClusterClient &m_client;
     KeyedModel m_uses;
     RowsView *m_view;
     QString m_uid;
-    int m_version = 0; // of m_sources
-    std::vector<Row> m_dependants, m_sources; // each stands for a QStringList: the page that shows it, and its object
+    int m_version = 0; // dashboard version that m_sources is for
+    std::vector<Row> m_dependants, m_sources; // each row's value is a QStringList of page id and object
 };
 
 } // namespace mdash::console

@@ -12,10 +12,10 @@ class QAction;
 namespace mdash::console {
 
 class Banner;
-class DifferenceView;
+class DiffView;
 class RowsView;
 
-/// The versions of a dashboard: what one changed, how two differ, and the way back to one.
+/// The version history of a dashboard, with diffs and restore.
 class VersionsPane final : public QWidget
 {
     Q_OBJECT
@@ -24,7 +24,7 @@ public:
     VersionsPane(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
     void open(const QString &uid);
-    /// Asks for the list if @p stored is not its newest.
+    /// Reloads the list unless @p stored is already its newest version.
     void follow(const StoredDashboard &stored);
 
 Q_SIGNALS:
@@ -44,11 +44,11 @@ private:
     RowsView *m_view;
     QLabel *m_compared;
     QAction *m_restore;
-    Banner *m_question;
-    DifferenceView *m_difference;
+    Banner *m_prompt;
+    DiffView *m_diff;
     QString m_uid, m_title;
     int m_newest = 0;
-    int m_comparison = 0; // the newest; answers of older ones are dropped
+    int m_comparison = 0; // id of the latest comparison; older responses are ignored
 };
 
 } // namespace mdash::console

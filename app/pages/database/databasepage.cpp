@@ -1,6 +1,5 @@
 #include "pages/database/databasepage.h"
 
-#include "client/servertext.h"
 #include "models/clusterrows.h"
 #include "models/texts.h"
 #include "pages/database/targetfields.h"
@@ -18,17 +17,17 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-const QString movePath = u"/api/admin/database/move"_s;
+const QString migrationPath = u"/api/admin/database/move"_s;
 
 QString countText(qint64 count)
 {
     return numberText(static_cast<double>(count));
 }
 
-std::vector<Row> tableRows(const std::vector<MovedTable> &tables)
+std::vector<Row> tableRows(const std::vector<MigratedTable> &tables)
 {
     std::vector<Row> rows;
-    for (const MovedTable &table : tables)
+    for (const MigratedTable &table : tables)
         rows.push_back({table.name, {{table.name}, {countText(table.rows), table.rows}, {table.checksum, {}, State::Ok}}});
     return rows;
 }
@@ -52,22 +51,25 @@ std::vector<Fact> databaseFacts(const DatabaseInUse &database)
     return facts;
 }
 
-QString stepText(const MoveReport &move)
+QString stepText(const DbMigrationReport &migration)
 {
-    if (move.step == "prepare"_L1)
+    if (migration.step == "prepare"_L1)
         return DatabasePage::tr("Preparing both databases.");
-    if (move.step == "copy"_L1)
-        return DatabasePage::tr("Copying %1 of about %2 rows.").arg(countText(move.rowsDone), countText(move.rows));
-    if (move.step == "compare"_L1)
-        return DatabasePage::tr("Comparing %1 of about %2 rows.").arg(countText(move.rowsDone), countText(move.rows));
-    return DatabasePage::tr("Copying the rows that changed during the move.");
+    if (migration.step == "copy"_L1)
+        return DatabasePage::tr("Copying %1 of about %2 rows.").arg(countText(migration.rowsDone), countText(migration.rows));
+    if (migration.step == "compare"_L1)
+        return DatabasePage::tr("Comparing %1 of about %2 rows.").arg(countText(migration.rowsDone), countText(migration.rows));
+    return DatabasePage::tr("Copying the rows that changed during the migration.");
 }
 
-/// Copying and comparing take about half each.
-int percentOf(const MoveReport &move)
+/// Copying and comparing each take about half of the time.
+int percentOf(const DbMigrationReport &migration)
 {
-    const int ofStep = static_cast<int>(std::min<qint64>(45, 45 * move.rowsDone / (move.rows + 1)));
-    return move.step == "prepare"_L1 ? 0 : move.step == "copy"_L1 ? 5 + ofStep : move.step == "compare"_L1 ? 50 + ofStep : 95;
+    const int ofStep = static_cast<int>(std::min<qint64>(45, 45 * migration.rowsDone / (migration.rows + 1)));
+    return migration.step == "prepare"_L1   ? 0
+           : migration.step == "copy"_L1    ? 5 + ofStep
+           : migration.step == "compare"_L1 ? 50 + ofStep
+                                            : 95;
 }
 
 } // namespace
@@ -76,62 +78,62 @@ DatabasePage::DatabasePage(ClusterClient &client, QWidget *parent)
     : Page({u"database"_s, tr("Database"), tr("System"), u"database"_s}, parent), m_client(client),
       m_tables({{u"table"_s, tr("Table")}, {u"rows"_s, tr("Rows"), true}, {u"checksum"_s, tr("Checksum in both databases")}}),
       m_facts(new FactList(this)), m_target(new TargetFields(this)), m_check(changesCluster(new QPushButton(tr("Check"), this))),
-      m_move(primary(changesCluster(new QPushButton(tr("Move now…"), this)))),
-      m_cancel(destructive(changesCluster(new QPushButton(tr("Cancel the move"), this)))), m_verdict(new Banner(this)),
-      m_question(new Banner(this)), m_news(new Banner(this)), m_bar(new QProgressBar(this))
+      m_migration(primary(changesCluster(new QPushButton(tr("Migrate now…"), this)))),
+      m_cancel(destructive(changesCluster(new QPushButton(tr("Cancel migration"), this)))), m_result(new Banner(this)),
+      m_prompt(new Banner(this)), m_statusFeed(new Banner(this)), m_bar(new QProgressBar(this))
 {
     auto *current = new Card(tr("Current database"), this);
     current->body().addWidget(m_facts);
-    m_bar->setAccessibleName(tr("Progress of the move"));
+    m_bar->setAccessibleName(tr("Migration progress"));
     m_bar->hide();
     body().addWidget(current);
-    body().addWidget(makeForm());
+    body().addWidget(createForm());
     auto *view = new RowsView(m_tables, this);
     view->setWideColumn(0);
     view->sortByColumn(1, Qt::DescendingOrder);
-    view->setAccessibleName(tr("Tables that were moved"));
-    view->setEmptyText(tr("After a move, each table will appear here with its checksum."));
+    view->setAccessibleName(tr("Migrated tables"));
+    view->setEmptyText(tr("After a migration, each table will appear here with its checksum."));
     body().addWidget(view, 1);
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &DatabasePage::refresh);
-    enableActs();
+    enableActions();
 }
 
-QWidget *DatabasePage::makeForm()
+QWidget *DatabasePage::createForm()
 {
-    auto *form = new Card(tr("Move to another database"), this);
+    auto *form = new Card(tr("Migrate to another database"), this);
     form->body().addWidget(
         hintLabel(tr("Copies all data to an empty PostgreSQL, MySQL or MariaDB database while the cluster keeps serving. "
                      "Writes pause briefly at the end, then all nodes switch to the new database. Users stay signed in."),
                   form));
     auto *row = new QHBoxLayout;
     row->addWidget(m_target, 1);
-    for (QWidget *each : {m_check, m_move, m_cancel})
+    for (QWidget *each : {m_check, m_migration, m_cancel})
         row->addWidget(each);
     form->body().addLayout(row);
-    for (QWidget *each : std::initializer_list<QWidget *>{m_verdict, m_question, m_news, m_bar})
+    for (QWidget *each : std::initializer_list<QWidget *>{m_result, m_prompt, m_statusFeed, m_bar})
         form->body().addWidget(each);
     connect(m_target, &TargetFields::changed, this, [this] {
         ++m_edits;
         m_checked.clear();
-        m_verdict->clear();
-        m_question->clear();
-        enableActs();
+        m_result->clear();
+        m_prompt->clear();
+        enableActions();
     });
     connect(m_target, &TargetFields::entered, m_check, &QPushButton::click);
-    connect(m_check, &QPushButton::clicked, this, [this] { order(true); });
-    connect(m_move, &QPushButton::clicked, this, &DatabasePage::askToMove);
-    connect(m_question, &Banner::acted, this, [this] { order(false); });
+    connect(m_check, &QPushButton::clicked, this, [this] { submit(true); });
+    connect(m_migration, &QPushButton::clicked, this, &DatabasePage::confirmMigration);
+    connect(m_prompt, &Banner::actionTriggered, this, [this] { submit(false); });
     connect(m_cancel, &QPushButton::clicked, this, &DatabasePage::cancel);
     return form;
 }
 
-void DatabasePage::enableActs()
+void DatabasePage::enableActions()
 {
-    const bool isRunning = m_database.move && m_database.move->state == "running"_L1;
-    const bool isFree = m_database.allowsMove && !isRunning && !m_isOrdering;
+    const bool isRunning = m_database.migration && m_database.migration->state == "running"_L1;
+    const bool isFree = m_database.allowsMigration && !isRunning && !m_isSubmitting;
     m_check->setEnabled(isFree && !m_target->isEmpty());
-    m_move->setEnabled(isFree && !m_checked.isEmpty());
+    m_migration->setEnabled(isFree && !m_checked.isEmpty());
     m_cancel->setVisible(isRunning);
     m_bar->setVisible(isRunning);
     if (isRunning && isVisible())
@@ -140,74 +142,74 @@ void DatabasePage::enableActs()
 
 void DatabasePage::refresh()
 {
-    m_client.ask<DatabaseInUse>({.path = u"/api/admin/database"_s}, this, [this](const Result<DatabaseInUse> &database) {
+    m_client.fetch<DatabaseInUse>({.path = u"/api/admin/database"_s}, this, [this](const Result<DatabaseInUse> &database) {
         if (database) {
             m_database = *database;
             m_facts->setFacts(databaseFacts(*database));
-            if (database->move)
-                showMove(*database->move);
-            if (!database->allowsMove)
-                m_verdict->say(State::Info, {},
-                               tr("[database] move_by_api is off. Run metrics-dashboard-server move on the machine of a node."));
+            if (database->migration)
+                showMigration(*database->migration);
+            if (!database->allowsMigration)
+                m_result->showMessage(
+                    State::Info, {},
+                    tr("[database] migration_api_enabled is off. Run metrics-dashboard-server migrate-database on the host of a node."));
         }
-        enableActs();
+        enableActions();
         database ? setReady() : setFailed(database.error());
     });
 }
 
-void DatabasePage::showMove(const MoveReport &move)
+void DatabasePage::showMigration(const DbMigrationReport &migration)
 {
-    m_tables.setRows(tableRows(move.tables));
-    m_bar->setValue(percentOf(move));
-    if (move.state == "running"_L1)
-        m_news->say(State::Info, tr("Moving to %1.").arg(move.to), stepText(move));
-    else if (move.state == "failed"_L1)
-        m_news->say(State::Warning, tr("The move to %1 failed. No data was lost.").arg(move.to), serverText(move.error));
+    m_tables.setRows(tableRows(migration.tables));
+    m_bar->setValue(percentOf(migration));
+    if (migration.state == "running"_L1)
+        m_statusFeed->showMessage(State::Info, tr("Migrating to %1.").arg(migration.to), stepText(migration));
+    else if (migration.state == "failed"_L1)
+        m_statusFeed->showMessage(State::Warning, tr("The migration to %1 failed. No data was lost.").arg(migration.to), migration.error);
     else
-        m_news->say(
-            State::Ok, tr("Moved."),
-            tr("%1 started the move at %2, and writes paused for %3 ms. Set [database] url on each node before you remove %4. Every "
-               "additional node needs the same [security] secret_key; if none is set, copy the file secret_key from the data directory.")
-                .arg(move.startedBy, timeText(move.startedAt), countText(move.pauseMs), move.from));
+        m_statusFeed->showMessage(
+            State::Ok, tr("Migrated."),
+            tr("%1 started the migration at %2, and writes paused for %3 ms. Set [database] url on each node before you remove %4. Every additional node needs the same [security] secret_key. If none is set, copy the file secret_key from the data directory.")
+                .arg(migration.startedBy, timeText(migration.startedAt), countText(migration.pauseMs), migration.from));
 }
 
-void DatabasePage::askToMove()
+void DatabasePage::confirmMigration()
 {
-    m_verdict->clear();
-    m_question->askToDestroy(tr("Move the cluster to %1?").arg(m_checked),
-                             tr("This cannot be undone: %1 accepts no writes afterwards.").arg(m_database.name), tr("Move database"),
-                             m_checked.section(u'?', 0, 0).section(u'/', -1));
+    m_result->clear();
+    m_prompt->confirmDestructive(tr("Migrate the cluster to %1?").arg(m_checked),
+                                 tr("This cannot be undone: %1 accepts no writes afterwards.").arg(m_database.name), tr("Migrate database"),
+                                 m_checked.section(u'?', 0, 0).section(u'/', -1));
 }
 
-void DatabasePage::order(bool isDryRun)
+void DatabasePage::submit(bool isDryRun)
 {
-    m_question->clear();
+    m_prompt->clear();
     const Result<Secret> url = m_target->url();
     if (!url)
-        return m_verdict->say(State::Warning, {}, url.error().detail);
-    m_isOrdering = true;
-    enableActs();
-    m_verdict->say(State::Info, {}, tr("Checking the new database…"));
-    const ApiCall call = ApiCall::order("POST", movePath, jsonOf(MoveRequest{*url, isDryRun}));
-    m_client.ask<MoveReport>(call, this, [this, isDryRun, edits = m_edits](const Result<MoveReport> &move) {
-        m_isOrdering = false;
-        m_checked = move && isDryRun && edits == m_edits ? move->to : QString();
-        if (!move)
-            m_verdict->say(State::Warning, {}, move.error().detail);
+        return m_result->showMessage(State::Warning, {}, url.error().detail);
+    m_isSubmitting = true;
+    enableActions();
+    m_result->showMessage(State::Info, {}, tr("Checking the new database…"));
+    const ApiCall call = ApiCall::submit("POST", migrationPath, jsonOf(DbMigrationBody{*url, isDryRun}));
+    m_client.fetch<DbMigrationReport>(call, this, [this, isDryRun, edits = m_edits](const Result<DbMigrationReport> &migration) {
+        m_isSubmitting = false;
+        m_checked = migration && isDryRun && edits == m_edits ? migration->to : QString();
+        if (!migration)
+            m_result->showMessage(State::Warning, {}, migration.error().detail);
         else if (isDryRun)
-            m_verdict->say(State::Ok, {}, tr("%1 rows can be moved to %2.").arg(countText(move->rows), move->to));
+            m_result->showMessage(State::Ok, {}, tr("%1 rows can be migrated to %2.").arg(countText(migration->rows), migration->to));
         else
             m_target->clear();
-        enableActs();
+        enableActions();
         refresh();
     });
 }
 
 void DatabasePage::cancel()
 {
-    m_client.send(ApiCall::order("DELETE", movePath), this, [this](const Result<ApiAnswer> &answer) {
-        if (!answer)
-            m_verdict->say(State::Warning, {}, answer.error().detail);
+    m_client.send(ApiCall::submit("DELETE", migrationPath), this, [this](const Result<ApiResponse> &response) {
+        if (!response)
+            m_result->showMessage(State::Warning, {}, response.error().detail);
         refresh();
     });
 }

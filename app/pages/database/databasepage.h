@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/databasemove.h"
+#include "api/dbmigration.h"
 #include "client/clusterclient.h"
 #include "widgets/page.h"
 
@@ -12,7 +12,7 @@ namespace mdash::console {
 class FactList;
 class TargetFields;
 
-/// Which database the cluster uses, and moving to another one while it serves.
+/// Shows the cluster's database and runs an online migration to another one.
 class DatabasePage final : public Page
 {
     Q_OBJECT
@@ -23,25 +23,25 @@ public:
     void refresh() override;
 
 private:
-    QWidget *makeForm();
-    void askToMove();
-    void order(bool isDryRun);
+    QWidget *createForm();
+    void confirmMigration();
+    void submit(bool isDryRun);
     void cancel();
-    void showMove(const MoveReport &move);
-    void enableActs();
+    void showMigration(const DbMigrationReport &migration);
+    void enableActions();
 
     ClusterClient &m_client;
     DatabaseInUse m_database;
     KeyedModel m_tables;
     FactList *m_facts;
     TargetFields *m_target;
-    QPushButton *m_check, *m_move, *m_cancel;
-    Banner *m_verdict, *m_question, *m_news;
+    QPushButton *m_check, *m_migration, *m_cancel;
+    Banner *m_result, *m_prompt, *m_statusFeed;
     QProgressBar *m_bar;
-    QTimer m_soon; // asks each second while a move runs
-    QString m_checked; // the typed database, without its password, once it has passed the check
-    int m_edits = 0; // of the typed database
-    bool m_isOrdering = false;
+    QTimer m_soon; // polls every second during a migration
+    QString m_checked; // the target URL without its password, once it has passed the check
+    int m_edits = 0; // counts edits of the target, to detect a stale check result
+    bool m_isSubmitting = false;
 };
 
 } // namespace mdash::console

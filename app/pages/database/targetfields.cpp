@@ -20,7 +20,7 @@ TargetFields::TargetFields(QWidget *parent) : QWidget(parent), m_url(new QLineEd
     row->setContentsMargins({});
     connect(m_url, &QLineEdit::textChanged, this, [this](const QString &text) {
         const qsizetype before = std::exchange(m_length, text.size());
-        if (std::abs(text.size() - before) != 1) // not while typing: the password may have an @ in it
+        if (std::abs(text.size() - before) != 1) // not while typing, because the password can contain an @
             hidePassword();
     });
     connect(m_url, &QLineEdit::returnPressed, this, &TargetFields::hidePassword);
@@ -57,7 +57,7 @@ Result<Secret> TargetFields::url() const
         return Secret(text.toUtf8());
     const auto user = upToUser.match(text);
     if (!user.hasMatch())
-        return fail(ErrorCode::InvalidInput, tr("The URL has no user for the password, expected one like postgres://user@host/name"));
+        return fail(ErrorCode::InvalidInput, tr("The URL needs a user name when you enter a password, such as postgres://user@host/name"));
     return Secret(text.insert(user.capturedEnd(), u':' + QString::fromLatin1(QUrl::toPercentEncoding(m_password->text()))).toUtf8());
 }
 

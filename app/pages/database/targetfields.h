@@ -9,7 +9,7 @@ class QLineEdit;
 
 namespace mdash::console {
 
-/// The URL of a database, with its password in a masked field. A password that is pasted as part of the URL moves to that field.
+/// Input for a database URL with a separate masked password field. A password pasted as part of the URL is moved to that field.
 class TargetFields final : public QWidget
 {
     Q_OBJECT
@@ -18,7 +18,7 @@ public:
     explicit TargetFields(QWidget *parent);
 
     [[nodiscard]] bool isEmpty() const;
-    /// With the password. Fails with InvalidInput if there is a password and the URL has no user.
+    /// Returns the URL including the password. Fails with InvalidInput if there is a password but the URL has no user.
     [[nodiscard]] Result<Secret> url() const;
     void clear();
 
@@ -30,7 +30,7 @@ private:
     void hidePassword();
 
     QLineEdit *m_url, *m_password;
-    qsizetype m_length = 0; // of the URL before the last change
+    qsizetype m_length = 0; // URL length before the last edit
 };
 
 } // namespace mdash::console

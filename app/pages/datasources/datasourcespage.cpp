@@ -1,7 +1,7 @@
 #include "pages/datasources/datasourcespage.h"
 
-#include "models/orders.h"
 #include "models/sourcekinds.h"
+#include "models/writerequests.h"
 #include "pages/datasources/querybox.h"
 #include "pages/datasources/sourceform.h"
 #include "widgets/banner.h"
@@ -26,17 +26,17 @@ DataSourcesPage::DataSourcesPage(ClusterClient &client, Jobs &jobs, QWidget *par
           client, this, [](const QString &uid) -> QString { return dataSourcePath(uid) + "/health/nodes"_L1; }, [this] { showSources(); }),
       m_usage(
           client, this, [](const QString &uid) -> QString { return dataSourcePath(uid) + "/usage"_L1; }, [this] { showSources(); }),
-      m_rows(sourceColumns()), m_usageRows(sourceUsageColumns()), m_question(new Banner(this)), m_view(new RowsView(m_rows, this)),
+      m_rows(sourceColumns()), m_usageRows(sourceUsageColumns()), m_prompt(new Banner(this)), m_view(new RowsView(m_rows, this)),
       m_tabs(new QTabWidget(this)), m_detail(new DetailPane(tr("Select a data source."), this)), m_connectivity(new FactList(this)),
       m_usageView(new RowsView(m_usageRows, this)), m_query(new QueryBox(client, this)), m_form(new SourceForm(client, jobs, this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter, such as type:prometheus"), this);
-    makeActs(*bar);
-    makeTabs();
+    createActions(*bar);
+    createTabs();
     m_view->setAccessibleName(tr("Data sources"));
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->setWideColumn(0);
-    for (int column = 3; column < m_rows.columnCount(); ++column) // the address needs the room, and the detail pane shows these
+    for (int column = 3; column < m_rows.columnCount(); ++column) // leaves room for the URL; the detail pane shows these columns
         m_view->hideColumn(column);
     m_view->setEmptyText(tr("No data sources. Add the first one."), u"plug"_s);
     auto *side = new QWidget(this);
@@ -48,18 +48,18 @@ DataSourcesPage::DataSourcesPage(ClusterClient &client, Jobs &jobs, QWidget *par
     splitter->setSizes({1'200, 1'000});
     m_form->hide();
     body().addWidget(bar);
-    body().addWidget(m_question);
+    body().addWidget(m_prompt);
     body().addWidget(splitter, 1);
     connect(m_view, &RowsView::selectionMoved, this, [this] {
-        m_wanted.clear();
-        m_doomed = {};
-        m_question->clear();
+        m_pendingSelection.clear();
+        m_toDelete = {};
+        m_prompt->clear();
         showSelected();
         Q_EMIT objectChanged(selected().uid, selected().name);
     });
     m_view->setDefaultAction(m_edit);
-    connect(m_question, &Banner::cancelled, this, [this] { m_doomed = {}; });
-    connect(m_question, &Banner::acted, this, &DataSourcesPage::deleteDoomed);
+    connect(m_prompt, &Banner::cancelled, this, [this] { m_toDelete = {}; });
+    connect(m_prompt, &Banner::actionTriggered, this, &DataSourcesPage::deleteSelected);
     connect(m_form, &SourceForm::closed, this, [this] {
         m_form->hide();
         m_detail->show();
@@ -73,25 +73,25 @@ DataSourcesPage::DataSourcesPage(ClusterClient &client, Jobs &jobs, QWidget *par
     showSelected();
 }
 
-void DataSourcesPage::makeActs(FilterBar &bar)
+void DataSourcesPage::createActions(FilterBar &bar)
 {
-    const auto act = [&](const QString &text, const QString &iconName, const std::function<void()> &run) {
+    const auto actionText = [&](const QString &text, const QString &iconName, const std::function<void()> &run) {
         auto *action = new QAction(icon(iconName), text, this);
         connect(action, &QAction::triggered, this, run);
         addAction(action);
         return action;
     };
-    QAction *add = changesCluster(act(tr("Add data source…"), u"plus"_s, [this] { edit({}); }));
+    QAction *add = changesCluster(actionText(tr("Add data source…"), u"plus"_s, [this] { edit({}); }));
     addPageAction(primary(needsPermission(add, u"datasources:create"_s)));
-    m_edit = changesCluster(act(tr("Edit…"), u"pencil"_s, [this] { edit(selected().uid); }));
-    m_test = act(tr("Test from all nodes"), u"activity"_s, [this] { test(selected().uid); });
-    m_delete = changesCluster(act(tr("Delete…"), u"trash-2"_s, [this] { askToDelete(); }));
+    m_edit = changesCluster(actionText(tr("Edit…"), u"pencil"_s, [this] { edit(selected().uid); }));
+    m_test = actionText(tr("Test from all nodes"), u"activity"_s, [this] { test(selected().uid); });
+    m_delete = changesCluster(actionText(tr("Delete…"), u"trash-2"_s, [this] { confirmDelete(); }));
     bar.add(needsPermission(m_edit, u"datasources:write"_s));
     bar.add(needsPermission(m_test, u"datasources:write"_s));
     bar.add(destructive(needsPermission(m_delete, u"datasources:delete"_s)));
 }
 
-void DataSourcesPage::makeTabs()
+void DataSourcesPage::createTabs()
 {
     auto *nodes = new QVBoxLayout(new QWidget(this));
     nodes->setContentsMargins(0, 10, 0, 0);
@@ -108,17 +108,17 @@ void DataSourcesPage::makeTabs()
     m_tabs->addTab(m_query, tr("Query"));
     connect(m_usageView, &RowsView::activated, this, [this](const QModelIndex &row) {
         if (const QStringList place = row.data(KeyedModel::ValueRole).toStringList(); !place.value(0).isEmpty())
-            Q_EMIT pageWanted(place.value(0), place.value(1));
+            Q_EMIT pageRequested(place.value(0), place.value(1));
     });
 }
 
 void DataSourcesPage::refresh()
 {
     using Sources = std::vector<ListedSource>;
-    m_client.ask<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
+    m_client.fetch<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
         if (!sources)
             return setFailed(sources.error());
-        take(*sources);
+        apply(*sources);
         setReady();
     });
 }
@@ -126,9 +126,9 @@ void DataSourcesPage::refresh()
 void DataSourcesPage::refreshBadge()
 {
     using Sources = std::vector<ListedSource>;
-    m_client.ask<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
+    m_client.fetch<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
         if (sources)
-            take(*sources);
+            apply(*sources);
     });
 }
 
@@ -137,15 +137,15 @@ QStringList DataSourcesPage::unsavedChanges() const
     return m_form->unsavedDraft();
 }
 
-void DataSourcesPage::take(const std::vector<ListedSource> &sources)
+void DataSourcesPage::apply(const std::vector<ListedSource> &sources)
 {
     for (const ListedSource &source : sources) {
         const auto known = std::ranges::find(m_sources, source.uid, &ListedSource::uid);
         if (known != m_sources.end() && *known != source)
-            m_health.askAnew(source.uid);
+            m_health.refetch(source.uid);
     }
-    if (m_sources.empty() && m_wanted.isEmpty() && !sources.empty())
-        m_wanted = sources.front().uid;
+    if (m_sources.empty() && m_pendingSelection.isEmpty() && !sources.empty())
+        m_pendingSelection = sources.front().uid;
     m_sources = sources;
     showSources();
 }
@@ -154,31 +154,30 @@ void DataSourcesPage::showSources()
 {
     std::vector<Row> rows;
     QStringList uids;
-    int troubled = 0;
+    int failing = 0;
     for (const ListedSource &source : m_sources) {
         rows.push_back(sourceRow(source, m_usage.of(source.uid), m_health.of(source.uid)));
         const State state = sourceState(m_health.of(source.uid));
-        troubled += state == State::Down || state == State::Degraded ? 1 : 0;
+        failing += state == State::Down || state == State::Degraded ? 1 : 0;
         uids.append(source.uid);
     }
-    const QString wanted = m_wanted; // a row that comes above the selected one counts as a move of the selection
+    const QString wanted = m_pendingSelection; // inserting a row above the selection emits selectionMoved, which clears m_pendingSelection
     m_rows.setRows(rows);
     if (!wanted.isEmpty())
         showObject(wanted);
     showSelected();
-    Q_EMIT badgeChanged(troubled > 0 ? Badge{QString::number(troubled), State::Warning, u"health:!"_s}
-                                     : Badge{QString::number(rows.size())});
+    Q_EMIT badgeChanged(failing > 0 ? Badge{QString::number(failing), State::Warning, u"health:!"_s} : Badge{QString::number(rows.size())});
     constexpr qint64 minute = 60'000;
     if (const QString first = selected().uid; !first.isEmpty())
         uids.prepend(first);
-    m_health.goOn(uids, isVisible() ? minute : 5 * minute);
+    m_health.proceed(uids, isVisible() ? minute : 5 * minute);
     if (isVisible())
-        m_usage.goOn(uids, 5 * minute);
+        m_usage.proceed(uids, 5 * minute);
 }
 
 void DataSourcesPage::showObject(const QString &object)
 {
-    m_wanted = m_view->selectKey(object) ? QString() : object;
+    m_pendingSelection = m_view->selectKey(object) ? QString() : object;
 }
 
 ListedSource DataSourcesPage::selected() const
@@ -207,8 +206,8 @@ void DataSourcesPage::showSelected()
         m_detail->clear();
     }
     m_query->open(source);
-    if (const auto usage = m_usage.of(m_doomed.uid).report; usage && !std::exchange(m_isImpactSaid, true))
-        sayImpact(m_doomed, *usage);
+    if (const auto usage = m_usage.of(m_toDelete.uid).report; usage && !std::exchange(m_isImpactShown, true))
+        showImpact(m_toDelete, *usage);
     m_test->setEnabled(isOne);
     m_edit->setEnabled(isOne && !source.readOnly);
     m_delete->setEnabled(isOne && !source.readOnly);
@@ -224,52 +223,53 @@ void DataSourcesPage::edit(const QString &uid)
 void DataSourcesPage::test(const QString &uid)
 {
     m_tabs->setCurrentIndex(0);
-    m_health.askAnew(uid);
+    m_health.refetch(uid);
     showSources();
 }
 
-void DataSourcesPage::askToDelete()
+void DataSourcesPage::confirmDelete()
 {
-    m_doomed = selected();
-    m_isImpactSaid = false;
-    m_question->say(State::Info, {}, tr("Checking what depends on %1…").arg(m_doomed.name));
-    m_usage.askAnew(m_doomed.uid);
+    m_toDelete = selected();
+    m_isImpactShown = false;
+    m_prompt->showMessage(State::Info, {}, tr("Checking what depends on %1…").arg(m_toDelete.name));
+    m_usage.refetch(m_toDelete.uid);
     m_tabs->setCurrentWidget(m_usageView);
 }
 
-void DataSourcesPage::sayImpact(const ListedSource &source, const Result<SourceUsage> &usage)
+void DataSourcesPage::showImpact(const ListedSource &source, const Result<SourceUsage> &usage)
 {
     if (!usage)
-        return m_question->say(State::Down, {},
-                               tr("Nothing was deleted, because its use could not be checked: %1").arg(usage.error().detail));
+        return m_prompt->showMessage(State::Down, {},
+                                     tr("Nothing was deleted, because its use could not be checked: %1").arg(usage.error().detail));
     const QString users = sourceUsageText(*usage);
-    QStringList sentences{users.isEmpty() ? tr("Nothing uses it.") : tr("Everything that uses it will show no data (%1).").arg(users)};
+    QStringList messages{users.isEmpty() ? tr("Nothing uses it.") : tr("Everything that uses it will show no data (%1).").arg(users)};
     if (source.isDefault)
-        sentences.append(tr("It is the default data source."));
-    sentences.append(tr("Its secrets are deleted too, so you cannot undo this."));
-    m_question->askToDestroy(tr("Delete %1?").arg(source.name), sentences.join(u' '), tr("Delete"), source.name);
-    m_question->focusCancel();
+        messages.append(tr("It is the default data source."));
+    messages.append(tr("Its secrets are deleted too, so you cannot undo this."));
+    m_prompt->confirmDestructive(tr("Delete %1?").arg(source.name), messages.join(u' '), tr("Delete"), source.name);
 }
 
 void DataSourcesPage::keyPressEvent(QKeyEvent *event)
 {
     if (!event->matches(QKeySequence::Cancel))
         return Page::keyPressEvent(event);
-    m_doomed = {};
-    m_question->clear();
+    m_toDelete = {};
+    m_prompt->clear();
 }
 
-void DataSourcesPage::deleteDoomed()
+void DataSourcesPage::deleteSelected()
 {
-    m_question->clear();
-    const ListedSource source = std::exchange(m_doomed, {});
-    runOrders(m_client, m_jobs, this, tr("Delete %1").arg(source.name),
-              {{.about = source.name, .call = ApiCall::order("DELETE", dataSourcePath(source.uid)), .twice = Order::Twice::FindsNothing}},
-              [this](const OrderResults &results) {
-                  if (!results.empty() && !results.front())
-                      m_question->say(State::Down, {}, results.front().error().detail);
-                  refresh();
-              });
+    m_prompt->clear();
+    const ListedSource source = std::exchange(m_toDelete, {});
+    runBatch(m_client, m_jobs, this, tr("Delete %1").arg(source.name),
+             {{.subject = source.name,
+               .call = ApiCall::submit("DELETE", dataSourcePath(source.uid)),
+               .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat}},
+             [this](const BatchResults &results) {
+                 if (!results.empty() && !results.front())
+                     m_prompt->showMessage(State::Down, {}, results.front().error().detail);
+                 refresh();
+             });
 }
 
 } // namespace mdash::console

@@ -14,7 +14,7 @@ class QueryBox;
 class RowsView;
 class SourceForm;
 
-/// Data sources: which node reaches them, what uses them, what they answer; add, change, delete.
+/// Lists data sources with their connectivity per node, their usage and a test query. Adds, edits and deletes them.
 class DataSourcesPage final : public Page
 {
     Q_OBJECT
@@ -25,32 +25,32 @@ public:
     void refresh() override;
     void refreshBadge() override;
     [[nodiscard]] QStringList unsavedChanges() const override;
-    /// The uid of a data source.
+    /// @p object is the uid of a data source.
     void showObject(const QString &object) override;
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void makeActs(FilterBar &bar);
-    void makeTabs();
-    void take(const std::vector<ListedSource> &sources);
+    void createActions(FilterBar &bar);
+    void createTabs();
+    void apply(const std::vector<ListedSource> &sources);
     void showSources();
     void showSelected();
     void edit(const QString &uid);
     void test(const QString &uid);
-    void askToDelete();
-    void sayImpact(const ListedSource &source, const Result<SourceUsage> &usage);
-    void deleteDoomed();
-    /// Without a uid if there is none.
+    void confirmDelete();
+    void showImpact(const ListedSource &source, const Result<SourceUsage> &usage);
+    void deleteSelected();
+    /// The result has an empty uid if nothing is selected.
     [[nodiscard]] ListedSource selected() const;
 
     ClusterClient &m_client;
     Jobs &m_jobs;
-    SourceSurvey<SourceHealthReport> m_health;
-    SourceSurvey<SourceUsage> m_usage;
+    SourceReportCache<SourceHealthReport> m_health;
+    SourceReportCache<SourceUsage> m_usage;
     KeyedModel m_rows, m_usageRows;
-    Banner *m_question;
+    Banner *m_prompt;
     RowsView *m_view;
     QTabWidget *m_tabs;
     DetailPane *m_detail;
@@ -60,9 +60,9 @@ private:
     SourceForm *m_form;
     QAction *m_edit = nullptr, *m_test = nullptr, *m_delete = nullptr;
     std::vector<ListedSource> m_sources;
-    QString m_wanted; // by showObject(), until it is listed
-    ListedSource m_doomed;
-    bool m_isImpactSaid = false;
+    QString m_pendingSelection; // requested by showObject(); kept until it is listed
+    ListedSource m_toDelete;
+    bool m_isImpactShown = false;
 };
 
 } // namespace mdash::console

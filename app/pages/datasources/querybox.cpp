@@ -1,6 +1,6 @@
 #include "pages/datasources/querybox.h"
 
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/offthread.h"
 #include "models/sourcekinds.h"
 #include "panels/upgrade/jsontree.h"
@@ -17,7 +17,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 QueryBox::QueryBox(ClusterClient &client, QWidget *parent)
-    : QWidget(parent), m_client(client), m_query(new QLineEdit(this)), m_range(makeRangeChoice(this)), m_form(new QComboBox(this)),
+    : QWidget(parent), m_client(client), m_query(new QLineEdit(this)), m_range(createRangeChoice(this)), m_form(new QComboBox(this)),
       m_card(new PanelCard(tr("Result"), this))
 {
     m_query->setAccessibleName(tr("Query"));
@@ -45,13 +45,13 @@ void QueryBox::open(const ListedSource &source)
     const QString before = std::exchange(m_source, source).uid;
     if (before == source.uid)
         return;
-    ++m_question;
+    ++m_requestId;
     const SourceKind kind = sourceKindOf(source.type);
     m_typed.insert(before, m_query->text());
     m_query->setText(m_typed.value(source.uid));
     m_query->setPlaceholderText(tr("For example: %1").arg(kind.queryExample));
     m_form->setCurrentIndex(kind.queryMember == "rawSql" ? 1 : kind.type == "loki"_L1 ? 2 : 0);
-    m_card->say(tr("Type a query and press Enter."), false);
+    m_card->showMessage(tr("Type a query and press Enter."), false);
     setEnabled(!source.uid.isEmpty());
 }
 
@@ -77,27 +77,28 @@ std::string QueryBox::requestBody() const
 void QueryBox::run()
 {
     const auto settings = JsonDocument::parse(m_source.jsonData.text);
-    const bool mayWrite = settings && settings->root()["allowWrites"].boolean(); // then it is an order: guarded, and never repeated
-    const auto deliver = [this, question = ++m_question](const Result<DashboardContent> &content) {
-        if (question == m_question)
-            take(content);
+    // if so, the query is sent as a write: guarded and never retried
+    const bool mayWrite = settings && settings->root()["allowWrites"].boolean();
+    const auto deliver = [this, requestId = ++m_requestId](const Result<DashboardContent> &content) {
+        if (requestId == m_requestId)
+            apply(content);
     };
-    m_card->say(tr("Loading…"), false);
+    m_card->showMessage(tr("Loading…"), false);
     const ApiCall call{.path = u"/api/panels/preview"_s, .method = "POST", .body = requestBody(), .isRepeatable = !mayWrite};
-    m_client.send(call, this, [this, deliver](const Result<ApiAnswer> &answer) {
-        if (!answer)
-            return deliver(tl::unexpected(answer.error()));
+    m_client.send(call, this, [this, deliver](const Result<ApiResponse> &response) {
+        if (!response)
+            return deliver(tl::unexpected(response.error()));
         offThread(
-            this, [body = answer->body] { return readDashboardContent(body); }, deliver);
+            this, [body = response->body] { return readDashboardContent(body); }, deliver);
     });
 }
 
-void QueryBox::take(const Result<DashboardContent> &content)
+void QueryBox::apply(const Result<DashboardContent> &content)
 {
     if (content && !content->views.empty())
         m_card->show(content->views.begin()->second);
     else
-        m_card->say(content ? serverText(content->problem) : content.error().detail, true);
+        m_card->showMessage(content ? serverText(content->problem) : content.error().detail.english(), true);
 }
 
 } // namespace mdash::console

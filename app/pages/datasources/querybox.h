@@ -13,7 +13,7 @@ namespace mdash::console {
 
 class PanelCard;
 
-/// One query of a data source, and its answer as a panel would show it. What was typed is kept for each data source.
+/// Runs one query on a data source and shows the result as a panel. The query text is remembered per data source.
 class QueryBox final : public QWidget
 {
     Q_OBJECT
@@ -21,13 +21,13 @@ class QueryBox final : public QWidget
 public:
     QueryBox(ClusterClient &client, QWidget *parent);
 
-    /// One without a uid: none.
+    /// An empty uid disables the box.
     void open(const ListedSource &source);
 
 private:
     [[nodiscard]] std::string requestBody() const;
     void run();
-    void take(const Result<DashboardContent> &content);
+    void apply(const Result<DashboardContent> &content);
 
     ClusterClient &m_client;
     QLineEdit *m_query;
@@ -35,7 +35,7 @@ private:
     PanelCard *m_card;
     ListedSource m_source;
     QHash<QString, QString> m_typed; // by uid
-    int m_question = 0; // the newest; answers of older ones are dropped
+    int m_requestId = 0; // id of the latest request; older responses are ignored
 };
 
 } // namespace mdash::console

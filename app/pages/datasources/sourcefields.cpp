@@ -20,7 +20,7 @@ QVariant valueInField(const QWidget &widget)
     return widget.metaObject()->userProperty().read(&widget);
 }
 
-QWidget *makeSourceField(const SourceField &field, const JsonTree &stored, QWidget *parent)
+QWidget *createSourceField(const SourceField &field, const JsonTree &stored, QWidget *parent)
 {
     const QString text = fromUtf8(stored.isNumber() ? stored.json() : std::string(stored.text()));
     if (field.form == SourceField::Form::Switch) {
@@ -45,8 +45,8 @@ QWidget *makeSourceField(const SourceField &field, const JsonTree &stored, QWidg
     return line;
 }
 
-/// The name of the database may stand in jsonData, and then that one counts.
-SourceField whereItIsStored(SourceField field, const JsonTree &source)
+/// A database name in jsonData takes precedence over the top-level field.
+SourceField storedField(SourceField field, const JsonTree &source)
 {
     for (const char *key : {"database", "dbName"}) {
         if (field.key == "database" && source["jsonData"][key].truthy())
@@ -63,7 +63,7 @@ SourceFields::SourceFields(const JsonTree &source, QWidget *parent) : QWidget(pa
     add({"", "name", tr("Name")}, source);
     add({"", "isDefault", tr("Default data source"), SourceField::Form::Switch}, source);
     for (const SourceField &field : sourceKindOf(fromUtf8(source["type"].text())).fields)
-        add(whereItIsStored(field, source), source);
+        add(storedField(field, source), source);
     for (const auto &stored : source["secureJsonFields"].members()) {
         if (std::ranges::none_of(m_entries, [&](const Entry &each) { return each.field.isSecret() && each.field.key == stored.first; }))
             add({"secureJsonData", stored.first, fromUtf8(stored.first)}, source);
@@ -73,7 +73,7 @@ SourceFields::SourceFields(const JsonTree &source, QWidget *parent) : QWidget(pa
 
 void SourceFields::add(const SourceField &field, const JsonTree &source)
 {
-    Entry entry{field, makeSourceField(field, (field.holder.empty() ? source : source[field.holder])[field.key], this)};
+    Entry entry{field, createSourceField(field, (field.container.empty() ? source : source[field.container])[field.key], this)};
     entry.first = valueInField(*entry.widget);
     entry.widget->setAccessibleName(field.label);
     auto *row = new QHBoxLayout;
@@ -108,16 +108,16 @@ JsonTree SourceFields::appliedTo(JsonTree source) const
         const QVariant value = valueInField(*widget);
         if (value == first && !isRemoved)
             continue;
-        JsonTree &holder = field.holder.empty() ? source : source.at(field.holder);
+        JsonTree &container = field.container.empty() ? source : source.at(field.container);
         const QString text = field.isSecret() ? value.toString() : value.toString().trimmed();
         if (field.form == SourceField::Form::Switch)
-            holder.set(field.key, value.toBool());
-        else if (text.isEmpty() && field.holder == "jsonData")
-            holder.remove(field.key);
+            container.set(field.key, value.toBool());
+        else if (text.isEmpty() && field.container == "jsonData")
+            container.remove(field.key);
         else if (field.form == SourceField::Form::Count)
-            holder.set(field.key, text.toInt());
+            container.set(field.key, text.toInt());
         else
-            holder.set(field.key, isRemoved ? std::string() : text.toStdString());
+            container.set(field.key, isRemoved ? std::string() : text.toStdString());
     }
     return source;
 }

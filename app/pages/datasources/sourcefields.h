@@ -10,19 +10,19 @@ class QFormLayout;
 
 namespace mdash::console {
 
-/// The fields of one data source, as its type has them. Secrets are only written.
+/// The fields of one data source, depending on its type. Secrets are write-only.
 class SourceFields final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// @p source as the API answers it.
+    /// @p source is the data source as the API returns it.
     SourceFields(const JsonTree &source, QWidget *parent);
 
-    /// @p source with what was changed here; all else stays, also what has no field.
+    /// Returns @p source with the user's edits applied. Everything else is kept, including values that have no field.
     [[nodiscard]] JsonTree appliedTo(JsonTree source) const;
     [[nodiscard]] bool isChanged() const { return appliedTo(JsonTree::object()) != JsonTree::object(); }
-    /// Takes over what was typed into fields of the same name.
+    /// Copies the input of @p other into the fields with the same key.
     void inherit(const SourceFields &other);
 
 private:
@@ -30,8 +30,8 @@ private:
     {
         SourceField field;
         QWidget *widget = nullptr;
-        QVariant first; // its value before anything was typed
-        QCheckBox *removal = nullptr; // of a stored secret
+        QVariant first; // initial value
+        QCheckBox *removal = nullptr; // only for a stored secret
     };
 
     void add(const SourceField &field, const JsonTree &source);

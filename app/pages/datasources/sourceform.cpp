@@ -1,7 +1,7 @@
 #include "pages/datasources/sourceform.h"
 
 #include "base/utf8.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "pages/datasources/sourcefields.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
@@ -17,20 +17,20 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-Order sourceOrder(const JsonTree &source)
+WriteRequest sourceRequest(const JsonTree &source)
 {
     const QString path = dataSourcePath(fromUtf8(source["uid"].text()));
     const bool isNew = !source.has("version");
-    const auto isDone = [source, isNew](const ApiAnswer &answer) {
-        const auto document = JsonDocument::parse(answer.body.toStdString());
+    const auto isDone = [source, isNew](const ApiResponse &response) {
+        const auto document = JsonDocument::parse(response.body.toStdString());
         const JsonTree stored = document ? JsonTree(document->root()) : JsonTree();
         const auto isEqual = [&](const char *name) { return stored[name] == source[name]; };
         return isNew ||
                (stored["version"].integer() == source["version"].integer() + 1 &&
                 std::ranges::all_of(std::array{"name", "url", "user", "database", "isDefault", "basicAuthUser", "jsonData"}, isEqual));
     };
-    return {.call = ApiCall::order(isNew ? "POST" : "PUT", isNew ? u"/api/datasources"_s : path, source.json()),
-            .proof = OrderProof{path, isDone, OrderProof::Before::Impossible}};
+    return {.call = ApiCall::submit(isNew ? "POST" : "PUT", isNew ? u"/api/datasources"_s : path, source.json()),
+            .existenceCheck = ExistenceCheck{path, isDone, ExistenceCheck::IfExists::Impossible}};
 }
 
 } // namespace
@@ -54,7 +54,7 @@ SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
         showFields();
     });
     connect(m_save, &QPushButton::clicked, this, &SourceForm::save);
-    connect(m_banner, &Banner::acted, this, [this] {
+    connect(m_banner, &Banner::actionTriggered, this, [this] {
         m_base = m_theirs;
         save();
     });
@@ -66,7 +66,7 @@ SourceForm::SourceForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
 
 void SourceForm::forget()
 {
-    ++m_question;
+    ++m_requestId;
     delete std::exchange(m_fields, nullptr);
     m_type->clear();
     m_banner->clear();
@@ -75,7 +75,7 @@ void SourceForm::forget()
 void SourceForm::open(const QString &uid)
 {
     if (m_fields && (m_fields->isChanged() || !m_cancel->isEnabled()))
-        return m_banner->say(State::Info, {}, tr("Save or cancel the open draft first."));
+        return m_banner->showMessage(State::Info, {}, tr("Save or cancel the open draft first."));
     forget();
     m_type->setEnabled(uid.isEmpty());
     if (uid.isEmpty()) {
@@ -88,7 +88,7 @@ void SourceForm::open(const QString &uid)
     }
     read(uid, [this](const Result<JsonTree> &stored) {
         if (!stored)
-            return m_banner->say(State::Down, {}, stored.error().detail);
+            return m_banner->showMessage(State::Down, {}, stored.error().detail);
         m_base = *stored;
         m_type->addItem(sourceKindOf(fromUtf8(m_base["type"].text())).name);
         showFields();
@@ -98,9 +98,9 @@ void SourceForm::open(const QString &uid)
 
 void SourceForm::read(const QString &uid, const std::function<void(const Result<JsonTree> &)> &done)
 {
-    m_client.send({.path = dataSourcePath(uid)}, this, [this, done, question = m_question](const Result<ApiAnswer> &answer) {
-        if (question == m_question)
-            done(answer.and_then([](const ApiAnswer &good) { return JsonDocument::parse(good.body.toStdString()); })
+    m_client.send({.path = dataSourcePath(uid)}, this, [this, done, requestId = m_requestId](const Result<ApiResponse> &response) {
+        if (requestId == m_requestId)
+            done(response.and_then([](const ApiResponse &good) { return JsonDocument::parse(good.body.toStdString()); })
                      .map([](const JsonDocument &document) { return JsonTree(document.root()); }));
     });
 }
@@ -133,7 +133,7 @@ QStringList SourceForm::unsavedDraft() const
     return {tr("Data source %1").arg(fromUtf8(m_fields->appliedTo(m_base)["name"].text())).trimmed()};
 }
 
-/// A data source that was stored without an address can still be changed.
+/// A data source that was stored without a URL can still be saved without one.
 QString SourceForm::problemOf(const JsonTree &source) const
 {
     if (source["name"].text().empty())
@@ -141,7 +141,7 @@ QString SourceForm::problemOf(const JsonTree &source) const
     const SourceKind kind = sourceKindOf(fromUtf8(source["type"].text()));
     const auto address = std::ranges::find(kind.fields, "url", &SourceField::key);
     if (address != kind.fields.end() && source["url"].text().empty() && (!m_base.has("version") || m_base["url"].truthy()))
-        return tr("Enter the address, such as %1.").arg(address->choices.value(0));
+        return tr("Enter the URL, such as %1.").arg(address->choices.value(0));
     return {};
 }
 
@@ -153,16 +153,18 @@ void SourceForm::save()
     const QString name = fromUtf8(source["name"].text()), uid = fromUtf8(source["uid"].text());
     if (const QString problem = problemOf(source); !problem.isEmpty()) {
         m_fields->setFocus();
-        return m_banner->say(State::Down, {}, problem);
+        return m_banner->showMessage(State::Down, {}, problem);
     }
-    m_banner->say(State::Info, {}, tr("Saving…"));
+    m_banner->showMessage(State::Info, {}, tr("Saving…"));
     setBusy(true);
-    const Jobs::Number job = m_jobs.start(tr("Save %1").arg(name));
-    giveOnce(m_client, this, sourceOrder(source), [this, job, uid](const Result<void> &result) {
+    const ChangeJob change = startChangeJob(m_client, m_jobs, tr("Save %1").arg(name));
+    WriteRequest request = sourceRequest(source);
+    request.call.ticket = change.ticket;
+    sendIdempotent(m_client, this, request, [this, job = change.number, uid](const Result<void> &result) {
         setBusy(false);
         if (!result) {
             m_jobs.fail(job, result.error());
-            return refuse(result.error());
+            return reject(result.error());
         }
         m_jobs.finish(job);
         forget();
@@ -171,17 +173,18 @@ void SourceForm::save()
     });
 }
 
-void SourceForm::refuse(const Error &error)
+void SourceForm::reject(const Error &error)
 {
-    m_banner->say(State::Down, {}, error.detail);
+    m_banner->showMessage(State::Down, {}, error.detail);
     if (error.code != ErrorCode::Conflict)
         return;
     read(fromUtf8(m_base["uid"].text()), [this](const Result<JsonTree> &stored) {
         if (!stored || (*stored)["version"] == m_base["version"])
             return;
         m_theirs = *stored;
-        m_banner->say(State::Warning, {},
-                      tr("Someone else changed it in the meantime. Saving again sets only the fields that you changed."), tr("Save again"));
+        m_banner->showMessage(State::Warning, {},
+                              tr("Someone else changed it in the meantime. Saving again sets only the fields that you changed."),
+                              tr("Save again"));
     });
 }
 

@@ -15,7 +15,7 @@ namespace mdash::console {
 class Banner;
 class SourceFields;
 
-/// Adds or changes one data source. It stays as it is until that is saved or cancelled.
+/// Adds or edits one data source. The input is kept until it is saved or cancelled.
 class SourceForm final : public QWidget
 {
     Q_OBJECT
@@ -23,7 +23,7 @@ class SourceForm final : public QWidget
 public:
     SourceForm(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Empty: a new one.
+    /// An empty @p uid creates a new data source.
     void open(const QString &uid);
     /// For Page::unsavedChanges().
     [[nodiscard]] QStringList unsavedDraft() const;
@@ -35,10 +35,10 @@ Q_SIGNALS:
 private:
     void read(const QString &uid, const std::function<void(const Result<JsonTree> &)> &done);
     void showFields();
-    /// Why @p source must not be sent; empty if it may.
+    /// Returns the validation error for @p source, or an empty string if it is valid.
     [[nodiscard]] QString problemOf(const JsonTree &source) const;
     void save();
-    void refuse(const Error &error);
+    void reject(const Error &error);
     void setBusy(bool isBusy);
     void forget();
 
@@ -49,9 +49,9 @@ private:
     QScrollArea *m_area;
     SourceFields *m_fields = nullptr;
     QPushButton *m_cancel, *m_save;
-    JsonTree m_base; // a new one has no version
-    JsonTree m_theirs; // what somebody saved meanwhile
-    int m_question = 0; // the newest; answers of older ones are dropped
+    JsonTree m_base; // has no version for a new data source
+    JsonTree m_theirs; // the version that another user saved in the meantime
+    int m_requestId = 0; // id of the latest request; older responses are ignored
 };
 
 } // namespace mdash::console

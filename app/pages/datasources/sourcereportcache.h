@@ -8,56 +8,57 @@
 
 namespace mdash::console {
 
-/// One kind of report about each data source. Reports cost the cluster much, so it asks for one at a time, and again when it is old.
+/// Caches one kind of report per data source. Reports are expensive for the cluster, so they are fetched one at a time and only when stale.
 template<class Report>
-class SourceSurvey
+class SourceReportCache
 {
 public:
     struct Entry
     {
         std::optional<Result<Report>> report;
-        qint64 at = 0; // epoch ms; 0: due
+        qint64 at = 0; // fetch time in epoch ms; 0 if never fetched
     };
 
-    /// @p pathOf gives the address of the report for a uid. @p changed is called after each answer, unless @p context is gone.
-    SourceSurvey(ClusterClient &client, QObject *context, std::function<QString(const QString &)> pathOf, std::function<void()> changed)
+    /// @p pathOf returns the API path of the report for a uid. @p changed is called after each response, unless @p context was destroyed.
+    SourceReportCache(ClusterClient &client, QObject *context, std::function<QString(const QString &)> pathOf,
+                      std::function<void()> changed)
         : m_client(client), m_context(context), m_pathOf(std::move(pathOf)), m_changed(std::move(changed))
     {}
 
-    [[nodiscard]] Entry of(const QString &uid) const { return m_entries.value(uid, m_refusal.value_or(Entry())); }
+    [[nodiscard]] Entry of(const QString &uid) const { return m_entries.value(uid, m_rejection.value_or(Entry())); }
 
-    /// Asks about the first of @p uids that is due, unless a question is under way. A report is due after @p freshMs.
-    void goOn(const QStringList &uids, qint64 freshMs)
+    /// Fetches the first stale report among @p uids, unless a request is in flight. A successful report is stale after @p freshMs.
+    void proceed(const QStringList &uids, qint64 freshMs)
     {
-        constexpr qint64 freshFailure = 30'000, freshRefusal = 300'000;
+        constexpr qint64 freshFailure = 30'000, freshRejection = 300'000;
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        if (m_refusal && now - m_refusal->at < freshRefusal)
+        if (m_rejection && now - m_rejection->at < freshRejection)
             return;
         const auto due = std::ranges::find_if(uids, [this, now, freshMs](const QString &uid) {
             const Entry entry = of(uid);
-            return !m_asking.contains(uid) && now - entry.at > (entry.report && *entry.report ? freshMs : freshFailure);
+            return !m_querying.contains(uid) && now - entry.at > (entry.report && *entry.report ? freshMs : freshFailure);
         });
-        if (m_asking.isEmpty() && due != uids.end())
-            ask(*due);
+        if (m_querying.isEmpty() && due != uids.end())
+            submit(*due);
     }
 
-    /// At once; what was known, and an answer under way, no longer count.
-    void askAnew(const QString &uid)
+    /// Fetches the report immediately. Discards the cached report and any response in flight.
+    void refetch(const QString &uid)
     {
         m_entries.remove(uid);
-        ask(uid);
+        submit(uid);
     }
 
 private:
-    void ask(const QString &uid)
+    void submit(const QString &uid)
     {
-        m_asking.insert(uid, ++m_question);
-        m_client.ask<Report>({.path = m_pathOf(uid)}, m_context, [this, uid, question = m_question](const Result<Report> &report) {
-            if (m_asking.value(uid) != question)
+        m_querying.insert(uid, ++m_requestId);
+        m_client.fetch<Report>({.path = m_pathOf(uid)}, m_context, [this, uid, requestId = m_requestId](const Result<Report> &report) {
+            if (m_querying.value(uid) != requestId)
                 return;
-            m_asking.remove(uid);
+            m_querying.remove(uid);
             m_entries.insert(uid, {report, QDateTime::currentMSecsSinceEpoch()});
-            m_refusal = !report && report.error().code == ErrorCode::Forbidden ? std::optional(m_entries.value(uid)) : std::nullopt;
+            m_rejection = !report && report.error().code == ErrorCode::Forbidden ? std::optional(m_entries.value(uid)) : std::nullopt;
             m_changed();
         });
     }
@@ -67,12 +68,12 @@ private:
     std::function<QString(const QString &)> m_pathOf;
     std::function<void()> m_changed;
     QHash<QString, Entry> m_entries;
-    std::optional<Entry> m_refusal; // the user lacks the permission, which is the same for all data sources
-    QHash<QString, int> m_asking; // the newest question by uid
-    int m_question = 0;
+    std::optional<Entry> m_rejection; // a Forbidden response, which applies to all data sources
+    QHash<QString, int> m_querying; // id of the latest request, by uid
+    int m_requestId = 0;
 };
 
-using SourceHealthEntry = SourceSurvey<SourceHealthReport>::Entry;
-using SourceUsageEntry = SourceSurvey<SourceUsage>::Entry;
+using SourceHealthEntry = SourceReportCache<SourceHealthReport>::Entry;
+using SourceUsageEntry = SourceReportCache<SourceUsage>::Entry;
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
 #include "pages/datasources/sourcerows.h"
 
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/texts.h"
 
 #include <QRegularExpression>
@@ -25,7 +25,7 @@ Cell unknownReportCell(const Entry &entry)
             error.detail};
 }
 
-/// A success counts only while it is recent.
+/// A successful test is shown as Ok only while it is recent.
 Cell connectedCell(const SourceHealthEntry &health)
 {
     constexpr qint64 recent = 120'000;
@@ -65,7 +65,7 @@ Cell queryErrorsCell(const SourceHealthAtNode &load, const QString &text, const 
     return load.queries > 0 ? Cell{text, load.errors, load.errors > 0 ? State::Warning : State::None, tip} : Cell{u"–"_s, -1};
 }
 
-/// The sums of all nodes, with the name and percentile of the slowest.
+/// Sums the counts of all nodes. The name and the p95 are those of the slowest node.
 SourceHealthAtNode wholeLoadOf(const SourceHealthEntry &health)
 {
     SourceHealthAtNode whole;

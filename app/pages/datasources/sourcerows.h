@@ -1,22 +1,22 @@
 #pragma once
 
-#include "pages/datasources/sourcesurvey.h"
+#include "pages/datasources/sourcereportcache.h"
 #include "widgets/factlist.h"
 
 namespace mdash::console {
 
 [[nodiscard]] std::vector<Column> sourceColumns();
-/// Its key is the uid.
+/// The row key is the uid.
 [[nodiscard]] Row sourceRow(const ListedSource &source, const SourceUsageEntry &usage, const SourceHealthEntry &health);
 [[nodiscard]] State sourceState(const SourceHealthEntry &health);
 
-/// For each node the result of its test in full, and its load.
+/// Returns the full test result and the query load of each node.
 [[nodiscard]] std::vector<Fact> sourceHealthFacts(const SourceHealthEntry &health);
 
 [[nodiscard]] std::vector<Column> sourceUsageColumns();
-/// Each stands for a QStringList: the page that shows it and its uid.
+/// Each row's value is a QStringList of page id and uid.
 [[nodiscard]] std::vector<Row> sourceUsageRows(const SourceUsageEntry &usage);
-/// `Dashboards: 3, Alert rules: 1`; empty if nothing uses it.
+/// For example `Dashboards: 3, Alert rules: 1`. Empty if the data source is unused.
 [[nodiscard]] QString sourceUsageText(const SourceUsage &usage);
 
 } // namespace mdash::console

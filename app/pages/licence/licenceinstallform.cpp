@@ -1,8 +1,9 @@
 #include "pages/licence/licenceinstallform.h"
 
 #include "base/textfile.h"
-#include "client/servertext.h"
-#include "client/wholefile.h"
+#include "client/fileio.h"
+#include "languages/servertexts.h"
+#include "models/writerequests.h"
 #include "pages/licence/licencerows.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
@@ -18,7 +19,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr qsizetype longestLicenceText = 12'000;
+constexpr qsizetype maxLicenceTextLength = 12'000;
 constexpr std::chrono::milliseconds typingPause{250};
 
 } // namespace
@@ -32,7 +33,7 @@ LicenceInstallForm::LicenceInstallForm(ClusterClient &client, Jobs &jobs, QWidge
     m_token->setFixedHeight(5 * fontMetrics().lineSpacing());
     m_token->setTabChangesFocus(true);
     m_token->setWordWrapMode(QTextOption::WrapAnywhere);
-    m_token->setAcceptDrops(false); // it would take a file's name for the token
+    m_token->setAcceptDrops(false); // otherwise a dropped file's name would become the token
     m_changesView->setAccessibleName(tr("What the licence changes"));
     m_changesView->setWideColumn(2);
     auto *file = new QPushButton(tr("Choose fi&le…"), this);
@@ -50,8 +51,8 @@ LicenceInstallForm::LicenceInstallForm(ClusterClient &client, Jobs &jobs, QWidge
     layout->addLayout(buttons);
     m_pause.setSingleShot(true);
     m_pause.setInterval(typingPause);
-    connect(&m_pause, &QTimer::timeout, this, &LicenceInstallForm::askPreview);
-    connect(m_outcome, &Banner::acted, this, &LicenceInstallForm::askPreview);
+    connect(&m_pause, &QTimer::timeout, this, &LicenceInstallForm::fetchPreview);
+    connect(m_outcome, &Banner::actionTriggered, this, &LicenceInstallForm::fetchPreview);
     connect(m_token, &QPlainTextEdit::textChanged, this, &LicenceInstallForm::onEdited);
     connect(m_install, &QPushButton::clicked, this, &LicenceInstallForm::install);
     connect(file, &QPushButton::clicked, this,
@@ -59,7 +60,7 @@ LicenceInstallForm::LicenceInstallForm(ClusterClient &client, Jobs &jobs, QWidge
     onEdited();
 }
 
-/// Mail programs break long lines.
+/// Removes whitespace, because e-mail clients wrap long lines.
 QString LicenceInstallForm::token() const
 {
     return m_token->toPlainText().simplified().remove(u' ');
@@ -67,12 +68,12 @@ QString LicenceInstallForm::token() const
 
 void LicenceInstallForm::readFile(const QString &path)
 {
-    const auto bytes = readSmall(path);
+    const auto bytes = readSmallFile(path);
     if (!bytes)
-        return m_outcome->say(State::Warning, {}, bytes.error().detail);
+        return m_outcome->showMessage(State::Warning, {}, bytes.error().detail);
     const QString text = QString::fromUtf8(decodeMarked(*bytes)).trimmed();
-    if (text.size() > longestLicenceText)
-        return m_outcome->say(State::Warning, {}, tr("%1 is too long for a licence.").arg(path));
+    if (text.size() > maxLicenceTextLength)
+        return m_outcome->showMessage(State::Warning, {}, tr("%1 is too large to be a licence.").arg(path));
     m_token->setPlainText(text);
 }
 
@@ -85,18 +86,18 @@ void LicenceInstallForm::onEdited()
         m_pause.start();
 }
 
-void LicenceInstallForm::askPreview()
+void LicenceInstallForm::fetchPreview()
 {
-    const QString asked = token();
-    if (asked.isEmpty())
+    const QString requested = token();
+    if (requested.isEmpty())
         return;
-    if (asked.size() > longestLicenceText)
-        return m_outcome->say(State::Warning, {}, tr("This text is too long for a licence."));
-    m_client.ask<LicencePreview>({.path = u"/api/licensing/token/preview"_s, .method = "POST", .body = jsonOf(NewLicence{asked})}, this,
-                                 [this, asked](const Result<LicencePreview> &preview) {
-                                     if (asked == token())
-                                         showPreview(preview);
-                                 });
+    if (requested.size() > maxLicenceTextLength)
+        return m_outcome->showMessage(State::Warning, {}, tr("This text is too long to be a licence."));
+    m_client.fetch<LicencePreview>({.path = u"/api/licensing/token/preview"_s, .method = "POST", .body = jsonOf(NewLicence{requested})},
+                                   this, [this, requested](const Result<LicencePreview> &preview) {
+                                       if (requested == token())
+                                           showPreview(preview);
+                                   });
 }
 
 void LicenceInstallForm::showPreview(const Result<LicencePreview> &preview)
@@ -108,36 +109,38 @@ void LicenceInstallForm::showPreview(const Result<LicencePreview> &preview)
         const ErrorCode code = preview.error().code;
         m_install->setEnabled(code == ErrorCode::NotFound);
         if (code == ErrorCode::NotFound)
-            return m_outcome->say(State::Info, {}, tr("This node's version cannot preview a licence."));
-        return m_outcome->say(State::Warning, {}, preview.error().detail, code == ErrorCode::InvalidInput ? QString() : tr("Try again"));
+            return m_outcome->showMessage(State::Info, {}, tr("This node's version cannot preview a licence."));
+        return m_outcome->showMessage(State::Warning, {}, preview.error().detail,
+                                      code == ErrorCode::InvalidInput ? QString() : tr("Try again"));
     }
     m_install->setEnabled(preview->isAccepted && !preview->changes.empty());
     if (!preview->isAccepted)
-        m_outcome->say(State::Warning, tr("This licence cannot be installed."), serverText(preview->refusal));
+        m_outcome->showMessage(State::Warning, tr("This licence cannot be installed."), serverText(preview->rejection));
     else if (preview->changes.empty())
-        m_outcome->say(State::Ok, {}, tr("This licence is already installed."));
+        m_outcome->showMessage(State::Ok, {}, tr("This licence is already installed."));
     else if (preview->offered.exp < preview->present.exp)
-        m_outcome->say(State::Warning, {}, tr("This licence expires before the current one, which it would replace on all nodes."));
+        m_outcome->showMessage(State::Warning, {}, tr("This licence expires before the current one, which it would replace on all nodes."));
     else
-        m_outcome->say(State::Info, {}, tr("Installing this licence makes these changes on all nodes:"));
+        m_outcome->showMessage(State::Info, {}, tr("Installing this licence makes these changes on all nodes:"));
 }
 
 void LicenceInstallForm::install()
 {
     const QString sent = token();
-    const Jobs::Number job = m_jobs.start(tr("Install a licence"));
+    const ChangeJob change = startChangeJob(m_client, m_jobs, tr("Install a licence"));
     m_install->setEnabled(false);
-    m_client.send(ApiCall::order("POST", u"/api/licensing/token"_s, jsonOf(NewLicence{sent})), this,
-                  [this, job, sent](const Result<ApiAnswer> &answer) {
-                      if (!answer) {
-                          m_jobs.fail(job, answer.error());
-                          return m_outcome->say(State::Warning, {}, answer.error().detail, tr("Check again"));
-                      }
-                      m_jobs.finish(job);
-                      if (sent == token())
-                          m_token->clear();
-                      Q_EMIT installed();
-                  });
+    ApiCall call = ApiCall::submit("POST", u"/api/licensing/token"_s, jsonOf(NewLicence{sent}));
+    call.ticket = change.ticket;
+    m_client.send(call, this, [this, job = change.number, sent](const Result<ApiResponse> &response) {
+        if (!response) {
+            m_jobs.fail(job, response.error());
+            return m_outcome->showMessage(State::Warning, {}, response.error().detail, tr("Check again"));
+        }
+        m_jobs.finish(job);
+        if (sent == token())
+            m_token->clear();
+        Q_EMIT installed();
+    });
 }
 
 } // namespace mdash::console

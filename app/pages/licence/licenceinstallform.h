@@ -14,7 +14,7 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// Takes a licence, shows what it would change, and installs it. The token stays until the cluster has it.
+/// Accepts a licence token, previews its changes and installs it. The token is kept until the installation succeeds.
 class LicenceInstallForm final : public QWidget
 {
     Q_OBJECT
@@ -23,8 +23,8 @@ public:
     LicenceInstallForm(ClusterClient &client, Jobs &jobs, QWidget *parent = nullptr);
 
     void readFile(const QString &path);
-    /// Asks anew what the token would change, as when the cluster's licence is another one.
-    void askPreview();
+    /// Refreshes the preview of the token, for example after the cluster's licence has changed.
+    void fetchPreview();
 
 Q_SIGNALS:
     void installed();
@@ -42,7 +42,7 @@ private:
     Banner *m_outcome;
     RowsView *m_changesView;
     QPushButton *m_install;
-    QTimer m_pause; // after typing
+    QTimer m_pause; // debounces typing
 };
 
 } // namespace mdash::console

@@ -1,9 +1,9 @@
 #include "pages/licence/licencepage.h"
 
-#include "client/servertext.h"
-#include "client/wholefile.h"
+#include "client/fileio.h"
+#include "languages/servertexts.h"
 #include "models/licencetexts.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "pages/licence/licenceinstallform.h"
 #include "pages/licence/licencerows.h"
 #include "pages/licence/licenceusageview.h"
@@ -28,20 +28,20 @@ namespace {
 
 const QString licencePath = u"/api/licensing/token"_s;
 
-QWidget *makeCard(const QString &title, QWidget *content)
+QWidget *createCard(const QString &title, QWidget *content)
 {
     auto *card = new Card(title, content->parentWidget());
     card->body().addWidget(content, 1);
     return card;
 }
 
-/// An older node does not have the route: that is said in place of the rows.
+/// Older nodes lack the route. In that case the error is shown as the table's empty text.
 void showLicenceRows(RowsView &view, KeyedModel &model, const Result<std::vector<Row>> &rows, const QString &emptyText)
 {
     if (!rows && rows.error().code != ErrorCode::NotFound)
         return showFailure(view, rows.error());
     setFreshness(view, Freshness::Fresh);
-    view.setEmptyText(rows ? emptyText : rows.error().detail);
+    view.setEmptyText(rows ? UserText(emptyText) : rows.error().detail);
     model.setRows(rows ? *rows : std::vector<Row>());
 }
 
@@ -54,43 +54,44 @@ QString droppedFile(const QDropEvent &event)
 
 LicencePage::LicencePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"licence"_s, tr("Licence"), tr("System"), u"shield-check"_s}, parent), m_client(client), m_jobs(jobs),
-      m_beliefs(beliefColumns()), m_history(licenceEventColumns()), m_state(new Banner(this)), m_question(new Banner(this)),
-      m_facts(new FactList(this)), m_form(new LicenceInstallForm(client, jobs, this)), m_beliefsView(new RowsView(m_beliefs, this)),
-      m_historyView(new RowsView(m_history, this)), m_usage(new LicenceUsageView(this))
+      m_nodeStatuses(nodeStatusColumns()), m_history(licenceEventColumns()), m_state(new Banner(this)), m_prompt(new Banner(this)),
+      m_facts(new FactList(this)), m_form(new LicenceInstallForm(client, jobs, this)),
+      m_nodeStatusesView(new RowsView(m_nodeStatuses, this)), m_historyView(new RowsView(m_history, this)),
+      m_usage(new LicenceUsageView(this))
 {
     body().addWidget(m_state);
-    body().addWidget(m_question);
-    body().addWidget(makeCards(), 1);
+    body().addWidget(m_prompt);
+    body().addWidget(createCards(), 1);
     addPageAction(addAction(icon(u"download"_s), tr("Save request file…"), this, &LicencePage::chooseRequestFile));
-    m_remove = destructive(changesCluster(addAction(icon(u"trash-2"_s), tr("Remove licence…"), this, &LicencePage::askToRemove)));
+    m_remove = destructive(changesCluster(addAction(icon(u"trash-2"_s), tr("Remove licence…"), this, &LicencePage::confirmRemove)));
     m_remove->setEnabled(false);
     addPageAction(needsPermission(m_remove, u"licensing:delete"_s));
-    connect(m_question, &Banner::acted, this, &LicencePage::remove);
-    connect(m_state, &Banner::acted, this, &LicencePage::chooseRequestFile);
+    connect(m_prompt, &Banner::actionTriggered, this, &LicencePage::remove);
+    connect(m_state, &Banner::actionTriggered, this, &LicencePage::chooseRequestFile);
     connect(m_form, &LicenceInstallForm::installed, this, &LicencePage::refresh);
     setAcceptDrops(true);
 }
 
-QWidget *LicencePage::makeCards()
+QWidget *LicencePage::createCards()
 {
-    m_beliefsView->setAccessibleName(tr("Licence status per node"));
-    m_beliefsView->setWideColumn(0);
+    m_nodeStatusesView->setAccessibleName(tr("Licence status per node"));
+    m_nodeStatusesView->setWideColumn(0);
     m_historyView->setAccessibleName(tr("History"));
     m_historyView->setWideColumn(2);
     m_historyView->sortByColumn(0, Qt::DescendingOrder);
     m_usage->setMinimumHeight(13 * fontMetrics().lineSpacing());
-    for (RowsView *view : {m_beliefsView, m_historyView}) {
+    for (RowsView *view : {m_nodeStatusesView, m_historyView}) {
         view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
         view->setMinimumHeight(8 * fontMetrics().lineSpacing());
     }
     auto *cards = new QWidget(this);
     auto *grid = new QGridLayout(cards);
     grid->setContentsMargins({});
-    grid->addWidget(makeCard(tr("Current licence"), m_facts), 0, 0);
-    grid->addWidget(makeCard(tr("Install licence"), m_form), 0, 1);
-    grid->addWidget(makeCard(tr("Licence status per node"), m_beliefsView), 1, 0);
-    grid->addWidget(makeCard(tr("Active users"), m_usage), 1, 1);
-    grid->addWidget(makeCard(tr("History"), m_historyView), 2, 0, 1, 2);
+    grid->addWidget(createCard(tr("Current licence"), m_facts), 0, 0);
+    grid->addWidget(createCard(tr("Install licence"), m_form), 0, 1);
+    grid->addWidget(createCard(tr("Licence status per node"), m_nodeStatusesView), 1, 0);
+    grid->addWidget(createCard(tr("Active users"), m_usage), 1, 1);
+    grid->addWidget(createCard(tr("History"), m_historyView), 2, 0, 1, 2);
     grid->setColumnStretch(0, 1);
     grid->setColumnStretch(1, 1);
     grid->setRowStretch(2, 1);
@@ -104,71 +105,71 @@ QWidget *LicencePage::makeCards()
 
 void LicencePage::refresh()
 {
-    m_client.ask<LicenceReport>({.path = licencePath}, this, [this](const Result<LicenceReport> &licence) {
+    m_client.fetch<LicenceReport>({.path = licencePath}, this, [this](const Result<LicenceReport> &licence) {
         if (!licence)
             return setFailed(licence.error());
         const bool isAnother = licence->version != m_licence.version;
         showLicence(*licence);
-        askDetails();
+        fetchDetails();
         if (isAnother) {
-            m_question->clear(); // it was about the one before
-            m_form->askPreview();
+            m_prompt->clear(); // the confirmation referred to the previous licence
+            m_form->fetchPreview();
         }
     });
 }
 
 void LicencePage::refreshBadge()
 {
-    m_client.ask<LicenceReport>({.path = licencePath}, this, [this](const Result<LicenceReport> &licence) {
+    m_client.fetch<LicenceReport>({.path = licencePath}, this, [this](const Result<LicenceReport> &licence) {
         if (licence)
             showBadge(*licence);
     });
 }
 
 template<typename Type>
-void LicencePage::askDetail(const QString &path, std::function<void(const Result<Type> &)> take)
+void LicencePage::fetchDetail(const QString &path, std::function<void(const Result<Type> &)> take)
 {
     ++m_openDetails;
-    m_client.ask<Type>({.path = path}, this, [this, take = std::move(take)](const Result<Type> &answer) {
-        const bool isUnknown = !answer && answer.error().code == ErrorCode::NotFound;
-        take(isUnknown ? Result<Type>(fail(ErrorCode::NotFound, tr("Not supported by this node's version."))) : answer);
+    m_client.fetch<Type>({.path = path}, this, [this, take = std::move(take)](const Result<Type> &response) {
+        const bool isUnknown = !response && response.error().code == ErrorCode::NotFound;
+        take(isUnknown ? Result<Type>(fail(ErrorCode::NotFound, tr("Not supported by this node's version."))) : response);
         if (--m_openDetails == 0)
             setReady();
     });
 }
 
-void LicencePage::askDetails()
+void LicencePage::fetchDetails()
 {
-    askDetail<LicenceBeliefList>(u"/api/licensing/nodes"_s, [this](const Result<LicenceBeliefList> &beliefs) {
-        showLicenceRows(*m_beliefsView, m_beliefs, beliefs.map(beliefRows), tr("No node is running."));
+    fetchDetail<LicenceNodeStatusList>(u"/api/licensing/nodes"_s, [this](const Result<LicenceNodeStatusList> &nodeStatuses) {
+        showLicenceRows(*m_nodeStatusesView, m_nodeStatuses, nodeStatuses.map(nodeStatusRows), tr("No node is running."));
     });
-    askDetail<LicenceHistory>(u"/api/licensing/history"_s, [this](const Result<LicenceHistory> &history) {
+    fetchDetail<LicenceHistory>(u"/api/licensing/history"_s, [this](const Result<LicenceHistory> &history) {
         showLicenceRows(*m_historyView, m_history, history.map(licenceEventRows), tr("Installed and removed licences will appear here."));
     });
     if (m_licence.state != "valid"_L1)
         return m_usage->showUsage(fail(ErrorCode::Forbidden, tr("With a valid licence, the active users of each day appear here.")));
-    askDetail<LicenceUsage>(u"/api/licensing/usage"_s, [this](const Result<LicenceUsage> &usage) { m_usage->showUsage(usage); });
+    fetchDetail<LicenceUsage>(u"/api/licensing/usage"_s, [this](const Result<LicenceUsage> &usage) { m_usage->showUsage(usage); });
 }
 
 void LicencePage::showLicence(const LicenceReport &licence)
 {
     m_licence = licence;
-    const LicenceVerdict verdict = verdictOn(licence, QDateTime::currentMSecsSinceEpoch());
-    const bool needsAnother = verdict.state == State::Warning || verdict.state == State::Down;
+    const LicenceSummary summary = summariseLicence(licence, QDateTime::currentMSecsSinceEpoch());
+    const bool needsAnother = summary.state == State::Warning || summary.state == State::Down;
     const bool isInstalled = licence.state != "none"_L1;
-    m_state->say(verdict.state, isInstalled || trustsNoKey(licence) ? verdict.word : QString(),
-                 (serverText(licence.message) + u' ' + serverText(licence.warning)).trimmed(),
-                 needsAnother && !trustsNoKey(licence) ? tr("Save request file…") : QString());
-    m_facts->setFacts(licenceFacts(licence, verdict.left));
+    m_state->showMessage(summary.state, isInstalled || trustsNoKey(licence) ? summary.word : QString(),
+                         (serverText(licence.message) + u' ' + serverText(licence.warning)).trimmed(),
+                         needsAnother && !trustsNoKey(licence) ? tr("Save request file…") : QString());
+    m_facts->setFacts(licenceFacts(licence, summary.left));
     m_remove->setEnabled(isInstalled);
     showBadge(licence);
 }
 
 void LicencePage::showBadge(const LicenceReport &licence)
 {
-    const LicenceVerdict verdict = verdictOn(licence, QDateTime::currentMSecsSinceEpoch());
-    Q_EMIT badgeChanged({verdict.state == State::Warning ? verdict.badge : QString(),
-                         verdict.state == State::Ok || verdict.state == State::Info ? State::None : verdict.state});
+    const LicenceSummary summary = summariseLicence(licence, QDateTime::currentMSecsSinceEpoch());
+    Q_EMIT badgeChanged({summary.state == State::Warning ? summary.badge : QString(),
+                         summary.state == State::Ok || summary.state == State::Info ? State::None : summary.state});
 }
 
 void LicencePage::chooseRequestFile()
@@ -178,15 +179,16 @@ void LicencePage::chooseRequestFile()
 
 void LicencePage::saveRequest(const QString &path)
 {
-    const auto write = [path](const ApiAnswer &answer) { return writeWhole(path, answer.body.toStdString()); };
-    runOrders(m_client, m_jobs, this, tr("Save a request file"), {{path, {.path = u"/api/licensing/request"_s}, write}},
-              [this, path](const OrderResults &results) {
-                  if (results.empty())
-                      return;
-                  if (!results.front())
-                      return m_question->say(State::Warning, {}, results.front().error().detail);
-                  m_question->say(State::Info, {}, tr("Send %1 to the licence issuer, then drop the licence file on this page.").arg(path));
-              });
+    const auto write = [path](const ApiResponse &response) { return writeAtomically(path, response.body.toStdString()); };
+    runBatch(m_client, m_jobs, this, tr("Save a request file"), {{path, {.path = u"/api/licensing/request"_s}, write}},
+             [this, path](const BatchResults &results) {
+                 if (results.empty())
+                     return;
+                 if (!results.front())
+                     return m_prompt->showMessage(State::Warning, {}, results.front().error().detail);
+                 m_prompt->showMessage(State::Info, {},
+                                       tr("Send %1 to the licence issuer, then drop the licence file on this page.").arg(path));
+             });
 }
 
 void LicencePage::dragEnterEvent(QDragEnterEvent *event)
@@ -200,23 +202,23 @@ void LicencePage::dropEvent(QDropEvent *event)
     m_form->readFile(droppedFile(*event));
 }
 
-void LicencePage::askToRemove()
+void LicencePage::confirmRemove()
 {
-    m_question->askToDestroy(tr("Remove the licence of %1 from all nodes?").arg(m_licence.company),
-                             tr("Scheduled reports pause and are kept. Dashboards and alerts keep working."), tr("Remove licence"),
-                             m_licence.company.trimmed().isEmpty() ? m_licence.instance : m_licence.company);
+    m_prompt->confirmDestructive(tr("Remove the licence of %1 from all nodes?").arg(m_licence.company),
+                                 tr("Scheduled reports pause and are kept. Dashboards and alerts keep working."), tr("Remove licence"),
+                                 m_licence.company.trimmed().isEmpty() ? m_licence.instance : m_licence.company);
 }
 
 void LicencePage::remove()
 {
-    m_question->clear();
-    runOrders(m_client, m_jobs, this, tr("Remove the licence"),
-              {{m_licence.company, ApiCall::order("DELETE", licencePath, jsonOf(LicenceRemoval{m_licence.instance}))}},
-              [this](const OrderResults &results) {
-                  if (!results.empty() && !results.front())
-                      m_question->say(State::Warning, {}, results.front().error().detail);
-                  refresh();
-              });
+    m_prompt->clear();
+    runBatch(m_client, m_jobs, this, tr("Remove the licence"),
+             {{m_licence.company, ApiCall::submit("DELETE", licencePath, jsonOf(LicenceRemoval{m_licence.instance}))}},
+             [this](const BatchResults &results) {
+                 if (!results.empty() && !results.front())
+                     m_prompt->showMessage(State::Warning, {}, results.front().error().detail);
+                 refresh();
+             });
 }
 
 } // namespace mdash::console

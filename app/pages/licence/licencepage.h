@@ -29,24 +29,24 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
-    [[nodiscard]] QWidget *makeCards();
+    [[nodiscard]] QWidget *createCards();
     void showLicence(const LicenceReport &licence);
     void showBadge(const LicenceReport &licence);
-    void askDetails();
+    void fetchDetails();
     template<typename Type>
-    void askDetail(const QString &path, std::function<void(const Result<Type> &)> take);
+    void fetchDetail(const QString &path, std::function<void(const Result<Type> &)> take);
     void chooseRequestFile();
-    void askToRemove();
+    void confirmRemove();
     void remove();
 
     ClusterClient &m_client;
     Jobs &m_jobs;
-    KeyedModel m_beliefs, m_history;
-    Banner *m_state, *m_question;
+    KeyedModel m_nodeStatuses, m_history;
+    Banner *m_state, *m_prompt;
     QAction *m_remove = nullptr;
     FactList *m_facts;
     LicenceInstallForm *m_form;
-    RowsView *m_beliefsView, *m_historyView;
+    RowsView *m_nodeStatusesView, *m_historyView;
     LicenceUsageView *m_usage;
     LicenceReport m_licence;
     int m_openDetails = 0;

@@ -46,13 +46,13 @@ Cell agreementCell(const QString &agreement)
     return agreement == "differs"_L1 ? textCell(LicenceRows::tr("No"), State::Warning) : textCell({});
 }
 
-QString actText(const QString &act)
+QString actionText(const QString &action)
 {
-    if (act == "installed"_L1)
+    if (action == "installed"_L1)
         return LicenceRows::tr("Installed");
-    if (act == "removed"_L1)
+    if (action == "removed"_L1)
         return LicenceRows::tr("Removed");
-    return act == "renamed"_L1 ? LicenceRows::tr("Host renamed") : act;
+    return action == "renamed"_L1 ? LicenceRows::tr("Host renamed") : action;
 }
 
 } // namespace
@@ -81,7 +81,7 @@ std::vector<Fact> licenceFacts(const LicenceReport &licence, const QString &left
             {LicenceRows::tr("Trusted keys"), trustsNoKey(licence) ? textCell(LicenceRows::tr("None"), State::Warning) : chipCell(keys)}};
 }
 
-std::vector<Column> beliefColumns()
+std::vector<Column> nodeStatusColumns()
 {
     return {{u"node"_s, LicenceRows::tr("Node")},
             {u"believes"_s, LicenceRows::tr("Status")},
@@ -90,10 +90,10 @@ std::vector<Column> beliefColumns()
             {u"number"_s, LicenceRows::tr("Licence ID"), false, true}};
 }
 
-std::vector<Row> beliefRows(const LicenceBeliefList &beliefs)
+std::vector<Row> nodeStatusRows(const LicenceNodeStatusList &nodeStatuses)
 {
     std::vector<Row> rows;
-    for (const LicenceBelief &node : beliefs.nodes)
+    for (const LicenceNodeStatus &node : nodeStatuses.nodes)
         rows.push_back(
             {node.nodeId,
              {textCell(node.name), stateCell(node.state), agreementCell(node.agreement), textCell(node.host), textCell(node.jti)}});
@@ -113,7 +113,7 @@ std::vector<Row> licenceEventRows(const LicenceHistory &history)
     for (const LicenceEvent &event : history.events)
         rows.push_back({QString::number(event.id),
                         {{timeText(event.at), event.id},
-                         textCell(actText(event.act)),
+                         textCell(actionText(event.action)),
                          textCell(event.company),
                          textCell(event.sub),
                          {licenceDayText(event.exp), event.exp},

@@ -17,18 +17,18 @@ constexpr qint64 usageDay = 86'400'000, usageShown = 90 * usageDay; // ms
 
 } // namespace
 
-LicenceUsageView::LicenceUsageView(QWidget *parent) : QWidget(parent), m_sentence(new QLabel(this)), m_chart(Chart::make(this))
+LicenceUsageView::LicenceUsageView(QWidget *parent) : QWidget(parent), m_message(new QLabel(this)), m_chart(Chart::build(this))
 {
-    m_sentence->setTextFormat(Qt::PlainText);
-    m_sentence->setWordWrap(true);
-    m_sentence->setAlignment(Qt::AlignTop);
+    m_message->setTextFormat(Qt::PlainText);
+    m_message->setWordWrap(true);
+    m_message->setAlignment(Qt::AlignTop);
     m_chart->setAccessibleName(tr("Active users"));
     m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_chart->setMinimumHeight(112);
     m_chart->hide();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
-    layout->addWidget(m_sentence);
+    layout->addWidget(m_message);
     layout->addWidget(m_chart, 1);
 }
 
@@ -36,25 +36,25 @@ void LicenceUsageView::showUsage(const Result<LicenceUsage> &usage)
 {
     m_chart->setVisible(usage && !usage->days.empty());
     if (!usage)
-        return m_sentence->setText(usage.error().detail);
+        return m_message->setText(usage.error().detail);
     if (usage->days.empty())
-        return m_sentence->clear();
+        return m_message->clear();
     const LicenceUsageDay &today = usage->days.back();
     ChartLine line{.name = tr("Active users"), .colour = u"series-1"_s, .points = {}, .fill = 0.12};
-    qint64 most = 0, before = 0;
+    qint64 limit = 0, before = 0;
     for (const LicenceUsageDay &each : usage->days) {
         if (each.day < today.day - usageShown)
             continue;
         if (before > 0 && each.day > before + usageDay)
             line.points.emplace_back(static_cast<double>(each.day), std::nan(""));
         line.points.emplace_back(static_cast<double>(each.day), static_cast<double>(each.activeUsers));
-        most = std::max(most, each.activeUsers);
+        limit = std::max(limit, each.activeUsers);
         before = each.day;
     }
-    m_sentence->setText(tr("Users active within 30 days: %1 today, at most %2 in the last 90 days. The licence does not limit them.")
-                            .arg(numberText(static_cast<double>(today.activeUsers)), numberText(static_cast<double>(most))));
-    constexpr qint64 lowestAxis = 10; // below it the axis would count halves of people
-    const auto top = most < lowestAxis ? std::optional<double>(lowestAxis) : std::nullopt;
+    m_message->setText(tr("Users active within 30 days: %1 today, at most %2 in the last 90 days. The licence does not limit them.")
+                           .arg(numberText(static_cast<double>(today.activeUsers)), numberText(static_cast<double>(limit))));
+    constexpr qint64 lowestAxis = 10; // a shorter axis would have fractional ticks
+    const auto top = limit < lowestAxis ? std::optional<double>(lowestAxis) : std::nullopt;
     m_chart->show({.from = today.day - usageShown,
                    .to = today.day + usageDay,
                    .lines = {line},

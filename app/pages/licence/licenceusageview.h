@@ -11,7 +11,7 @@ namespace mdash::console {
 
 class Chart;
 
-/// The active users of the last 90 days, or why they are not shown.
+/// A chart of the active users in the last 90 days, or the reason why it is unavailable.
 class LicenceUsageView final : public QWidget
 {
     Q_OBJECT
@@ -22,7 +22,7 @@ public:
     void showUsage(const Result<LicenceUsage> &usage);
 
 private:
-    QLabel *m_sentence;
+    QLabel *m_message;
     Chart *m_chart;
 };
 

@@ -32,15 +32,15 @@ LivePage::LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"live"_s, tr("Live"), tr("System"), u"radio"_s}, parent), m_client(client),
       m_socket(client, {alertStatesChannel, allSavesChannel, allEditorsChannel}), m_connections(connectionColumns()),
       m_connectionsView(new RowsView(m_connections, this)), m_notice(new Banner(this)),
-      m_tail(new TailView(happeningColumns(), tr("Filter the activity"), this)), m_queries(new RunningQueriesView(client, jobs, this))
+      m_tail(new TailView(liveEventColumns(), tr("Filter the activity"), this)), m_queries(new RunningQueriesView(client, jobs, this))
 {
     m_connectionsView->setRootIsDecorated(true);
     m_connectionsView->setWideColumn(0);
     m_connectionsView->setAccessibleName(tr("Connections and channels"));
     m_tail->view().setAccessibleName(tr("Activity"));
     m_tail->view().setEmptyText(tr("Slow queries, alert state changes, dashboard saves and opened editors will appear here."));
-    addAction(m_queries->cancelAct());
-    addActions(m_tail->acts());
+    addAction(m_queries->cancelAction());
+    addActions(m_tail->rowActions());
     auto *splitter = new QSplitter(Qt::Vertical, this);
     auto *current = new QWidget(this);
     auto *row = new QHBoxLayout(current);
@@ -60,45 +60,45 @@ LivePage::LivePage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     body().addWidget(splitter, 1);
     connect(&m_tail->view(), &RowsView::activated, this, [this](const QModelIndex &row) {
         if (const QStringList link = row.data(KeyedModel::ValueRole).toStringList(); !link.isEmpty())
-            Q_EMIT pageWanted(link.first(), link.last());
+            Q_EMIT pageRequested(link.first(), link.last());
     });
-    hear();
+    handleResponse();
 }
 
-void LivePage::hear()
+void LivePage::handleResponse()
 {
     connect(m_queries, &RunningQueriesView::ended, this, [this](const QueryReport &query, const QString &node) {
-        Happening one = queryHappening(query, node);
+        LiveEvent one = queryLiveEvent(query, node);
         m_tail->append(std::move(one.cells), one.link);
     });
-    connect(&m_socket, &LiveTail::began, this, &LivePage::onBegan);
-    connect(&m_socket, &LiveTail::refused, this, [this](const QString &channel) { m_refused.append(channel); });
+    connect(&m_socket, &LiveTail::started, this, &LivePage::onStarted);
+    connect(&m_socket, &LiveTail::rejected, this, [this](const QString &channel) { m_rejected.append(channel); });
     connect(&m_socket, &LiveTail::failed, this, [this](const QString &problem) {
         const ConnectionState &state = m_client.state();
         if (state.phase == ConnectionState::Phase::Online && state.databaseFault.isEmpty()) // otherwise the window reports the outage
-            m_notice->say(State::Warning, tr("Activity is not being received."), problem);
+            m_notice->showMessage(State::Warning, tr("Activity is not being received."), problem);
         else
             m_notice->clear();
     });
     connect(&m_socket, &LiveTail::ended, this, [this] {
         const Cell what{tr("Disconnected"), {}, isVisible() ? State::Warning : State::Info};
-        m_tail->append(connectionHappening(what, m_node, tr("Activity is not shown until the connection is back.")).cells);
+        m_tail->append(connectionLiveEvent(what, m_node, tr("Activity is not shown until the connection is back.")).cells);
     });
-    connect(&m_socket, &LiveTail::heard, this, [this](const QString &channel, const JsonValue &news) {
-        for (Happening &one : happeningsIn(channel, news))
+    connect(&m_socket, &LiveTail::messageReceived, this, [this](const QString &channel, const JsonValue &statusFeed) {
+        for (LiveEvent &one : liveEventsIn(channel, statusFeed))
             m_tail->append(std::move(one.cells), one.link);
     });
 }
 
-void LivePage::onBegan(const QString &node)
+void LivePage::onStarted(const QString &node)
 {
     m_node = node;
-    m_tail->append(connectionHappening({tr("Connected"), {}, State::Ok}, node, {}).cells);
-    const QStringList refused = std::exchange(m_refused, {});
-    if (refused.contains(alertStatesChannel))
-        m_notice->say(State::Info, {}, tr("Alert state changes are not supported by this node's version."));
-    else if (!refused.isEmpty())
-        m_notice->say(State::Info, {}, tr("Saves and editors are shown to administrators of the organisation only."));
+    m_tail->append(connectionLiveEvent({tr("Connected"), {}, State::Ok}, node, {}).cells);
+    const QStringList rejected = std::exchange(m_rejected, {});
+    if (rejected.contains(alertStatesChannel))
+        m_notice->showMessage(State::Info, {}, tr("Alert state changes are not supported by this node's version."));
+    else if (!rejected.isEmpty())
+        m_notice->showMessage(State::Info, {}, tr("Saves and editors are shown to administrators of the organisation only."));
     else
         m_notice->clear();
     refresh();
@@ -107,10 +107,10 @@ void LivePage::onBegan(const QString &node)
 void LivePage::refresh()
 {
     m_queries->refresh();
-    if (std::exchange(m_isAsking, true))
+    if (std::exchange(m_isFetching, true))
         return;
-    m_client.ask<ClusterLive>({.path = u"/api/cluster/live"_s}, this, [this](const Result<ClusterLive> &live) {
-        m_isAsking = false;
+    m_client.fetch<ClusterLive>({.path = u"/api/cluster/live"_s}, this, [this](const Result<ClusterLive> &live) {
+        m_isFetching = false;
         if (!live)
             return setFailed(live.error());
         m_connections.setRows(connectionRows(*live));
@@ -121,13 +121,13 @@ void LivePage::refresh()
 void LivePage::showEvent(QShowEvent *event)
 {
     Page::showEvent(event);
-    m_socket.setWanted(true);
+    m_socket.setRequested(true);
 }
 
 void LivePage::hideEvent(QHideEvent *event)
 {
     Page::hideEvent(event);
-    m_socket.setWanted(false);
+    m_socket.setRequested(false);
 }
 
 } // namespace mdash::console

@@ -10,7 +10,8 @@ class RowsView;
 class RunningQueriesView;
 class TailView;
 
-/// Running queries, live connections and channels of each node, and a tail of what happens. It listens while it is shown.
+/// Shows the running queries, live connections and channels of each node, and a tail of live events. Subscribes only while the page is
+/// visible.
 class LivePage final : public Page
 {
     Q_OBJECT
@@ -25,8 +26,8 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    void hear();
-    void onBegan(const QString &node);
+    void handleResponse();
+    void onStarted(const QString &node);
 
     ClusterClient &m_client;
     LiveTail m_socket;
@@ -35,9 +36,9 @@ private:
     Banner *m_notice;
     TailView *m_tail;
     RunningQueriesView *m_queries;
-    QString m_node; // that is listened at
-    QStringList m_refused; // channels
-    bool m_isAsking = false;
+    QString m_node; // node that the socket is connected to
+    QStringList m_rejected; // channels whose subscription was rejected
+    bool m_isFetching = false;
 };
 
 } // namespace mdash::console

@@ -21,29 +21,29 @@ Cell countCell(qint64 count)
     return {numberText(static_cast<double>(count)), count};
 }
 
-Cell socketsCell(const LiveFigures &live)
+Cell socketsCell(const LiveStats &live)
 {
-    if (!live.mostSockets)
+    if (!live.maxSockets)
         return countCell(live.sockets);
-    const QString text = LiveRows::tr("%1 of %2").arg(countCell(live.sockets).text, countCell(*live.mostSockets).text);
-    return {text, live.sockets, live.sockets >= *live.mostSockets ? State::Warning : State::None};
+    const QString text = LiveRows::tr("%1 of %2").arg(countCell(live.sockets).text, countCell(*live.maxSockets).text);
+    return {text, live.sockets, live.sockets >= *live.maxSockets ? State::Warning : State::None};
 }
 
 Row liveNodeRow(const LiveAtNode &node)
 {
     const Cell name{.text = node.name, .order = {}, .icon = u"server"_s}, none{{}, -1};
-    if (!node.answer)
+    if (!node.result)
         return {node.id, {name, {LiveRows::tr("No response"), -1, State::Unknown}, none, none, none, none}};
-    const LiveFigures &live = *node.answer;
+    const LiveStats &live = *node.result;
     Row row{node.id,
             {name, socketsCell(live), countCell(live.editors), countCell(live.channelCount), countCell(live.subscriptions),
              countCell(live.perMinute)}};
-    for (const LiveChannelFigures &one : live.channels)
+    for (const LiveChannelStats &one : live.channels)
         row.children.push_back({one.channel, {{one.channel, {}}, none, none, none, countCell(one.subscribers), countCell(one.perMinute)}});
     return row;
 }
 
-std::vector<Cell> happeningCells(const QString &kind, const Cell &what, const QString &subject, const QString &node, const QString &details)
+std::vector<Cell> liveEventCells(const QString &kind, const Cell &what, const QString &subject, const QString &node, const QString &details)
 {
     return {{timeText(QDateTime::currentMSecsSinceEpoch()), {}}, {kind, {}}, what,
             {subject.left(60), {}, State::None, subject},        {node, {}}, {details.simplified(), {}, State::None, details}};
@@ -62,12 +62,12 @@ Cell alertStateCell(const QString &state)
     return {state, {}, State::Unknown};
 }
 
-std::vector<Happening> alertHappenings(const AlertStateNews &news)
+std::vector<LiveEvent> alertLiveEvents(const AlertStateEvent &statusFeed)
 {
-    std::vector<Happening> all;
-    const QStringList link{u"alerting/rules"_s, news.ruleUid};
-    QString name = news.ruleUid;
-    for (const StateChange &change : news.transitions) {
+    std::vector<LiveEvent> all;
+    const QStringList link{u"alerting/rules"_s, statusFeed.ruleUid};
+    QString name = statusFeed.ruleUid;
+    for (const StateChange &change : statusFeed.transitions) {
         QStringList details{LiveRows::tr("Before: %1.").arg(alertStateCell(change.from).text)};
         for (const auto &[label, value] : change.labels) {
             if (label == "alertname")
@@ -75,29 +75,31 @@ std::vector<Happening> alertHappenings(const AlertStateNews &news)
             else
                 details.append(QString::fromStdString(label + '=' + value));
         }
-        all.push_back({happeningCells(LiveRows::tr("Alert"), alertStateCell(change.to), name, news.node, details.join(u' ')), link});
+        all.push_back({liveEventCells(LiveRows::tr("Alert"), alertStateCell(change.to), name, statusFeed.node, details.join(u' ')), link});
     }
-    if (news.more > 0)
-        all.push_back({happeningCells(LiveRows::tr("Alert"), {LiveRows::tr("%1 more").arg(news.more), {}}, name, news.node, {}), link});
+    if (statusFeed.more > 0)
+        all.push_back(
+            {liveEventCells(LiveRows::tr("Alert"), {LiveRows::tr("%1 more").arg(statusFeed.more), {}}, name, statusFeed.node, {}), link});
     return all;
 }
 
-Happening dashboardHappening(const JsonValue &news)
+LiveEvent dashboardLiveEvent(const JsonValue &statusFeed)
 {
-    const QString action = news["action"].text(), uid = news["uid"].text(), who = news["user"]["login"].text();
-    QStringList details{who, news["message"].text()};
+    const QString action = statusFeed["action"].text(), uid = statusFeed["uid"].text(), who = statusFeed["user"]["login"].text();
+    QStringList details{who, statusFeed["message"].text()};
     details.removeAll(QString());
     Cell what{action, {}};
     if (action == "saved"_L1)
-        what = {.text = LiveRows::tr("Version %1 saved").arg(news["version"].integer()), .order = {}, .icon = u"save"_s};
+        what = {.text = LiveRows::tr("Version %1 saved").arg(statusFeed["version"].integer()), .order = {}, .icon = u"save"_s};
     else if (action == "deleted"_L1)
         what = {.text = LiveRows::tr("Deleted"), .order = {}, .icon = u"trash-2"_s};
     else if (action == "editing-started"_L1)
         what = {.text = LiveRows::tr("Editor opened"), .order = {}, .icon = u"pencil"_s};
     else if (action == "editing-ended"_L1)
         what = {.text = LiveRows::tr("Editor closed"), .order = {}, .icon = u"x"_s};
-    return {happeningCells(LiveRows::tr("Dashboard"), what, news["title"].text(uid), news["node"].text(), details.join(u": "_s)),
-            action == "deleted"_L1 ? QStringList() : QStringList{u"dashboards"_s, uid}};
+    return {
+        liveEventCells(LiveRows::tr("Dashboard"), what, statusFeed["title"].text(uid), statusFeed["node"].text(), details.join(u": "_s)),
+        action == "deleted"_L1 ? QStringList() : QStringList{u"dashboards"_s, uid}};
 }
 
 QString sourceTextOf(const QueryReport &query)
@@ -136,7 +138,7 @@ std::vector<Row> runningQueryRows(const ClusterQueries &queries)
 {
     std::vector<Row> rows;
     for (const QueriesAtNode &node : queries.nodes) {
-        for (const QueryReport &query : node.answer.value_or(NodeQueries()).running) {
+        for (const QueryReport &query : node.result.value_or(NodeQueries()).running) {
             const QString path = u"/api/cluster/nodes/%1/queries/%2/cancel"_s.arg(node.id, QString::number(query.id));
             const QString source = sourceTextOf(query), text = shownTextOf(query);
             rows.push_back({
@@ -151,9 +153,9 @@ std::vector<Row> runningQueryRows(const ClusterQueries &queries)
     return rows;
 }
 
-Happening queryHappening(const QueryReport &query, const QString &node)
+LiveEvent queryLiveEvent(const QueryReport &query, const QString &node)
 {
-    auto cells = happeningCells(LiveRows::tr("Query"), queryEndCell(query), sourceTextOf(query), node, shownTextOf(query));
+    auto cells = liveEventCells(LiveRows::tr("Query"), queryEndCell(query), sourceTextOf(query), node, shownTextOf(query));
     cells.front().text = timeText(query.startedAt + query.ms);
     return {std::move(cells), query.sourceUid.isEmpty() ? QStringList() : QStringList{u"data-sources"_s, query.sourceUid}};
 }
@@ -175,22 +177,22 @@ std::vector<Row> connectionRows(const ClusterLive &live)
     return rows;
 }
 
-std::vector<Column> happeningColumns()
+std::vector<Column> liveEventColumns()
 {
     return {{u"time"_s, LiveRows::tr("Time")}, {u"kind"_s, LiveRows::tr("Kind")}, {u"event"_s, LiveRows::tr("Event")},
             {u"name"_s, LiveRows::tr("Name")}, {u"node"_s, LiveRows::tr("Node")}, {u"details"_s, LiveRows::tr("Details")}};
 }
 
-std::vector<Happening> happeningsIn(const QString &channel, const JsonValue &data)
+std::vector<LiveEvent> liveEventsIn(const QString &channel, const JsonValue &data)
 {
     if (channel != alertStatesChannel)
-        return {dashboardHappening(data)};
-    return readAnswer<AlertStateNews>(data.json()).map(alertHappenings).value_or(std::vector<Happening>());
+        return {dashboardLiveEvent(data)};
+    return readResponse<AlertStateEvent>(data.json()).map(alertLiveEvents).value_or(std::vector<LiveEvent>());
 }
 
-Happening connectionHappening(const Cell &what, const QString &node, const QString &details)
+LiveEvent connectionLiveEvent(const Cell &what, const QString &node, const QString &details)
 {
-    return {happeningCells(LiveRows::tr("Connection"), what, {}, node, details), {}};
+    return {liveEventCells(LiveRows::tr("Connection"), what, {}, node, details), {}};
 }
 
 } // namespace mdash::console

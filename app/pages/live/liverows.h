@@ -11,26 +11,26 @@ inline constexpr QLatin1StringView alertStatesChannel("grafana/alerting/states")
     allEditorsChannel("grafana/dashboard/editors");
 
 [[nodiscard]] std::vector<Column> connectionColumns();
-/// A row for each node, with its channels below it.
+/// Returns one row per node, with its channels as children.
 [[nodiscard]] std::vector<Row> connectionRows(const ClusterLive &live);
 
 [[nodiscard]] std::vector<Column> runningQueryColumns();
-/// The key of a row is the path that cancels its query.
+/// The row key is the API path that cancels the query.
 [[nodiscard]] std::vector<Row> runningQueryRows(const ClusterQueries &queries);
 
 /// One row of the tail.
-struct Happening
+struct LiveEvent
 {
     std::vector<Cell> cells;
-    QStringList link; // a page and its object; may be empty
+    QStringList link; // page id and object; can be empty
 };
 
-[[nodiscard]] std::vector<Column> happeningColumns();
-/// What a message of one of the three channels says; nothing if it is not understood.
-[[nodiscard]] std::vector<Happening> happeningsIn(const QString &channel, const JsonValue &data);
-/// About a slow query that has ended.
-[[nodiscard]] Happening queryHappening(const QueryReport &query, const QString &node);
-/// About the console's own connection.
-[[nodiscard]] Happening connectionHappening(const Cell &what, const QString &node, const QString &details);
+[[nodiscard]] std::vector<Column> liveEventColumns();
+/// Converts a message from one of the three channels to events. Returns none if the message is not recognised.
+[[nodiscard]] std::vector<LiveEvent> liveEventsIn(const QString &channel, const JsonValue &data);
+/// Returns the event for a slow query that has finished.
+[[nodiscard]] LiveEvent queryLiveEvent(const QueryReport &query, const QString &node);
+/// Returns an event about the console's own connection.
+[[nodiscard]] LiveEvent connectionLiveEvent(const Cell &what, const QString &node, const QString &details);
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
 #include "pages/live/runningqueriesview.h"
 
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "pages/live/liverows.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
@@ -18,7 +18,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 RunningQueriesView::RunningQueriesView(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : QWidget(parent), m_client(client), m_jobs(jobs), m_rows(runningQueryColumns()), m_question(new Banner(this)),
+    : QWidget(parent), m_client(client), m_jobs(jobs), m_rows(runningQueryColumns()), m_prompt(new Banner(this)),
       m_view(new RowsView(m_rows, this)), m_gaps(new QLabel(this)),
       m_cancel(destructive(changesCluster(new QAction(icon(u"circle-x"_s), tr("Stop queries…"), this))))
 {
@@ -34,26 +34,26 @@ RunningQueriesView::RunningQueriesView(ClusterClient &client, Jobs &jobs, QWidge
     m_gaps->hide();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
-    layout->addWidget(m_question);
+    layout->addWidget(m_prompt);
     layout->addWidget(bar);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_gaps);
     connect(m_view, &RowsView::selectionMoved, this, [this] { m_cancel->setEnabled(!m_view->selectedKeys().isEmpty()); });
-    connect(m_cancel, &QAction::triggered, this, &RunningQueriesView::askToCancel);
-    connect(m_question, &Banner::acted, this, &RunningQueriesView::cancel);
+    connect(m_cancel, &QAction::triggered, this, &RunningQueriesView::confirmCancel);
+    connect(m_prompt, &Banner::actionTriggered, this, &RunningQueriesView::cancel);
 }
 
 void RunningQueriesView::refresh()
 {
-    if (std::exchange(m_isAsking, true))
+    if (std::exchange(m_isFetching, true))
         return;
-    m_client.ask<ClusterQueries>({.path = u"/api/cluster/queries"_s}, this, [this](const Result<ClusterQueries> &queries) {
-        m_isAsking = false;
+    m_client.fetch<ClusterQueries>({.path = u"/api/cluster/queries"_s}, this, [this](const Result<ClusterQueries> &queries) {
+        m_isFetching = false;
         showOutcome(*m_view, queries);
         if (queries)
             return showQueries(*queries);
         const bool isUnknown = queries.error().code == ErrorCode::NotFound;
-        sayGaps({isUnknown ? tr("Not supported by this node's version.") : queries.error().detail});
+        showGaps({isUnknown ? UserText(tr("Not supported by this node's version.")) : queries.error().detail});
     });
 }
 
@@ -62,31 +62,31 @@ void RunningQueriesView::showQueries(const ClusterQueries &queries)
     m_rows.setRows(runningQueryRows(queries));
     QStringList gaps;
     for (const QueriesAtNode &node : queries.nodes) {
-        if (!node.answer)
+        if (!node.result)
             gaps.append(tr("%1 is not responding.").arg(node.name));
-        else if (const qint64 more = node.answer->runningCount - std::ssize(node.answer->running); more > 0)
+        else if (const qint64 more = node.result->runningCount - std::ssize(node.result->running); more > 0)
             gaps.append(tr("More recent queries on %1: %2.").arg(node.name, QString::number(more)));
     }
-    sayGaps(gaps);
-    tellEnded(queries);
+    showGaps(gaps);
+    reportFinished(queries);
 }
 
-void RunningQueriesView::sayGaps(const QStringList &sentences)
+void RunningQueriesView::showGaps(const QStringList &messages)
 {
-    m_gaps->setText(sentences.join(u' '));
-    m_gaps->setVisible(!sentences.isEmpty());
+    m_gaps->setText(messages.join(u' '));
+    m_gaps->setVisible(!messages.isEmpty());
 }
 
-void RunningQueriesView::tellEnded(const ClusterQueries &queries)
+void RunningQueriesView::reportFinished(const ClusterQueries &queries)
 {
     std::multimap<qint64, std::pair<QueryReport, QString>> byEnd;
     for (const QueriesAtNode &node : queries.nodes) {
-        if (!node.answer)
+        if (!node.result)
             continue;
-        const QSet<qint64> told = m_told.take(node.id);
-        for (const QueryReport &query : node.answer->slow) {
-            m_told[node.id].insert(query.id);
-            if (!told.contains(query.id))
+        const QSet<qint64> notified = m_reported.take(node.id);
+        for (const QueryReport &query : node.result->slow) {
+            m_reported[node.id].insert(query.id);
+            if (!notified.contains(query.id))
                 byEnd.emplace(query.startedAt + query.ms, std::pair(query, node.name));
         }
     }
@@ -94,34 +94,35 @@ void RunningQueriesView::tellEnded(const ClusterQueries &queries)
         Q_EMIT ended(one.first, one.second);
 }
 
-void RunningQueriesView::askToCancel()
+void RunningQueriesView::confirmCancel()
 {
-    m_questioned.clear();
+    m_confirming.clear();
     for (const QString &path : m_view->selectedKeys())
-        m_questioned.append({path, m_rows.find(path).siblingAtColumn(1).data().toString()});
-    if (m_questioned.isEmpty())
+        m_confirming.append({path, m_rows.find(path).siblingAtColumn(1).data().toString()});
+    if (m_confirming.isEmpty())
         return;
-    const QString count = QString::number(m_questioned.size());
-    m_question->askToDestroy(tr("Stop the selected queries (%1)?").arg(count),
-                             tr("Panels and alert rules that wait for them get an error."), tr("Stop queries"), count);
+    const QString count = QString::number(m_confirming.size());
+    m_prompt->confirmDestructive(tr("Stop the selected queries (%1)?").arg(count),
+                                 tr("Panels and alert rules that wait for them get an error."), tr("Stop queries"), count);
 }
 
 void RunningQueriesView::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() != Qt::Key_Escape || m_question->isHidden())
+    if (event->key() != Qt::Key_Escape || m_prompt->isHidden())
         return QWidget::keyPressEvent(event);
-    m_question->clear();
+    m_prompt->clear();
     m_view->setFocus();
 }
 
 void RunningQueriesView::cancel()
 {
-    m_question->clear();
+    m_prompt->clear();
     m_view->setFocus();
-    std::vector<Order> orders;
-    for (const auto &[path, source] : std::exchange(m_questioned, {}))
-        orders.push_back({.about = source, .call = ApiCall::order("POST", path), .twice = Order::Twice::FindsNothing});
-    runOrders(m_client, m_jobs, this, tr("Stop queries"), std::move(orders), [this](const OrderResults &) { refresh(); });
+    std::vector<WriteRequest> requests;
+    for (const auto &[path, source] : std::exchange(m_confirming, {}))
+        requests.push_back(
+            {.subject = source, .call = ApiCall::submit("POST", path), .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});
+    runBatch(m_client, m_jobs, this, tr("Stop queries"), std::move(requests), [this](const BatchResults &) { refresh(); });
 }
 
 } // namespace mdash::console

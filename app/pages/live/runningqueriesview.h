@@ -13,7 +13,7 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// The queries that run on any node, the slowest on top, and their cancelling.
+/// Lists the running queries of all nodes, slowest first, and lets the user cancel them.
 class RunningQueriesView final : public QWidget
 {
     Q_OBJECT
@@ -22,10 +22,10 @@ public:
     RunningQueriesView(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
     void refresh();
-    [[nodiscard]] QAction *cancelAct() const { return m_cancel; }
+    [[nodiscard]] QAction *cancelAction() const { return m_cancel; }
 
 Q_SIGNALS:
-    /// Once for each slow query; at first also for those that the nodes remember.
+    /// Emitted once for each finished slow query. The first load also reports those in the nodes' history.
     void ended(const mdash::QueryReport &query, const QString &node);
 
 protected:
@@ -33,21 +33,21 @@ protected:
 
 private:
     void showQueries(const ClusterQueries &queries);
-    void tellEnded(const ClusterQueries &queries);
-    void sayGaps(const QStringList &sentences);
-    void askToCancel();
+    void reportFinished(const ClusterQueries &queries);
+    void showGaps(const QStringList &messages);
+    void confirmCancel();
     void cancel();
 
     ClusterClient &m_client;
     Jobs &m_jobs;
     KeyedModel m_rows;
-    Banner *m_question;
+    Banner *m_prompt;
     RowsView *m_view;
-    QLabel *m_gaps; // what is not in the list
+    QLabel *m_gaps; // explains what is missing from the list
     QAction *m_cancel;
-    QList<std::pair<QString, QString>> m_questioned; // path and data source of those that the question is about
-    QHash<QString, QSet<qint64>> m_told; // ids of slow queries, by node
-    bool m_isAsking = false;
+    QList<std::pair<QString, QString>> m_confirming; // path and data source of each query awaiting confirmation
+    QHash<QString, QSet<qint64>> m_reported; // ids of the slow queries already reported, by node
+    bool m_isFetching = false;
 };
 
 } // namespace mdash::console

@@ -2,7 +2,7 @@
 
 #include "api/nodereports.h"
 #include "client/readiness.h"
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/clusterrows.h"
 #include "models/texts.h"
 #include "pages/nodes/nodematrix.h"
@@ -12,14 +12,14 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-template<class Answer>
-std::optional<Answer> bodyOf(const NodeOutcome &outcome)
+template<class Response>
+std::optional<Response> bodyOf(const NodeOutcome &outcome)
 {
-    auto answer = readAnswer<Answer>(outcome.body.toStdString());
-    return answer ? std::optional(*std::move(answer)) : std::nullopt;
+    auto response = readResponse<Response>(outcome.body.toStdString());
+    return response ? std::optional(*std::move(response)) : std::nullopt;
 }
 
-Cell sentenceCell(const QString &text, State state = State::None)
+Cell messageCell(const QString &text, State state = State::None)
 {
     return {text.isEmpty() ? u"–"_s : text, {}, state, text};
 }
@@ -32,7 +32,7 @@ AllNodesTab::AllNodesTab(ClusterClient &client, QWidget *parent)
     body().addWidget(m_matrix, 1);
 }
 
-void AllNodesTab::look(const ClusterReport &cluster, const MemberReport &)
+void AllNodesTab::refresh(const ClusterReport &cluster, const MemberReport &)
 {
     m_matrix->setNodes(cluster, true);
     const std::pair<QString, QString> rows[] = {{u"address"_s, tr("Address")},       {u"answer"_s, tr("Response")},
@@ -44,50 +44,49 @@ void AllNodesTab::look(const ClusterReport &cluster, const MemberReport &)
         m_matrix->addRow(key, {title, {}});
     for (const MemberReport &node : cluster.nodes) {
         const QString address = node.url.isEmpty() ? node.address : node.url;
-        m_matrix->set(u"address"_s, node.id, sentenceCell(address));
-        if (!m_asked.contains(node.id))
-            ask(node, address);
+        m_matrix->set(u"address"_s, node.id, messageCell(address));
+        if (!m_requested.contains(node.id))
+            fetch(node, address);
     }
 }
 
-void AllNodesTab::ask(const MemberReport &node, const QString &address)
+void AllNodesTab::fetch(const MemberReport &node, const QString &address)
 {
-    m_asked.insert(node.id);
-    m_client.askAt(address, u"/readyz"_s, this, [this, id = node.id, address](const NodeOutcome &readiness) {
+    m_requested.insert(node.id);
+    m_client.fetchFrom(address, u"/readyz"_s, this, [this, id = node.id, address](const NodeOutcome &readiness) {
         showReadiness(id, readiness);
-        if (readiness.kind != NodeOutcome::Kind::Answered)
+        if (readiness.kind != NodeOutcome::Kind::Responded)
             return showView(id, {});
-        m_client.askAt(address, u"/api/cluster"_s, this, [this, id](const NodeOutcome &view) { showView(id, view); });
+        m_client.fetchFrom(address, u"/api/cluster"_s, this, [this, id](const NodeOutcome &view) { showView(id, view); });
     });
 }
 
 void AllNodesTab::showReadiness(const QString &nodeId, const NodeOutcome &outcome)
 {
     const auto put = [&](const QString &row, const Cell &cell) { m_matrix->set(row, nodeId, cell); };
-    const bool isAnswered = outcome.kind == NodeOutcome::Kind::Answered;
+    const bool isComplete = outcome.kind == NodeOutcome::Kind::Responded;
     const bool isReady = readinessIn(outcome).value_or(Readiness()).isReady;
     const QString took = tr("%1 after %2 ms").arg(isReady ? tr("Ready") : tr("Not ready")).arg(outcome.took.count());
-    put(u"answer"_s, isAnswered ? sentenceCell(took, isReady ? State::Ok : State::Degraded)
-                                : sentenceCell(outcome.problem, State::Unknown)); // it may only be unreachable from this machine
-    put(u"name"_s, sentenceCell(outcome.nodeName));
+    put(u"answer"_s, isComplete ? messageCell(took, isReady ? State::Ok : State::Degraded)
+                                : messageCell(outcome.problem, State::Unknown)); // the node may be unreachable only from this machine
+    put(u"name"_s, messageCell(outcome.nodeName));
     const auto readiness = bodyOf<ReadinessReport>(outcome);
     if (!readiness) {
         for (const QString &row : {u"state"_s, u"database"_s, u"waits"_s, u"lag"_s})
-            put(row, sentenceCell({}));
+            put(row, messageCell({}));
         return;
     }
-    MemberReport said;
-    said.state = readiness->state == "ready"_L1 && !isReady ? u"unready"_s : readiness->state;
-    put(u"state"_s, stateCell(said, 0));
-    put(u"database"_s,
-        readiness->database == "ok"_L1 ? sentenceCell(tr("Connected"), State::Ok) : sentenceCell(tr("Failing"), State::Down));
-    put(u"waits"_s, sentenceCell(serverText(readiness->waitingFor)));
-    put(u"lag"_s, sentenceCell(durationText(qRound64(readiness->eventLagSeconds * 1000))));
+    MemberReport text;
+    text.state = readiness->state == "ready"_L1 && !isReady ? u"unready"_s : readiness->state;
+    put(u"state"_s, stateCell(text, 0));
+    put(u"database"_s, readiness->database == "ok"_L1 ? messageCell(tr("Connected"), State::Ok) : messageCell(tr("Failing"), State::Down));
+    put(u"waits"_s, messageCell(serverText(readiness->waitingFor)));
+    put(u"lag"_s, messageCell(durationText(qRound64(readiness->eventLagSeconds * 1000))));
 }
 
 void AllNodesTab::showView(const QString &nodeId, const NodeOutcome &outcome)
 {
-    m_asked.remove(nodeId);
+    m_requested.remove(nodeId);
     const auto put = [&](const QString &row, const Cell &cell) { m_matrix->set(row, nodeId, cell); };
     const ClusterReport view = bodyOf<ClusterReport>(outcome).value_or(ClusterReport());
     QStringList ready;
@@ -95,13 +94,13 @@ void AllNodesTab::showView(const QString &nodeId, const NodeOutcome &outcome)
         if (node.state == "ready"_L1)
             ready.append(node.name);
     }
-    put(u"cluster"_s, sentenceCell(view.clusterId));
-    put(u"sees"_s, sentenceCell(ready.join(u", "_s)));
+    put(u"cluster"_s, messageCell(view.clusterId));
+    put(u"sees"_s, messageCell(ready.join(u", "_s)));
     if (outcome.status == 200)
-        put(u"health"_s, sentenceCell(serverText(view.sentence.text), stateOfHealth(view.health)));
+        put(u"health"_s, messageCell(serverText(view.message.text), stateOfHealth(view.health)));
     else
-        put(u"health"_s, outcome.status > 0 ? sentenceCell(tr("Refused with status %1").arg(outcome.status), State::Unknown)
-                                            : sentenceCell(outcome.problem));
+        put(u"health"_s, outcome.status > 0 ? messageCell(tr("Refused with status %1").arg(outcome.status), State::Unknown)
+                                            : messageCell(outcome.problem));
 }
 
 } // namespace mdash::console

@@ -46,16 +46,16 @@ ConfigurationTab::ConfigurationTab(ClusterClient &client, QWidget *parent)
     body().addWidget(m_view, 1);
 }
 
-void ConfigurationTab::look(const ClusterReport &, const MemberReport &selected)
+void ConfigurationTab::refresh(const ClusterReport &, const MemberReport &selected)
 {
     if (std::exchange(m_nodeId, selected.id) != selected.id)
-        setEnabled(m_settings.empty()); // the rows are another node's until the answer comes, and keep their place
+        setEnabled(m_settings.empty()); // keeps the previous node's rows in place, disabled, until the response arrives
     const QString path = u"/api/cluster/nodes/%1/config"_s.arg(selected.id);
-    m_client.ask<NodeSettingsReport>({.path = path}, this, [this, id = selected.id](const Result<NodeSettingsReport> &report) {
+    m_client.fetch<NodeSettingsReport>({.path = path}, this, [this, id = selected.id](const Result<NodeSettingsReport> &report) {
         if (id != m_nodeId)
             return;
         if (!report)
-            return sayProblem(report.error());
+            return showProblem(report.error());
         clearProblem();
         setEnabled(true);
         m_settings = report->settings;

@@ -11,14 +11,14 @@ namespace mdash::console {
 
 class RowsView;
 
-/// The selected node's effective settings, where each comes from, and which other node has another value.
+/// The effective settings of the selected node, with the origin of each and any different values on other nodes.
 class ConfigurationTab final : public NodeTab
 {
     Q_OBJECT
 
 public:
     ConfigurationTab(ClusterClient &client, QWidget *parent);
-    void look(const ClusterReport &cluster, const MemberReport &selected) override;
+    void refresh(const ClusterReport &cluster, const MemberReport &selected) override;
 
 private:
     void showSettings();

@@ -1,7 +1,7 @@
-#include "pages/nodes/reachtab.h"
+#include "pages/nodes/connectivitytab.h"
 
 #include "api/sourcereports.h"
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/texts.h"
 #include "pages/nodes/nodematrix.h"
 #include "widgets/icons.h"
@@ -14,14 +14,14 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash {
 
-/// What the tab reads of a data source, or of an integration of a contact point.
-struct ServerToReach
+/// The fields that the tab needs from a data source or a contact point integration.
+struct ConnectivityTarget
 {
     QString uid, name, type;
 };
 template<>
-inline constexpr auto members<ServerToReach> =
-    std::tuple{member("uid", &ServerToReach::uid), member("name", &ServerToReach::name), member("type", &ServerToReach::type)};
+inline constexpr auto members<ConnectivityTarget> = std::tuple{
+    member("uid", &ConnectivityTarget::uid), member("name", &ConnectivityTarget::name), member("type", &ConnectivityTarget::type)};
 
 } // namespace mdash
 
@@ -30,21 +30,25 @@ namespace {
 
 const QString outsideRowPrefix = u"outside "_s, nodeRowPrefix = u"node "_s;
 
-QString encodedUidOf(const ServerToReach &server)
+QString encodedUidOf(const ConnectivityTarget &server)
 {
     return QString::fromLatin1(QUrl::toPercentEncoding(server.uid));
 }
 
 Cell silentCell()
 {
-    return {ReachTab::tr("No response"), {}, State::Unknown, ReachTab::tr("The node is busy, unreachable, or of an older release.")};
+    return {ConnectivityTab::tr("No response"),
+            {},
+            State::Unknown,
+            ConnectivityTab::tr("The node is busy, unreachable, or runs an older version.")};
 }
 
 Cell redisCell(const QString &redis)
 {
     if (redis == "off"_L1)
-        return {ReachTab::tr("Not used"), {}};
-    return redis == "ok"_L1 ? Cell{ReachTab::tr("Connected"), {}, State::Ok} : Cell{ReachTab::tr("Unreachable"), {}, State::Down};
+        return {ConnectivityTab::tr("Not used"), {}};
+    return redis == "ok"_L1 ? Cell{ConnectivityTab::tr("Connected"), {}, State::Ok}
+                            : Cell{ConnectivityTab::tr("Unreachable"), {}, State::Down};
 }
 
 Cell outsideCell(const SourceHealthAtNode &health)
@@ -54,12 +58,13 @@ Cell outsideCell(const SourceHealthAtNode &health)
         return silentCell();
     if (health.status != "OK"_L1)
         return {message, {}, State::Down, message};
-    return {health.ms ? ReachTab::tr("%1 ms").arg(numberText(health.ms, 1)) : ReachTab::tr("Connected"), {}, State::Ok, message};
+    return {
+        health.ms ? ConnectivityTab::tr("%1 ms").arg(numberText(health.ms, 1)) : ConnectivityTab::tr("Connected"), {}, State::Ok, message};
 }
 
 } // namespace
 
-ReachTab::ReachTab(ClusterClient &client, QWidget *parent)
+ConnectivityTab::ConnectivityTab(ClusterClient &client, QWidget *parent)
     : NodeTab(parent), m_client(client), m_matrix(new NodeMatrix(tr("Connectivity"), tr("Target"), this)), m_checkedAt(new QLabel(this))
 {
     auto *again = new QPushButton(icon(u"refresh-cw"_s), tr("Check again"), this);
@@ -70,10 +75,10 @@ ReachTab::ReachTab(ClusterClient &client, QWidget *parent)
     row->addWidget(again);
     body().addLayout(row);
     body().addWidget(m_matrix, 1);
-    connect(again, &QPushButton::clicked, this, &ReachTab::checkOutside);
+    connect(again, &QPushButton::clicked, this, &ConnectivityTab::checkOutside);
 }
 
-void ReachTab::look(const ClusterReport &cluster, const MemberReport &)
+void ConnectivityTab::refresh(const ClusterReport &cluster, const MemberReport &)
 {
     if (m_matrix->setNodes(cluster, false)) {
         m_matrix->addRow(u"database"_s, {.text = tr("Database"), .order = {}, .icon = u"database"_s});
@@ -82,60 +87,61 @@ void ReachTab::look(const ClusterReport &cluster, const MemberReport &)
             m_matrix->addRow(nodeRowPrefix + node.id, {.text = node.name, .order = {}, .icon = u"server"_s});
         checkOutside();
     }
-    if (std::exchange(m_isAsking, true))
+    if (std::exchange(m_isFetching, true))
         return;
-    m_client.ask<ClusterReach>({.path = u"/api/cluster/reach"_s}, this, [this](const Result<ClusterReach> &reach) {
-        m_isAsking = false;
-        if (!reach)
-            return sayProblem(reach.error());
+    m_client.fetch<ClusterConnectivity>({.path = u"/api/cluster/reach"_s}, this, [this](const Result<ClusterConnectivity> &connectivity) {
+        m_isFetching = false;
+        if (!connectivity)
+            return showProblem(connectivity.error());
         clearProblem();
-        for (const ReachAtNode &node : reach->nodes)
-            showReach(node);
+        for (const ConnectivityAtNode &node : connectivity->nodes)
+            showConnectivity(node);
     });
 }
 
-void ReachTab::showReach(const ReachAtNode &node)
+void ConnectivityTab::showConnectivity(const ConnectivityAtNode &node)
 {
-    const NodeReach reach = node.answer.value_or(NodeReach());
-    const auto put = [&](const QString &row, const Cell &cell) { m_matrix->set(row, node.id, node.answer ? cell : silentCell()); };
-    put(u"database"_s, reach.databaseMs ? Cell{tr("%1 ms").arg(numberText(reach.databaseMs, 1)), {}, State::Ok}
-                                        : Cell{tr("Unreachable"), {}, State::Down});
-    put(u"redis"_s, redisCell(reach.redis));
+    const NodeConnectivity connectivity = node.result.value_or(NodeConnectivity());
+    const auto put = [&](const QString &row, const Cell &cell) { m_matrix->set(row, node.id, node.result ? cell : silentCell()); };
+    put(u"database"_s, connectivity.databaseMs ? Cell{tr("%1 ms").arg(numberText(connectivity.databaseMs, 1)), {}, State::Ok}
+                                               : Cell{tr("Unreachable"), {}, State::Down});
+    put(u"redis"_s, redisCell(connectivity.redis));
     for (const MemberReport &other : m_matrix->nodes()) {
-        const Cell heard = reach.hears.contains(other.id) ? Cell{tr("Connected"), {}, State::Ok} : Cell{tr("Unreachable"), {}, State::Down};
-        put(nodeRowPrefix + other.id, other.id == node.id ? Cell{u"–"_s, {}} : heard);
+        const Cell received = connectivity.reachablePeers.contains(other.id) ? Cell{tr("Connected"), {}, State::Ok}
+                                                                             : Cell{tr("Unreachable"), {}, State::Down};
+        put(nodeRowPrefix + other.id, other.id == node.id ? Cell{u"–"_s, {}} : received);
     }
 }
 
-void ReachTab::checkOutside()
+void ConnectivityTab::checkOutside()
 {
-    using Servers = std::vector<ServerToReach>;
+    using Servers = std::vector<ConnectivityTarget>;
     const auto take = [this](const Result<Servers> &sources, const Result<Servers> &receivers) {
         std::vector<Check> checks;
-        for (const ServerToReach &one : sources.value_or(Servers()))
+        for (const ConnectivityTarget &one : sources.value_or(Servers()))
             checks.push_back({outsideRowPrefix + "source "_L1 + one.uid,
                               {.text = one.name, .order = {}, .icon = u"chart-line"_s},
                               u"/api/datasources/uid/%1/health/nodes"_s.arg(encodedUidOf(one))});
-        for (const ServerToReach &one : receivers.value_or(Servers()))
+        for (const ConnectivityTarget &one : receivers.value_or(Servers()))
             checks.push_back({outsideRowPrefix + "receiver "_L1 + one.uid,
                               {.text = u"%1 (%2)"_s.arg(one.name, one.type), .order = {}, .icon = u"bell"_s},
                               u"/api/alerting/integrations/%1/reach"_s.arg(encodedUidOf(one))});
-        QStringList said{tr("Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.")
+        QStringList text{tr("Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.")
                              .arg(timeText(QDateTime::currentMSecsSinceEpoch()))};
         if (!sources)
-            said.append(tr("Data sources are not checked: %1").arg(sources.error().detail));
+            text.append(tr("Data sources are not checked: %1").arg(sources.error().detail));
         if (!receivers)
-            said.append(tr("Receivers are not checked: %1").arg(receivers.error().detail));
-        m_checkedAt->setText(said.join(u'\n'));
+            text.append(tr("Receivers are not checked: %1").arg(receivers.error().detail));
+        m_checkedAt->setText(text.join(u'\n'));
         begin(checks);
     };
-    m_client.ask<Servers>({.path = u"/api/datasources"_s}, this, [this, take](const Result<Servers> &sources) {
-        m_client.ask<Servers>({.path = u"/api/v1/provisioning/contact-points"_s}, this,
-                              [take, sources](const Result<Servers> &receivers) { take(sources, receivers); });
+    m_client.fetch<Servers>({.path = u"/api/datasources"_s}, this, [this, take](const Result<Servers> &sources) {
+        m_client.fetch<Servers>({.path = u"/api/v1/provisioning/contact-points"_s}, this,
+                                [take, sources](const Result<Servers> &receivers) { take(sources, receivers); });
     });
 }
 
-void ReachTab::begin(const std::vector<Check> &checks)
+void ConnectivityTab::begin(const std::vector<Check> &checks)
 {
     m_unchecked = {checks.begin(), checks.end()};
     for (const Check &check : checks) {
@@ -148,12 +154,12 @@ void ReachTab::begin(const std::vector<Check> &checks)
     checkNext();
 }
 
-/// Three at a time: the other requests of the window need connections, too.
-void ReachTab::checkNext()
+/// Runs at most three checks at a time, to leave connections for the window's other requests.
+void ConnectivityTab::checkNext()
 {
     for (; m_checking < 3 && !m_unchecked.isEmpty(); ++m_checking) {
         const Check check = m_unchecked.takeFirst();
-        m_client.ask<SourceHealthReport>({.path = check.path}, this, [this, row = check.row](const Result<SourceHealthReport> &health) {
+        m_client.fetch<SourceHealthReport>({.path = check.path}, this, [this, row = check.row](const Result<SourceHealthReport> &health) {
             m_matrix->setAll(row, health ? silentCell() : Cell{tr("Not checked"), {}, State::Unknown, health.error().detail});
             for (const SourceHealthAtNode &at : health.value_or(SourceHealthReport()).nodes) {
                 if (const auto node = std::ranges::find(m_matrix->nodes(), at.name, &MemberReport::name); node != m_matrix->nodes().end())
@@ -167,4 +173,4 @@ void ReachTab::checkNext()
 
 } // namespace mdash::console
 
-#include "moc_reachtab.cpp"
+#include "moc_connectivitytab.cpp"

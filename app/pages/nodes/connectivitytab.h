@@ -11,18 +11,19 @@ namespace mdash::console {
 
 class NodeMatrix;
 
-/// Which node reaches the database, Redis, the other nodes, each data source and each receiver. Those two are checked when the tab first
-/// comes up and on request, since each check is a query or a connection at each node.
-class ReachTab final : public NodeTab
+/// Connectivity from each node to the database, Redis, the other nodes, each data source and each receiver. Data sources and receivers are
+/// checked only when the tab first opens, when the nodes change and on request, because each check costs a query or a connection on every
+/// node.
+class ConnectivityTab final : public NodeTab
 {
     Q_OBJECT
 
 public:
-    ReachTab(ClusterClient &client, QWidget *parent);
-    void look(const ClusterReport &cluster, const MemberReport &selected) override;
+    ConnectivityTab(ClusterClient &client, QWidget *parent);
+    void refresh(const ClusterReport &cluster, const MemberReport &selected) override;
 
 private:
-    /// Of a server outside the cluster.
+    /// A check of a server outside the cluster.
     struct Check
     {
         QString row;
@@ -30,7 +31,7 @@ private:
         QString path;
     };
 
-    void showReach(const ReachAtNode &node);
+    void showConnectivity(const ConnectivityAtNode &node);
     void checkOutside();
     void begin(const std::vector<Check> &checks);
     void checkNext();
@@ -40,7 +41,7 @@ private:
     QLabel *m_checkedAt;
     QList<Check> m_unchecked;
     int m_checking = 0;
-    bool m_isAsking = false;
+    bool m_isFetching = false;
 };
 
 } // namespace mdash::console

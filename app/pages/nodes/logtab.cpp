@@ -38,42 +38,42 @@ LogTab::LogTab(ClusterClient &client, QWidget *parent)
     m_tail->view().setEmptyText(tr("The node's log appears here."));
     body().addWidget(m_tail, 1);
     connect(m_level, &QComboBox::currentIndexChanged, this, [this] {
-        beginAnew();
-        ask();
+        restart();
+        fetch();
     });
 }
 
-void LogTab::look(const ClusterReport &, const MemberReport &selected)
+void LogTab::refresh(const ClusterReport &, const MemberReport &selected)
 {
     if (std::exchange(m_nodeId, selected.id) != selected.id)
-        beginAnew();
+        restart();
     if (selected.state == "gone"_L1)
-        sayProblem({ErrorCode::Unavailable, tr("%1 is down. The rest of its log is on its machine.").arg(selected.name), {}, {}});
+        showProblem({ErrorCode::Unavailable, tr("%1 is down. The rest of its log is on its machine.").arg(selected.name), {}, {}});
     else
-        ask();
+        fetch();
 }
 
-void LogTab::beginAnew()
+void LogTab::restart()
 {
     ++m_tailNumber;
-    m_isAsking = false;
+    m_isFetching = false;
     m_newest = 0;
     m_tail->clear();
     clearProblem();
 }
 
-void LogTab::ask()
+void LogTab::fetch()
 {
-    if (m_nodeId.isEmpty() || std::exchange(m_isAsking, true))
+    if (m_nodeId.isEmpty() || std::exchange(m_isFetching, true))
         return;
     const QString path =
         u"/api/cluster/nodes/%1/log?limit=2000&level=%2&after=%3"_s.arg(m_nodeId, m_level->currentData().toString()).arg(m_newest);
-    m_client.ask<NodeLogReport>({.path = path}, this, [this, number = m_tailNumber](const Result<NodeLogReport> &log) {
+    m_client.fetch<NodeLogReport>({.path = path}, this, [this, number = m_tailNumber](const Result<NodeLogReport> &log) {
         if (number != m_tailNumber)
             return;
-        m_isAsking = false;
+        m_isFetching = false;
         if (!log)
-            return sayProblem(log.error());
+            return showProblem(log.error());
         clearProblem();
         append(*log);
     });

@@ -10,27 +10,27 @@ namespace mdash::console {
 
 class TailView;
 
-/// The tail of the selected node's log, from a level on.
+/// The tail of the selected node's log, filtered by minimum level.
 class LogTab final : public NodeTab
 {
     Q_OBJECT
 
 public:
     LogTab(ClusterClient &client, QWidget *parent);
-    void look(const ClusterReport &cluster, const MemberReport &selected) override;
+    void refresh(const ClusterReport &cluster, const MemberReport &selected) override;
 
 private:
-    void beginAnew();
-    void ask();
+    void restart();
+    void fetch();
     void append(const NodeLogReport &log);
 
     ClusterClient &m_client;
     QComboBox *m_level;
     TailView *m_tail;
     QString m_nodeId;
-    qint64 m_newest = 0; // number of a line
-    int m_tailNumber = 0; // another one for each node and level
-    bool m_isAsking = false; // for this tail
+    qint64 m_newest = 0; // number of the last line received
+    int m_tailNumber = 0; // incremented when the node or the level changes
+    bool m_isFetching = false; // a request for the current tail is in flight
 };
 
 } // namespace mdash::console

@@ -5,18 +5,18 @@
 
 namespace mdash::console {
 
-/// The selected node's key figures, with those of the others behind them.
+/// Charts of the selected node's key metrics, with the other nodes in the background.
 class MetricsTab final : public NodeTab
 {
 public:
     MetricsTab(ClusterClient &client, QWidget *parent) : NodeTab(parent), m_charts(new NodeCharts(client, NodeCharts::Choice::Node, this))
     {
         body().addWidget(m_charts, 1);
-        connect(m_charts, &NodeCharts::failed, this, &MetricsTab::sayProblem);
-        connect(m_charts, &NodeCharts::answered, this, &MetricsTab::clearProblem);
+        connect(m_charts, &NodeCharts::failed, this, &MetricsTab::showProblem);
+        connect(m_charts, &NodeCharts::responseReceived, this, &MetricsTab::clearProblem);
     }
 
-    void look(const ClusterReport &cluster, const MemberReport &selected) override
+    void refresh(const ClusterReport &cluster, const MemberReport &selected) override
     {
         m_charts->showNodes(cluster, selected.name);
         m_charts->refresh();

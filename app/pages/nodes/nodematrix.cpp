@@ -13,10 +13,10 @@ NodeMatrix::NodeMatrix(QString name, QString corner, QWidget *parent)
     : QWidget(parent), m_name(std::move(name)), m_corner(std::move(corner))
 {
     (new QVBoxLayout(this))->setContentsMargins({});
-    makeView();
+    createView();
 }
 
-void NodeMatrix::makeView()
+void NodeMatrix::createView()
 {
     std::vector<Column> columns{{u"what"_s, m_corner}};
     for (const MemberReport &node : m_nodes)
@@ -42,7 +42,7 @@ bool NodeMatrix::setNodes(const ClusterReport &cluster, bool withGone)
     m_nodes = std::move(nodes);
     if (areOthers) {
         m_rows.clear();
-        makeView();
+        createView();
     }
     return areOthers;
 }

@@ -9,32 +9,33 @@ namespace mdash::console {
 
 class RowsView;
 
-/// A table with a column for each node, filled cell by cell as answers come.
+/// A table with one column per node, filled cell by cell as responses arrive.
 class NodeMatrix final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// @p corner heads the rows' titles.
+    /// @p corner is the header of the row title column.
     NodeMatrix(QString name, QString corner, QWidget *parent);
 
-    /// Those that are not gone, and with @p withGone all. True if they are others than before: then all rows are dropped.
+    /// Sets the columns to the nodes of @p cluster. Nodes that are down are included only if @p withGone is set. If the nodes changed,
+    /// drops all rows and returns true.
     bool setNodes(const ClusterReport &cluster, bool withGone);
     [[nodiscard]] const std::vector<MemberReport> &nodes() const { return m_nodes; }
-    /// Rows keep the order of their first call.
+    /// Rows keep the order in which they were first added.
     void addRow(const QString &key, const Cell &title);
-    /// Of a row or a node that is not there, nothing.
+    /// Does nothing if the row or the node does not exist.
     void set(const QString &key, const QString &nodeId, const Cell &cell);
     void setAll(const QString &key, const Cell &cell);
     void removeRows(const std::function<bool(const QString &key)> &isObsolete);
 
 private:
-    void makeView();
+    void createView();
 
     const QString m_name, m_corner;
     std::vector<MemberReport> m_nodes;
     std::vector<Row> m_rows;
-    KeyedModel *m_model = nullptr; // its columns are fixed, so it is made anew with its view, which owns it
+    KeyedModel *m_model = nullptr; // owned by the view; both are recreated because a model's columns are fixed
     RowsView *m_view = nullptr;
     int m_added = 0;
 };

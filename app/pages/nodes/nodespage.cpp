@@ -1,13 +1,13 @@
 #include "pages/nodes/nodespage.h"
 
-#include "client/wholefile.h"
+#include "client/fileio.h"
 #include "models/clusterrows.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "pages/nodes/allnodestab.h"
 #include "pages/nodes/configurationtab.h"
+#include "pages/nodes/connectivitytab.h"
 #include "pages/nodes/logtab.h"
 #include "pages/nodes/metricstab.h"
-#include "pages/nodes/reachtab.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
 #include "widgets/filechoice.h"
@@ -45,38 +45,38 @@ Badge nodesBadge(const ClusterReport &cluster)
 
 } // namespace
 
-NodesPage::NodesPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent)
-    : Page({u"nodes"_s, tr("Nodes"), {}, u"server"_s}, parent), m_client(client), m_news(news), m_jobs(jobs), m_nodes(nodeColumns()),
-      m_question(new Banner(this)), m_view(new RowsView(m_nodes, this)), m_tabs(new QTabWidget(this)),
+NodesPage::NodesPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
+    : Page({u"nodes"_s, tr("Nodes"), {}, u"server"_s}, parent), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs),
+      m_nodes(nodeColumns()), m_prompt(new Banner(this)), m_view(new RowsView(m_nodes, this)), m_tabs(new QTabWidget(this)),
       m_metrics(new MetricsTab(client, this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter the nodes"), this);
-    makeActs(*bar);
-    makeTabs();
+    createActions(*bar);
+    createTabs();
     m_view->setWideColumn(0);
     m_view->setAccessibleName(tr("Nodes"));
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
-    body().addWidget(m_question);
+    body().addWidget(m_prompt);
     body().addWidget(bar);
     body().addWidget(m_view);
     body().addWidget(m_tabs, 1);
-    connect(&news, &ClusterNews::changed, this, &NodesPage::follow);
-    connect(m_question, &Banner::acted, this, [this] { order(u"drain"_s, tr("Drain %1")); });
-    connect(m_question, &Banner::cancelled, m_view, qOverload<>(&QWidget::setFocus));
+    connect(&statusFeed, &ClusterStatusFeed::changed, this, &NodesPage::follow);
+    connect(m_prompt, &Banner::actionTriggered, this, [this] { submit(u"drain"_s, tr("Drain %1")); });
+    connect(m_prompt, &Banner::cancelled, m_view, qOverload<>(&QWidget::setFocus));
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         const MemberReport *node = selected();
-        m_question->clear();
+        m_prompt->clear();
         showSelected();
         Q_EMIT objectChanged(node ? node->name : QString(), node ? node->name : QString());
     });
     showSelected();
 }
 
-void NodesPage::makeActs(FilterBar &bar)
+void NodesPage::createActions(FilterBar &bar)
 {
-    m_drain = destructive(changesCluster(addAction(icon(u"unplug"_s), tr("Drain…"), this, &NodesPage::askToDrain)));
-    m_resume = changesCluster(addAction(icon(u"play"_s), tr("Resume"), this, [this] { order(u"resume"_s, tr("Resume %1")); }));
+    m_drain = destructive(changesCluster(addAction(icon(u"unplug"_s), tr("Drain…"), this, &NodesPage::confirmDrain)));
+    m_resume = changesCluster(addAction(icon(u"play"_s), tr("Resume"), this, [this] { submit(u"resume"_s, tr("Resume %1")); }));
     m_diagnostics = addAction(icon(u"download"_s), tr("Diagnostics…"), this, [this] {
         const MemberReport *node = selected();
         const QString name = QString(node ? node->name : QString()).replace(QRegularExpression(u"[^\\w.-]"_s), u"_"_s);
@@ -84,79 +84,80 @@ void NodesPage::makeActs(FilterBar &bar)
                           [this](const QString &path) { saveDiagnostics(path); });
     });
     QAction *reload = changesCluster(addAction(icon(u"refresh-cw"_s), tr("Reload provisioning"), this, [this] {
-        const ApiCall call = ApiCall::order("POST", u"/api/admin/provisioning/dashboards/reload"_s); // takes files of all kinds
-        runOrders(m_client, m_jobs, this, tr("Reload provisioning"),
-                  {{.about = m_client.state().nodeName, .call = call, .twice = Order::Twice::Harmless}}, {});
+        // reloads all kinds of provisioning files
+        const ApiCall call = ApiCall::submit("POST", u"/api/admin/provisioning/dashboards/reload"_s);
+        runBatch(m_client, m_jobs, this, tr("Reload provisioning"),
+                 {{.subject = m_client.state().nodeName, .call = call, .idempotency = WriteRequest::Idempotency::Idempotent}}, {});
     }));
     reload->setToolTip(tr("Applies the provisioning files now. Settings are read only when a node starts."));
     addPageAction(reload);
-    for (QAction *act : {m_drain, m_resume, m_diagnostics})
-        bar.add(act);
+    for (QAction *action : {m_drain, m_resume, m_diagnostics})
+        bar.add(action);
 }
 
-void NodesPage::makeTabs()
+void NodesPage::createTabs()
 {
     m_tabs->setDocumentMode(true);
-    m_tabs->setAccessibleName(tr("About the selected node"));
+    m_tabs->setAccessibleName(tr("Selected node details"));
     for (QToolButton *arrow : m_tabs->tabBar()->findChildren<QToolButton *>())
         arrow->setAccessibleName(arrow->objectName() == "ScrollLeftButton"_L1 ? tr("Earlier tabs") : tr("Later tabs"));
     m_tabs->addTab(m_metrics, tr("Metrics"));
     m_tabs->addTab(new ConfigurationTab(m_client, this), tr("Configuration"));
     m_tabs->addTab(new LogTab(m_client, this), tr("Log"));
-    m_tabs->addTab(new ReachTab(m_client, this), tr("Connectivity"));
+    m_tabs->addTab(new ConnectivityTab(m_client, this), tr("Connectivity"));
     const int all = m_tabs->addTab(new AllNodesTab(m_client, this), tr("All nodes"));
     addAction(tr("Query all nodes"), this, [this, all] { m_tabs->setCurrentIndex(all); });
-    connect(m_tabs, &QTabWidget::currentChanged, this, &NodesPage::lookAtTab);
+    connect(m_tabs, &QTabWidget::currentChanged, this, &NodesPage::refreshTab);
     const auto onCharts = [this] {
-        if (m_news.isCurrent() && progress() == Progress::Loading)
+        if (m_statusFeed.isCurrent() && progress() == Progress::Loading)
             setReady();
     };
-    connect(&m_metrics->charts(), &NodeCharts::answered, this, onCharts);
+    connect(&m_metrics->charts(), &NodeCharts::responseReceived, this, onCharts);
     connect(&m_metrics->charts(), &NodeCharts::failed, this, onCharts);
 }
 
 void NodesPage::refresh()
 {
-    m_news.refresh();
+    m_statusFeed.refresh();
 }
 
 void NodesPage::refreshBadge()
 {
-    if (m_news.cluster())
-        Q_EMIT badgeChanged(nodesBadge(*m_news.cluster()));
+    if (m_statusFeed.cluster())
+        Q_EMIT badgeChanged(nodesBadge(*m_statusFeed.cluster()));
 }
 
 void NodesPage::follow()
 {
-    const auto &cluster = m_news.cluster();
+    const auto &cluster = m_statusFeed.cluster();
     refreshBadge();
     if (!isVisible())
         return;
     if (cluster) {
         m_nodes.setRows(nodeRows(*cluster));
-        selectWanted();
-        showSelected(); // also with an old table: logs and nodes may answer without the database
+        selectRequested();
+        showSelected(); // even with stale rows: logs and direct requests can work without the database
     }
-    const bool awaitsCharts = progress() == Progress::Loading && m_tabs->currentWidget() == m_metrics && !m_metrics->charts().hasAnswer();
-    if (m_news.error())
-        setFailed(*m_news.error());
-    else if (m_news.isCurrent() && !awaitsCharts)
+    const bool awaitsCharts = progress() == Progress::Loading && m_tabs->currentWidget() == m_metrics && !m_metrics->charts().hasResponse();
+    if (m_statusFeed.error())
+        setFailed(*m_statusFeed.error());
+    else if (m_statusFeed.isCurrent() && !awaitsCharts)
         setReady();
 }
 
 void NodesPage::showObject(const QString &name)
 {
-    m_wanted = name;
-    selectWanted();
+    m_pendingSelection = name;
+    selectRequested();
 }
 
-/// At first the node that answers.
-void NodesPage::selectWanted()
+/// Initially selects the node that served the report.
+void NodesPage::selectRequested()
 {
-    const auto &cluster = m_news.cluster();
+    const auto &cluster = m_statusFeed.cluster();
     if (!cluster || m_nodes.rowCount() == 0)
         return;
-    const QString name = std::exchange(m_wanted, {});
+    const QString name = std::exchange(m_pendingSelection, {});
     auto node = std::ranges::find(cluster->nodes, name, &MemberReport::name);
     if (node == cluster->nodes.end() && !m_view->currentIndex().isValid())
         node = std::ranges::find(cluster->nodes, true, &MemberReport::self);
@@ -166,7 +167,7 @@ void NodesPage::selectWanted()
 
 const MemberReport *NodesPage::selected() const
 {
-    const auto &cluster = m_news.cluster();
+    const auto &cluster = m_statusFeed.cluster();
     if (!cluster)
         return nullptr;
     const auto node = std::ranges::find(cluster->nodes, m_view->selectedKeys().value(0), &MemberReport::id);
@@ -180,21 +181,21 @@ void NodesPage::showSelected()
     m_resume->setEnabled(node && node->state == "draining"_L1);
     m_diagnostics->setEnabled(node != nullptr);
     m_tabs->setEnabled(node != nullptr);
-    lookAtTab();
+    refreshTab();
 }
 
-void NodesPage::lookAtTab()
+void NodesPage::refreshTab()
 {
     const MemberReport *node = selected();
     auto *tab = qobject_cast<NodeTab *>(m_tabs->currentWidget());
-    if (const auto &cluster = m_news.cluster(); cluster && node && tab)
-        tab->look(*cluster, *node);
+    if (const auto &cluster = m_statusFeed.cluster(); cluster && node && tab)
+        tab->refresh(*cluster, *node);
 }
 
-void NodesPage::askToDrain()
+void NodesPage::confirmDrain()
 {
     const MemberReport *node = selected();
-    const auto &cluster = m_news.cluster();
+    const auto &cluster = m_statusFeed.cluster();
     if (!node || !cluster)
         return;
     const qsizetype others = countInState(*cluster, u"ready"_s) - 1;
@@ -203,25 +204,25 @@ void NodesPage::askToDrain()
             ? tr("Load balancers stop sending it requests. Its live connections and alert rules move to other nodes. Nodes that stay ready: %1.")
                   .arg(others)
             : tr("No other node is ready: load balancers will have no node to send requests to, and no node will record alerts.");
-    m_question->askToDestroy(tr("Drain %1?").arg(node->name), impact, tr("Drain node"), node->name);
+    m_prompt->confirmDestructive(tr("Drain %1?").arg(node->name), impact, tr("Drain node"), node->name);
 }
 
 void NodesPage::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() != Qt::Key_Escape || m_question->isHidden())
+    if (event->key() != Qt::Key_Escape || m_prompt->isHidden())
         return Page::keyPressEvent(event);
-    m_question->clear();
+    m_prompt->clear();
     m_view->setFocus();
 }
 
-/// @p title has %1 for the node's name.
-void NodesPage::order(const QString &verb, const QString &title)
+/// %1 in @p title is replaced by the node's name.
+void NodesPage::submit(const QString &verb, const QString &title)
 {
-    m_question->clear();
+    m_prompt->clear();
     m_view->setFocus();
     if (const MemberReport *node = selected()) {
-        const ApiCall call = ApiCall::order("POST", u"/api/cluster/nodes/%1/%2"_s.arg(node->id, verb));
-        runOrders(m_client, m_jobs, this, title.arg(node->name), {{node->name, call}}, [this](const OrderResults &) { refresh(); });
+        const ApiCall call = ApiCall::submit("POST", u"/api/cluster/nodes/%1/%2"_s.arg(node->id, verb));
+        runBatch(m_client, m_jobs, this, title.arg(node->name), {{node->name, call}}, [this](const BatchResults &) { refresh(); });
     }
 }
 
@@ -230,11 +231,11 @@ void NodesPage::saveDiagnostics(const QString &path)
     const MemberReport *node = selected();
     if (!node)
         return;
-    const auto save = [path](const ApiAnswer &answer) {
-        return writeWhole(path, {answer.body.constData(), static_cast<std::size_t>(answer.body.size())});
+    const auto save = [path](const ApiResponse &response) {
+        return writeAtomically(path, {response.body.constData(), static_cast<std::size_t>(response.body.size())});
     };
     const ApiCall call{.path = u"/api/cluster/nodes/%1/diagnostics"_s.arg(node->id)};
-    runOrders(m_client, m_jobs, this, tr("Save the diagnostics of %1 to %2").arg(node->name, path), {{node->name, call, save}}, {});
+    runBatch(m_client, m_jobs, this, tr("Save the diagnostics of %1 to %2").arg(node->name, path), {{node->name, call, save}}, {});
 }
 
 } // namespace mdash::console

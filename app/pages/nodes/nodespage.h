@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 #include "models/jobs.h"
 #include "widgets/page.h"
 
@@ -12,44 +12,44 @@ class FilterBar;
 class MetricsTab;
 class RowsView;
 
-/// The nodes, orders to them, and tabs about the selected one.
+/// The table of nodes with their actions, and detail tabs for the selected node.
 class NodesPage final : public Page
 {
     Q_OBJECT
 
 public:
-    NodesPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent = nullptr);
+    NodesPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
     void refreshBadge() override;
     void showObject(const QString &name) override;
-    /// Saves the diagnostics of the selected node, as a job.
+    /// Starts a job that saves the diagnostics of the selected node.
     void saveDiagnostics(const QString &path);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void makeActs(FilterBar &bar);
-    void makeTabs();
+    void createActions(FilterBar &bar);
+    void createTabs();
     void follow();
-    void selectWanted();
+    void selectRequested();
     void showSelected();
-    void lookAtTab();
-    void askToDrain();
-    void order(const QString &verb, const QString &title);
+    void refreshTab();
+    void confirmDrain();
+    void submit(const QString &verb, const QString &title);
     [[nodiscard]] const MemberReport *selected() const;
 
     ClusterClient &m_client;
-    ClusterNews &m_news;
+    ClusterStatusFeed &m_statusFeed;
     Jobs &m_jobs;
     KeyedModel m_nodes;
-    Banner *m_question; // about the selected node
+    Banner *m_prompt; // confirmation for the selected node
     RowsView *m_view;
     QTabWidget *m_tabs;
     MetricsTab *m_metrics;
     QAction *m_drain = nullptr, *m_resume = nullptr, *m_diagnostics = nullptr;
-    QString m_wanted; // name of a node, until the table is there
+    QString m_pendingSelection; // name of the node to select once the table is loaded
 };
 
 } // namespace mdash::console

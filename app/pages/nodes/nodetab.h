@@ -18,13 +18,14 @@ class NodeTab : public QWidget
 public:
     explicit NodeTab(QWidget *parent = nullptr);
 
-    /// Called while the tab is shown: when it comes up, when another node is selected, and with each refresh.
-    virtual void look(const ClusterReport &cluster, const MemberReport &selected) = 0;
+    /// Called only for the visible tab: when it is shown, when another node is selected, and on each refresh.
+    virtual void refresh(const ClusterReport &cluster, const MemberReport &selected) = 0;
 
 protected:
     [[nodiscard]] QVBoxLayout &body() { return *m_body; }
-    /// Says @p error above what the tab shows, which stays and is drawn as stale. A database outage is left to the window's banner.
-    void sayProblem(const Error &error);
+    /// Shows @p error above the tab's content, which stays visible and is marked as stale. A database outage is reported only by the
+    /// window's banner.
+    void showProblem(const Error &error);
     void clearProblem();
 
 private:

@@ -3,6 +3,7 @@
 #include "api/access.h"
 #include "api/alertrules.h"
 #include "api/deliverystatus.h"
+#include "models/alertingrows.h"
 #include "models/licencetexts.h"
 #include "models/texts.h"
 #include "pages/overview/linkbutton.h"
@@ -20,8 +21,8 @@ using SummaryValue = ClusterSummary::Value;
 
 SummaryValue licenceSummary(const LicenceReport &licence)
 {
-    const LicenceVerdict verdict = verdictOn(licence, QDateTime::currentMSecsSinceEpoch());
-    return {verdict.state, verdict.word, verdict.left};
+    const LicenceSummary result = summariseLicence(licence, QDateTime::currentMSecsSinceEpoch());
+    return {result.state, result.word, result.left};
 }
 
 SummaryValue rulesSummary(const RuleListPage &rules)
@@ -44,15 +45,10 @@ SummaryValue rulesSummary(const RuleListPage &rules)
 
 SummaryValue deliverySummary(const DeliveryStatus &status)
 {
-    QStringList parts;
-    if (status.failed > 0)
-        parts.append(ClusterSummary::tr("%L1 failed").arg(status.failed));
-    if (status.overdue > 0)
-        parts.append(ClusterSummary::tr("%L1 overdue").arg(status.overdue));
     const qint64 onTime = status.pending - status.overdue;
     const QString pending = onTime > 0 ? ClusterSummary::tr("%L1 pending").arg(onTime) : QString();
-    if (!parts.isEmpty())
-        return {status.failed > 0 ? State::Down : State::Warning, parts.join(u", "_s), pending};
+    if (status.problems() > 0)
+        return {status.failed > 0 ? State::Down : State::Warning, deliveryProblemsText(status.failed, status.overdue), pending};
     return onTime > 0 ? SummaryValue{State::Info, pending} : SummaryValue{State::Ok, ClusterSummary::tr("All delivered")};
 }
 
@@ -86,7 +82,7 @@ ClusterSummary::ClusterSummary(ClusterClient &client, QWidget *parent)
 ClusterSummary::Line ClusterSummary::addLine(const QString &title, const QString &pageId)
 {
     auto *link = new LinkButton(title, this);
-    connect(link, &LinkButton::clicked, this, [this, pageId] { Q_EMIT pageWanted(pageId); });
+    connect(link, &LinkButton::clicked, this, [this, pageId] { Q_EMIT pageRequested(pageId); });
     const Line line{new StateLabel(this), hintLabel({}, this)};
     line.rest->setWordWrap(false);
     auto *values = new QHBoxLayout;
@@ -100,23 +96,23 @@ ClusterSummary::Line ClusterSummary::addLine(const QString &title, const QString
 }
 
 template<typename Type, typename Describe>
-void ClusterSummary::ask(const QString &path, Line line, Describe describe)
+void ClusterSummary::fetch(const QString &path, Line line, Describe describe)
 {
-    m_client.ask<Type>({.path = path}, this, [this, line, describe](const Result<Type> &answer) {
-        const Value value = answer ? describe(*answer) : failureSummary(answer.error());
-        line.value->say(value.state, value.text);
-        line.value->setToolTip(answer ? QString() : plainTip(answer.error().detail));
+    m_client.fetch<Type>({.path = path}, this, [this, line, describe](const Result<Type> &response) {
+        const Value value = response ? describe(*response) : failureSummary(response.error());
+        line.value->showMessage(value.state, value.text);
+        line.value->setToolTip(response ? QString() : plainTip(response.error().detail));
         line.rest->setText(value.rest);
-        Q_EMIT answered();
+        Q_EMIT responseReceived();
     });
 }
 
 void ClusterSummary::refresh()
 {
-    ask<LicenceReport>(u"/api/licensing/token"_s, m_licence, licenceSummary);
-    ask<RuleListPage>(u"/api/alerting/rules?limit=0"_s, m_alerts, rulesSummary);
-    ask<SessionPage>(u"/api/admin/sessions?perpage=1"_s, m_sessions, sessionsSummary);
-    ask<DeliveryStatus>(u"/api/alerting/delivery-status?brief=true"_s, m_notifications, [this](const DeliveryStatus &status) {
+    fetch<LicenceReport>(u"/api/licensing/token"_s, m_licence, licenceSummary);
+    fetch<RuleListPage>(u"/api/alerting/rules?limit=0"_s, m_alerts, rulesSummary);
+    fetch<SessionPage>(u"/api/admin/sessions?perpage=1"_s, m_sessions, sessionsSummary);
+    fetch<DeliveryStatus>(u"/api/alerting/delivery-status?brief=true"_s, m_notifications, [this](const DeliveryStatus &status) {
         m_undelivered = status.problems();
         return deliverySummary(status);
     });
@@ -124,11 +120,11 @@ void ClusterSummary::refresh()
 
 void ClusterSummary::showDatabase(const Cell &database)
 {
-    m_database.value->say(database.state, database.text);
+    m_database.value->showMessage(database.state, database.text);
     m_database.value->setToolTip(plainTip(database.tip));
 }
 
-bool ClusterSummary::hasAnswers() const
+bool ClusterSummary::hasResponses() const
 {
     return std::ranges::none_of(std::array{m_licence, m_alerts, m_sessions, m_notifications},
                                 [](const Line &line) { return line.value->text().isEmpty(); });

@@ -10,7 +10,7 @@ namespace mdash::console {
 
 class StateLabel;
 
-/// Database, alerts, notifications, sessions and licence in a line each, with links to their pages.
+/// One line each for database, alerts, notifications, sessions and licence, with links to their pages.
 class ClusterSummary final : public Card
 {
     Q_OBJECT
@@ -28,13 +28,13 @@ public:
     void refresh();
     void showDatabase(const Cell &database);
     /// Whether each request has succeeded or failed once.
-    [[nodiscard]] bool hasAnswers() const;
+    [[nodiscard]] bool hasResponses() const;
     /// Failed and overdue notifications, as of the last response.
     [[nodiscard]] qint64 undelivered() const { return m_undelivered; }
 
 Q_SIGNALS:
-    void answered();
-    void pageWanted(const QString &id);
+    void responseReceived();
+    void pageRequested(const QString &id);
 
 private:
     struct Line
@@ -44,9 +44,9 @@ private:
     };
 
     [[nodiscard]] Line addLine(const QString &title, const QString &pageId);
-    /// @p describe gives the Value of a response.
+    /// @p describe converts a response to a Value.
     template<typename Type, typename Describe>
-    void ask(const QString &path, Line line, Describe describe);
+    void fetch(const QString &path, Line line, Describe describe);
 
     ClusterClient &m_client;
     QGridLayout *m_layout;

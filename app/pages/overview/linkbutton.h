@@ -4,7 +4,7 @@
 
 namespace mdash::console {
 
-/// A button that looks like a link, because it only leads to another page.
+/// A button styled as a link, because it only navigates to another page.
 class LinkButton final : public QAbstractButton
 {
 public:

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 #include "models/jobs.h"
 #include "widgets/page.h"
 
@@ -11,38 +11,38 @@ class ClusterSummary;
 class NodeCharts;
 class RowsView;
 
-/// How the cluster is: a sentence, its nodes, a summary, their figures over the last hour, and what happened last.
+/// Cluster overview: health message, nodes, summary, metrics of the last hour, and recent events.
 class OverviewPage final : public Page
 {
     Q_OBJECT
 
 public:
-    OverviewPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent = nullptr);
+    OverviewPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
-    /// The name of a node.
+    /// @p object is the name of a node.
     void showObject(const QString &object) override;
-    /// What the page shows, with all rows of its tables, as a job.
+    /// Starts a job that saves the page as a PDF, with all rows of its tables.
     void savePdf(const QString &path);
 
 private:
     void addPdfAction();
     void follow();
-    void noteAnswer();
+    void recordResponse();
     void followNodes();
     void showHealth();
     void showCluster(const ClusterReport &cluster);
 
     ClusterClient &m_client;
-    ClusterNews &m_news;
+    ClusterStatusFeed &m_statusFeed;
     Jobs &m_jobs;
     Banner *m_health;
     ClusterMap *m_map;
     ClusterSummary *m_summary;
     NodeCharts *m_charts;
-    KeyedModel m_nodes, m_findings, m_events;
-    RowsView *m_nodesView, *m_findingsView, *m_eventsView;
-    QString m_wanted; // to select when it is there
+    KeyedModel m_nodes, m_warnings, m_events;
+    RowsView *m_nodesView, *m_warningsView, *m_eventsView;
+    QString m_pendingSelection; // name of the node to select once it is listed
 };
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
-#include "pages/overview/paperreport.h"
+#include "pages/overview/printablereport.h"
 
-#include "client/wholefile.h"
+#include "client/fileio.h"
 #include "widgets/colours.h"
 
 #include <QBuffer>
@@ -13,35 +13,35 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr int paperDpi = 96, paperPictureWidth = 1020; // across A4, within its margins
+constexpr int paperDpi = 96, paperImageWidth = 1020; // printable width of landscape A4, in pixels
 
 } // namespace
 
-PaperReport::PaperReport(const QString &title) : m_title(title), m_html(u"<h2>%1</h2>"_s.arg(title.toHtmlEscaped())) {}
+PrintableReport::PrintableReport(const QString &title) : m_title(title), m_html(u"<h2>%1</h2>"_s.arg(title.toHtmlEscaped())) {}
 
-void PaperReport::addText(const QString &text)
+void PrintableReport::addText(const QString &text)
 {
     m_html += u"<p>%1</p>"_s.arg(text.toHtmlEscaped());
 }
 
-void PaperReport::addPicture(QWidget &widget)
+void PrintableReport::addImage(QWidget &widget)
 {
     if (widget.size().isEmpty())
         return;
-    QImage picture(widget.size() * 2, QImage::Format_RGB32);
-    picture.setDevicePixelRatio(2);
-    picture.fill(Qt::white);
-    widget.setPalette(paletteOf(Look::Light));
-    widget.render(&picture, {}, {}, QWidget::DrawChildren);
+    QImage image(widget.size() * 2, QImage::Format_RGB32);
+    image.setDevicePixelRatio(2);
+    image.fill(Qt::white);
+    widget.setPalette(paletteOf(ColourTheme::Light));
+    widget.render(&image, {}, {}, QWidget::DrawChildren);
     widget.setPalette({});
-    const int width = std::min(widget.width(), paperPictureWidth);
-    m_html += u"<p><img src='picture:%1' width='%2' height='%3'></p>"_s.arg(m_pictures.size())
+    const int width = std::min(widget.width(), paperImageWidth);
+    m_html += u"<p><img src='picture:%1' width='%2' height='%3'></p>"_s.arg(m_images.size())
                   .arg(width)
                   .arg(widget.height() * width / widget.width());
-    m_pictures.append(picture);
+    m_images.append(image);
 }
 
-void PaperReport::addTable(const QString &heading, const QAbstractItemModel &rows)
+void PrintableReport::addTable(const QString &heading, const QAbstractItemModel &rows)
 {
     if (rows.rowCount() == 0)
         return;
@@ -59,7 +59,7 @@ void PaperReport::addTable(const QString &heading, const QAbstractItemModel &row
     m_html += "</table>"_L1;
 }
 
-Result<void> PaperReport::savePdf(const QString &path) const
+Result<void> PrintableReport::savePdf(const QString &path) const
 {
     QBuffer file;
     file.open(QIODevice::WriteOnly);
@@ -69,11 +69,11 @@ Result<void> PaperReport::savePdf(const QString &path) const
     paper.setPageLayout(QPageLayout(QPageSize(QPageSize::A4), QPageLayout::Landscape, {12, 12, 12, 12}, QPageLayout::Millimeter));
     QTextDocument document;
     document.setHtml(m_html);
-    for (int number = 0; const QImage &picture : m_pictures)
-        document.addResource(QTextDocument::ImageResource, QUrl(u"picture:%1"_s.arg(number++)), picture);
+    for (int number = 0; const QImage &image : m_images)
+        document.addResource(QTextDocument::ImageResource, QUrl(u"picture:%1"_s.arg(number++)), image);
     document.setPageSize(paper.pageLayout().paintRectPixels(paperDpi).size());
     document.print(&paper);
-    return writeWhole(path, file.data().toStdString());
+    return writeAtomically(path, file.data().toStdString());
 }
 
 } // namespace mdash::console

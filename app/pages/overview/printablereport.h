@@ -9,23 +9,23 @@ class QWidget;
 
 namespace mdash::console {
 
-/// Texts, pictures and whole tables, one below the other, for paper. A value: it is filled on the GUI thread, and saved on any.
-class PaperReport
+/// A printable sequence of texts, images and complete tables. This is a value type: fill it on the GUI thread and save it on any thread.
+class PrintableReport
 {
 public:
-    explicit PaperReport(const QString &title);
+    explicit PrintableReport(const QString &title);
 
     void addText(const QString &text);
-    /// As it looks in the light colours.
-    void addPicture(QWidget &widget);
-    /// Nothing of a table without rows.
+    /// Renders @p widget in the light theme.
+    void addImage(QWidget &widget);
+    /// Skips the table if it has no rows.
     void addTable(const QString &heading, const QAbstractItemModel &rows);
-    /// On A4. Fails with a sentence that names @p path.
+    /// Saves in A4 format. The error message names @p path.
     [[nodiscard]] Result<void> savePdf(const QString &path) const;
 
 private:
     QString m_title, m_html;
-    QList<QImage> m_pictures;
+    QList<QImage> m_images;
 };
 
 } // namespace mdash::console

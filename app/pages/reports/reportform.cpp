@@ -1,6 +1,6 @@
 #include "pages/reports/reportform.h"
 
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "pages/reports/reportrows.h"
 #include "pages/reports/reportschedulefields.h"
 #include "widgets/banner.h"
@@ -47,12 +47,12 @@ ReportForm::ReportForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     auto *cards = new QWidget(area);
     auto *grid = new QGridLayout(cards);
     grid->setContentsMargins({});
-    grid->addWidget(makeContentCard(), 0, 0, 2, 1);
+    grid->addWidget(createContentCard(), 0, 0, 2, 1);
     auto *when = new Card(tr("Schedule"), cards);
     m_schedule = new ReportScheduleFields(when);
     when->body().addWidget(m_schedule);
     grid->addWidget(when, 0, 1);
-    grid->addWidget(makeMailCard(), 1, 1);
+    grid->addWidget(createMailCard(), 1, 1);
     grid->setColumnStretch(0, 1);
     grid->setColumnStretch(1, 1);
     grid->setRowStretch(1, 1);
@@ -78,7 +78,7 @@ ReportForm::ReportForm(ClusterClient &client, Jobs &jobs, QWidget *parent)
     connect(cancel, &QPushButton::clicked, this, &ReportForm::cancelled);
 }
 
-QWidget *ReportForm::makeContentCard()
+QWidget *ReportForm::createContentCard()
 {
     auto *card = new Card(tr("Content"), this);
     auto *form = new QFormLayout;
@@ -97,7 +97,7 @@ QWidget *ReportForm::makeContentCard()
     return card;
 }
 
-QWidget *ReportForm::makeMailCard()
+QWidget *ReportForm::createMailCard()
 {
     auto *card = new Card(tr("E-mail"), this);
     auto *form = new QFormLayout;
@@ -148,14 +148,14 @@ void ReportForm::open(const Report &report)
     m_outcome->clear();
     m_name->setFocus();
     check();
-    m_client.ask<std::vector<ContentHit>>({.path = u"/api/search?type=dash-db&limit=5000"_s}, this, [this](const auto &hits) {
+    m_client.fetch<std::vector<ContentHit>>({.path = u"/api/search?type=dash-db&limit=5000"_s}, this, [this](const auto &hits) {
         if (!hits)
-            return m_outcome->sayError(State::Warning, tr("The dashboards could not be listed."), hits.error());
+            return m_outcome->showError(State::Warning, tr("The dashboards could not be listed."), hits.error());
         showDashboards(*hits);
     });
 }
 
-/// Each has a text of its own, because the text is what chooses it.
+/// Item texts must be unique, because the dashboard is selected by its text.
 void ReportForm::showDashboards(const std::vector<ContentHit> &hits)
 {
     const QString typed = m_dashboard->currentText();
@@ -180,7 +180,7 @@ ReportDashboard ReportForm::dashboard() const
     ReportDashboard shown{{m_dashboard->itemData(m_dashboard->findText(m_dashboard->currentText())).toString()},
                           {m_from->text().trimmed(), m_to->text().trimmed()}};
     const ReportDashboard &opened = m_report.dashboards.front();
-    if (m_variables->toPlainText() == reportVariableLines(opened).join(u'\n')) { // keeps values with line breaks or outer spaces
+    if (m_variables->toPlainText() == reportVariableLines(opened).join(u'\n')) { // preserves values with line breaks or surrounding spaces
         shown.reportVariables = opened.reportVariables;
         return shown;
     }
@@ -210,7 +210,7 @@ bool ReportForm::isEdited() const
     return jsonOf(definition()) != m_opened;
 }
 
-QString ReportForm::mistake() const
+QString ReportForm::error() const
 {
     if (m_name->text().trimmed().isEmpty())
         return tr("Enter a name.");
@@ -226,7 +226,7 @@ QString ReportForm::mistake() const
 
 void ReportForm::check()
 {
-    const QString problem = mistake();
+    const QString problem = error();
     m_hint->setText(problem.isEmpty() ? tr("When you save, you become the owner. The report runs with your permissions.") : problem);
     m_save->setEnabled(problem.isEmpty() && !m_isSaving);
 }
@@ -235,21 +235,23 @@ void ReportForm::save()
 {
     const ReportDefinition wanted = definition();
     const auto id = std::make_shared<qint64>(m_report.id);
-    const auto readId = [id](const ApiAnswer &answer) {
-        return JsonDocument::parse(answer.body.toStdString()).map([&](const JsonDocument &body) { *id = body.root()["id"].integer(*id); });
+    const auto readId = [id](const ApiResponse &response) {
+        return JsonDocument::parse(response.body.toStdString()).map([&](const JsonDocument &body) {
+            *id = body.root()["id"].integer(*id);
+        });
     };
-    const ApiCall call = *id > 0 ? ApiCall::order("PUT", u"/api/reports/%1"_s.arg(*id), jsonOf(wanted))
-                                 : ApiCall::order("POST", u"/api/reports"_s, jsonOf(wanted));
+    const ApiCall call = *id > 0 ? ApiCall::submit("PUT", u"/api/reports/%1"_s.arg(*id), jsonOf(wanted))
+                                 : ApiCall::submit("POST", u"/api/reports"_s, jsonOf(wanted));
     m_isSaving = true;
     m_outcome->clear();
     check();
-    runOrders(m_client, m_jobs, this, tr("Save a report"), {{wanted.name, call, readId}}, [this, id](const OrderResults &results) {
+    runBatch(m_client, m_jobs, this, tr("Save a report"), {{wanted.name, call, readId}}, [this, id](const BatchResults &results) {
         m_isSaving = false;
         check();
         if (!results.empty() && results.front())
             Q_EMIT saved(*id);
         else if (!results.empty())
-            m_outcome->say(State::Warning, {}, results.front().error().detail);
+            m_outcome->showMessage(State::Warning, {}, results.front().error().detail);
     });
 }
 

@@ -20,7 +20,7 @@ class Banner;
 class Heading;
 class ReportScheduleFields;
 
-/// Creates or edits one report. What was typed stays until the cluster has it.
+/// Creates or edits one report. The input is kept until the report is saved.
 class ReportForm final : public QWidget
 {
     Q_OBJECT
@@ -37,20 +37,20 @@ Q_SIGNALS:
     void cancelled();
 
 private:
-    [[nodiscard]] QWidget *makeContentCard();
-    [[nodiscard]] QWidget *makeMailCard();
+    [[nodiscard]] QWidget *createContentCard();
+    [[nodiscard]] QWidget *createMailCard();
     void showDashboards(const std::vector<ContentHit> &hits);
     [[nodiscard]] ReportDashboard dashboard() const;
     [[nodiscard]] ReportDefinition definition() const;
-    /// What keeps it from being saved; empty if nothing does. The server checks the rest.
-    [[nodiscard]] QString mistake() const;
+    /// Returns the validation error, or an empty string if there is none. The server validates the rest.
+    [[nodiscard]] QString error() const;
     void check();
     void save();
 
     ClusterClient &m_client;
     Jobs &m_jobs;
-    Report m_report; // as it was opened; a new one has the id 0
-    std::string m_opened; // definition() at that time
+    Report m_report; // as it was opened; the id is 0 for a new report
+    std::string m_opened; // definition() when the form was opened
     bool m_isSaving = false;
     Heading *m_title;
     Banner *m_outcome;

@@ -1,6 +1,6 @@
 #include "pages/reports/reportrows.h"
 
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/texts.h"
 
 #include <QCoreApplication>
@@ -47,7 +47,7 @@ Cell runStateCell(const ReportRun &run)
                                         {u"partial"_s, reportCell(ReportRows::tr("Partly sent"), State::Warning)},
                                         {u"failed"_s, reportCell(ReportRows::tr("Failed"), State::Down)}};
     Cell cell = cells.contains(run.state) ? cells.at(run.state) : reportCell(run.state, State::Unknown);
-    cell.tip = serverText(run.error);
+    cell.tip = run.error;
     return cell;
 }
 
@@ -150,7 +150,7 @@ Row reportRunRow(const ReportRun &run)
 
 std::vector<Fact> reportRunFacts(const ReportRun &run)
 {
-    return {{ReportRows::tr("Error"), reportCell(serverText(run.error))},
+    return {{ReportRows::tr("Error"), reportCell(run.error)},
             {ReportRows::tr("Cause"), reportCell(run.reason)},
             {ReportRows::tr("Next attempt"), reportCell(run.retryAt > 0 ? timeText(run.retryAt) : QString())},
             {ReportRows::tr("Attempts"),

@@ -17,7 +17,7 @@ namespace {
 
 constexpr qsizetype localTimeLength = 16; // 2027-01-31T08:00
 
-/// In UTC, so that this computer's daylight saving does not change what is typed.
+/// Uses UTC, so that local daylight saving time cannot alter the entered time.
 QDateTimeEdit *localTimeEdit(QWidget *parent)
 {
     auto *edit = new QDateTimeEdit(parent);
@@ -79,9 +79,9 @@ ReportScheduleFields::ReportScheduleFields(QWidget *parent)
     const QWidgetList order{m_frequency, m_amount, m_unit, m_zone, m_start, m_ends, m_end, m_workdays};
     for (qsizetype i = 1; i < order.size(); ++i)
         setTabOrder(order[i - 1], order[i]);
-    connect(m_frequency, &QComboBox::currentIndexChanged, this, &ReportScheduleFields::showWhatApplies);
-    connect(m_unit, &QComboBox::currentIndexChanged, this, &ReportScheduleFields::showWhatApplies);
-    connect(m_ends, &QCheckBox::toggled, this, &ReportScheduleFields::showWhatApplies);
+    connect(m_frequency, &QComboBox::currentIndexChanged, this, &ReportScheduleFields::updateVisibleFields);
+    connect(m_unit, &QComboBox::currentIndexChanged, this, &ReportScheduleFields::updateVisibleFields);
+    connect(m_ends, &QCheckBox::toggled, this, &ReportScheduleFields::updateVisibleFields);
 }
 
 bool ReportScheduleFields::hasWorkdays() const
@@ -90,7 +90,7 @@ bool ReportScheduleFields::hasWorkdays() const
     return QStringList{u"hourly"_s, u"daily"_s, u"hours"_s, u"days"_s}.contains(step);
 }
 
-void ReportScheduleFields::showWhatApplies()
+void ReportScheduleFields::updateVisibleFields()
 {
     const QString frequency = m_frequency->currentData().toString();
     m_form->setRowVisible(m_amount, frequency == "custom"_L1);
@@ -111,7 +111,7 @@ void ReportScheduleFields::setSchedule(const ReportSchedule &schedule)
     m_ends->setChecked(!schedule.endDate.isEmpty());
     m_end->setDateTime(m_ends->isChecked() ? localTimeIn(schedule.endDate) : m_start->dateTime().addYears(1));
     m_workdays->setChecked(schedule.workdaysOnly);
-    showWhatApplies();
+    updateVisibleFields();
 }
 
 ReportSchedule ReportScheduleFields::schedule() const

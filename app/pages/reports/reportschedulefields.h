@@ -12,7 +12,7 @@ class QSpinBox;
 
 namespace mdash::console {
 
-/// The part of a report's form that says when it is sent. Dates are local times of the chosen zone.
+/// The schedule fields of the report form. Dates are local times in the selected time zone.
 class ReportScheduleFields final : public QWidget
 {
     Q_OBJECT
@@ -24,7 +24,7 @@ public:
     [[nodiscard]] ReportSchedule schedule() const;
 
 private:
-    void showWhatApplies();
+    void updateVisibleFields();
     [[nodiscard]] bool hasWorkdays() const;
 
     QFormLayout *m_form;
@@ -34,7 +34,7 @@ private:
     QCheckBox *m_ends, *m_workdays;
 };
 
-/// A combo box in which typing searches. Its text may match no item.
+/// An editable combo box with substring completion. Its text does not always match an item.
 [[nodiscard]] QComboBox *searchableChoice(QWidget *parent);
 
 } // namespace mdash::console

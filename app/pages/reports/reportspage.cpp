@@ -1,6 +1,6 @@
 #include "pages/reports/reportspage.h"
 
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "pages/reports/reportform.h"
 #include "pages/reports/reportrows.h"
 #include "widgets/banner.h"
@@ -29,14 +29,14 @@ QString reportPath(const Report &report)
 
 ReportsPage::ReportsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     : Page({u"reports"_s, tr("Reports"), tr("Content"), u"calendar-clock"_s}, parent), m_client(client), m_jobs(jobs),
-      m_rows(reportColumns()), m_runRows(reportRunColumns()), m_status(new Banner(this)), m_question(new Banner(this))
+      m_rows(reportColumns()), m_runRows(reportRunColumns()), m_status(new Banner(this)), m_prompt(new Banner(this))
 {
-    m_list = makeList();
+    m_list = createList();
     body().addWidget(m_status);
-    body().addWidget(m_question);
+    body().addWidget(m_prompt);
     body().addWidget(m_list, 1);
-    connect(m_status, &Banner::acted, this, [this] { Q_EMIT pageWanted(u"licence"_s, {}); });
-    connect(m_question, &Banner::acted, this, [this] { m_confirmed(); });
+    connect(m_status, &Banner::actionTriggered, this, [this] { Q_EMIT pageRequested(u"licence"_s, {}); });
+    connect(m_prompt, &Banner::actionTriggered, this, [this] { m_confirmed(); });
     connect(m_runsView, &RowsView::selectionMoved, this, &ReportsPage::showRun);
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         const auto reports = selected();
@@ -51,7 +51,7 @@ ReportsPage::ReportsPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     enableActions();
 }
 
-QWidget *ReportsPage::makeList()
+QWidget *ReportsPage::createList()
 {
     auto *list = new QWidget(this);
     m_view = new RowsView(m_rows, list);
@@ -71,7 +71,7 @@ QWidget *ReportsPage::makeList()
     m_detail->addSection(tr("History"), m_runsView, 1);
     m_detail->addSection(m_runFacts);
     auto *bar = new FilterBar(*m_view, tr("Filter, such as last:failed"), list);
-    makeActions(*bar);
+    createActions(*bar);
     auto *layout = new QVBoxLayout(list);
     layout->setContentsMargins({});
     layout->addWidget(bar);
@@ -79,17 +79,17 @@ QWidget *ReportsPage::makeList()
     return list;
 }
 
-void ReportsPage::makeActions(FilterBar &bar)
+void ReportsPage::createActions(FilterBar &bar)
 {
-    const auto make = [this](const QString &iconName, const QString &text, const QString &permission, auto slot) {
+    const auto create = [this](const QString &iconName, const QString &text, const QString &permission, auto slot) {
         return needsPermission(changesCluster(addAction(icon(iconName), text, this, slot)), permission);
     };
-    m_new = make(u"plus"_s, tr("New report…"), u"reports:create"_s, [this] { showForm().openNew(); });
-    m_edit = make(u"pencil"_s, tr("Edit…"), u"reports:write"_s, [this] { showForm().open(selected().at(0)); });
-    m_send = make(u"send"_s, tr("Send now…"), u"reports:send"_s, [this] { askToSend(); });
-    m_pause = make(u"pause"_s, tr("Pause"), u"reports:write"_s, [this] { setState(u"paused"_s, tr("Pause reports")); });
-    m_resume = make(u"play"_s, tr("Resume"), u"reports:write"_s, [this] { setState(u"scheduled"_s, tr("Resume reports")); });
-    m_delete = make(u"trash-2"_s, tr("Delete…"), u"reports:delete"_s, [this] { askToDelete(); });
+    m_new = create(u"plus"_s, tr("New report…"), u"reports:create"_s, [this] { showForm().openNew(); });
+    m_edit = create(u"pencil"_s, tr("Edit…"), u"reports:write"_s, [this] { showForm().open(selected().at(0)); });
+    m_send = create(u"send"_s, tr("Send now…"), u"reports:send"_s, [this] { confirmSend(); });
+    m_pause = create(u"pause"_s, tr("Pause"), u"reports:write"_s, [this] { setState(u"paused"_s, tr("Pause reports")); });
+    m_resume = create(u"play"_s, tr("Resume"), u"reports:write"_s, [this] { setState(u"scheduled"_s, tr("Resume reports")); });
+    m_delete = create(u"trash-2"_s, tr("Delete…"), u"reports:delete"_s, [this] { confirmDelete(); });
     addPageAction(primary(m_new));
     for (QAction *action : {m_edit, m_send, m_pause, m_resume, destructive(m_delete)})
         bar.add(action);
@@ -98,13 +98,13 @@ void ReportsPage::makeActions(FilterBar &bar)
 
 void ReportsPage::refresh()
 {
-    m_client.ask<ReportingStatus>({.path = reportsPath + u"/status"_s}, this, [this](const Result<ReportingStatus> &status) {
+    m_client.fetch<ReportingStatus>({.path = reportsPath + u"/status"_s}, this, [this](const Result<ReportingStatus> &status) {
         if (!status && status.error().code == ErrorCode::NotFound)
             return setFailed({ErrorCode::NotFound, tr("Scheduled reports are not supported by this node's version."), {}, {}});
         if (!status)
             return setFailed(status.error());
         showStatus(*status);
-        m_client.ask<std::vector<Report>>({.path = reportsPath}, this, [this](const Result<std::vector<Report>> &reports) {
+        m_client.fetch<std::vector<Report>>({.path = reportsPath}, this, [this](const Result<std::vector<Report>> &reports) {
             if (!reports)
                 return setFailed(reports.error());
             showReports(*reports);
@@ -115,7 +115,7 @@ void ReportsPage::refresh()
 
 void ReportsPage::refreshBadge()
 {
-    m_client.ask<std::vector<Report>>({.path = reportsPath}, this, [this](const Result<std::vector<Report>> &reports) {
+    m_client.fetch<std::vector<Report>>({.path = reportsPath}, this, [this](const Result<std::vector<Report>> &reports) {
         if (reports)
             showBadge(*reports);
     });
@@ -123,7 +123,7 @@ void ReportsPage::refreshBadge()
 
 void ReportsPage::showObject(const QString &id)
 {
-    m_wanted = m_view->selectKey(id) ? QString() : id;
+    m_pendingSelection = m_view->selectKey(id) ? QString() : id;
 }
 
 QStringList ReportsPage::unsavedChanges() const
@@ -135,11 +135,11 @@ void ReportsPage::showStatus(const ReportingStatus &status)
 {
     m_isLicensed = status.isLicensed;
     if (!status.isLicensed)
-        m_status->say(State::Warning, tr("Reports need a valid licence."),
-                      serverText(status.licenceMessage) + u' ' + tr("Schedules are kept and paused until a licence is installed."),
-                      tr("Show licence"));
+        m_status->showMessage(State::Warning, tr("Reports need a valid licence."),
+                              serverText(status.licenceMessage) + u' ' + tr("Schedules are kept and paused until a licence is installed."),
+                              tr("Show licence"));
     else if (!status.problem.isEmpty())
-        m_status->say(State::Warning, tr("This node cannot send reports."), serverText(status.problem));
+        m_status->showMessage(State::Warning, tr("This node cannot send reports."), serverText(status.problem));
     else
         m_status->clear();
 }
@@ -150,8 +150,8 @@ void ReportsPage::showReports(const std::vector<Report> &reports)
     std::vector<Row> rows;
     std::ranges::transform(reports, std::back_inserter(rows), reportRow);
     m_rows.setRows(rows);
-    if (!m_wanted.isEmpty())
-        showObject(m_wanted);
+    if (!m_pendingSelection.isEmpty())
+        showObject(m_pendingSelection);
     showSelected();
     showBadge(reports);
 }
@@ -195,7 +195,7 @@ void ReportsPage::enableActions()
 void ReportsPage::loadHistory()
 {
     const QStringList keys = m_view->selectedKeys();
-    m_client.ask<ReportRunList>({.path = reportPath(selected().at(0)) + u"/history"_s}, this, [this, keys](const auto &history) {
+    m_client.fetch<ReportRunList>({.path = reportPath(selected().at(0)) + u"/history"_s}, this, [this, keys](const auto &history) {
         if (keys != m_view->selectedKeys())
             return;
         showOutcome(*m_runsView, history);
@@ -209,7 +209,7 @@ void ReportsPage::loadHistory()
     });
 }
 
-/// The selected run, or else the newest.
+/// Shows the selected run, or the newest if none is selected.
 void ReportsPage::showRun()
 {
     const QStringList keys = m_runsView->selectedKeys();
@@ -234,7 +234,7 @@ ReportForm &ReportsPage::showForm()
             refresh();
         });
     }
-    m_question->clear();
+    m_prompt->clear();
     m_list->hide();
     m_form->show();
     enableActions();
@@ -249,45 +249,47 @@ void ReportsPage::closeForm()
     enableActions();
 }
 
-void ReportsPage::askToSend()
+void ReportsPage::confirmSend()
 {
     const Report report = selected().at(0);
-    const ApiCall call = ApiCall::order("POST", reportsPath + u"/email"_s, jsonOf(ReportSending{report.id, {}, true}));
-    m_confirmed = [this, order = Order{report.name, call}] { run(tr("Queue a report"), {order}); };
-    m_question->ask(tr("Send %1 now?").arg(report.name), tr("The report goes to %1.").arg(report.recipients), tr("Send now"));
+    const ApiCall call = ApiCall::submit("POST", reportsPath + u"/email"_s, jsonOf(ReportSending{report.id, {}, true}));
+    m_confirmed = [this, request = WriteRequest{report.name, call}] { run(tr("Queue a report"), {request}); };
+    m_prompt->confirm(tr("Send %1 now?").arg(report.name), tr("The report goes to %1.").arg(report.recipients), tr("Send now"));
 }
 
-void ReportsPage::askToDelete()
+void ReportsPage::confirmDelete()
 {
-    std::vector<Order> orders;
+    std::vector<WriteRequest> requests;
     QStringList names;
     for (const Report &report : selected()) {
         names.append(report.name);
-        orders.push_back({.about = report.name, .call = ApiCall::order("DELETE", reportPath(report)), .twice = Order::Twice::FindsNothing});
+        requests.push_back({.subject = report.name,
+                            .call = ApiCall::submit("DELETE", reportPath(report)),
+                            .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});
     }
-    m_confirmed = [this, orders] { run(tr("Delete reports"), orders); };
-    m_question->askToDestroy(tr("Delete %1?").arg(names.join(u", "_s)), tr("The schedule and its history are deleted permanently."),
-                             tr("Delete"), names.size() == 1 ? names.front() : QString::number(names.size()));
+    m_confirmed = [this, requests] { run(tr("Delete reports"), requests); };
+    m_prompt->confirmDestructive(tr("Delete %1?").arg(names.join(u", "_s)), tr("The schedule and its history are deleted permanently."),
+                                 tr("Delete"), names.size() == 1 ? names.front() : QString::number(names.size()));
 }
 
 void ReportsPage::setState(const QString &state, const QString &title)
 {
-    std::vector<Order> orders;
+    std::vector<WriteRequest> requests;
     for (const Report &report : selected()) {
-        orders.push_back({.about = report.name,
-                          .call = ApiCall::order("PATCH", reportPath(report), jsonOf(ReportStateChange{state})),
-                          .twice = Order::Twice::Harmless});
+        requests.push_back({.subject = report.name,
+                            .call = ApiCall::submit("PATCH", reportPath(report), jsonOf(ReportStateChange{state})),
+                            .idempotency = WriteRequest::Idempotency::Idempotent});
     }
-    run(title, orders);
+    run(title, requests);
 }
 
-void ReportsPage::run(const QString &title, std::vector<Order> orders)
+void ReportsPage::run(const QString &title, std::vector<WriteRequest> requests)
 {
-    m_question->clear();
-    runOrders(m_client, m_jobs, this, title, std::move(orders), [this](const OrderResults &results) {
+    m_prompt->clear();
+    runBatch(m_client, m_jobs, this, title, std::move(requests), [this](const BatchResults &results) {
         const auto failed = std::ranges::find_if(results, [](const Result<void> &result) { return !result; });
         if (failed != results.end())
-            m_question->say(State::Warning, {}, failed->error().detail);
+            m_prompt->showMessage(State::Warning, {}, failed->error().detail);
         refresh();
     });
 }

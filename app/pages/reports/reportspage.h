@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/reports.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "widgets/page.h"
 
 namespace mdash::console {
@@ -26,8 +26,8 @@ public:
     [[nodiscard]] QStringList unsavedChanges() const override;
 
 private:
-    [[nodiscard]] QWidget *makeList();
-    void makeActions(FilterBar &bar);
+    [[nodiscard]] QWidget *createList();
+    void createActions(FilterBar &bar);
     void showStatus(const ReportingStatus &status);
     void showReports(const std::vector<Report> &reports);
     void showBadge(const std::vector<Report> &reports);
@@ -40,10 +40,10 @@ private:
     [[nodiscard]] bool isEditing() const;
     [[nodiscard]] ReportForm &showForm();
     void closeForm();
-    void askToSend();
-    void askToDelete();
+    void confirmSend();
+    void confirmDelete();
     void setState(const QString &state, const QString &title);
-    void run(const QString &title, std::vector<Order> orders);
+    void run(const QString &title, std::vector<WriteRequest> requests);
 
     ClusterClient &m_client;
     Jobs &m_jobs;
@@ -51,14 +51,14 @@ private:
     std::vector<Report> m_reports;
     std::vector<ReportRun> m_runs;
     bool m_isLicensed = false;
-    QString m_wanted; // id of a report to select once it is listed
-    std::function<void()> m_confirmed; // what m_question asks about
-    Banner *m_status, *m_question;
+    QString m_pendingSelection; // id of a report to select once it is listed
+    std::function<void()> m_confirmed; // runs when the user confirms m_prompt
+    Banner *m_status, *m_prompt;
     QWidget *m_list = nullptr;
     RowsView *m_view = nullptr, *m_runsView = nullptr;
     DetailPane *m_detail = nullptr;
     FactList *m_runFacts = nullptr;
-    ReportForm *m_form = nullptr; // created when it is first needed
+    ReportForm *m_form = nullptr; // created on first use
     QAction *m_new = nullptr, *m_edit = nullptr, *m_send = nullptr, *m_pause = nullptr, *m_resume = nullptr, *m_delete = nullptr;
 };
 

@@ -28,7 +28,7 @@ void PreferencesForm::addPreference(QFormLayout &form, Preferences &preferences,
     box->setMinimumContentsLength(24);
     for (const Preference::Choice &choice : preference.choices)
         box->addItem(bareTitle(choice.title), choice.value);
-    form.addRow(bareTitle(preference.title), box); // the mnemonics are those of a menu
+    form.addRow(bareTitle(preference.title), box); // strips the menu mnemonics
     const auto follow = [box, &preferences] { box->setCurrentIndex(std::max(0, box->findData(preferences.value(box->objectName())))); };
     connect(&preferences, &Preferences::changed, this, follow);
     connect(box, &QComboBox::activated, this,
@@ -38,19 +38,19 @@ void PreferencesForm::addPreference(QFormLayout &form, Preferences &preferences,
 
 void PreferencesForm::addKeychain(QFormLayout &form, Keychain &keychain)
 {
-    auto *standing = new StateLabel(this);
+    auto *active = new StateLabel(this);
     auto *check = new QPushButton(tr("Check the keychain"), this);
-    form.addRow(tr("Keychain"), standing);
+    form.addRow(tr("Keychain"), active);
     form.addRow(QString(), check);
-    const auto follow = [standing, &keychain] {
-        if (!keychain.answers())
-            standing->say(State::Unknown, tr("Not checked yet."));
-        else if (*keychain.answers())
-            standing->say(State::Ok, tr("Available."));
+    const auto follow = [active, &keychain] {
+        if (!keychain.isAvailable())
+            active->showMessage(State::Unknown, tr("Not checked yet."));
+        else if (*keychain.isAvailable())
+            active->showMessage(State::Ok, tr("Available."));
         else
-            standing->say(State::Warning, tr("None found, or locked. Passwords are kept until the program ends."));
+            active->showMessage(State::Warning, tr("Missing or locked. Passwords are kept until you quit the console."));
     };
-    connect(&keychain, &Keychain::asked, this, follow);
+    connect(&keychain, &Keychain::availabilityChecked, this, follow);
     connect(check, &QPushButton::clicked, &keychain, &Keychain::check);
     follow();
 }

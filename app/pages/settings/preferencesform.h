@@ -9,7 +9,7 @@ class QFormLayout;
 
 namespace mdash::console {
 
-/// The preferences of the program, which hold as soon as they are chosen, and how it stands with the keychain.
+/// The console's preferences, which apply immediately, and the keychain status.
 class PreferencesForm final : public QWidget
 {
     Q_OBJECT

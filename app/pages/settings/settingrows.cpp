@@ -1,6 +1,6 @@
 #include "pages/settings/settingrows.h"
 
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/settingorigin.h"
 
 #include <QCoreApplication>
@@ -15,7 +15,7 @@ struct SettingRows
     Q_DECLARE_TR_FUNCTIONS(SettingRows)
 };
 
-Cell differenceCell(const NodeSettingReport &setting, const QString &name, const std::vector<FindingReport> &findings)
+Cell diffCell(const NodeSettingReport &setting, const QString &name, const std::vector<ClusterWarningReport> &warnings)
 {
     if (setting.others.empty())
         return {{}, 2};
@@ -23,10 +23,10 @@ Cell differenceCell(const NodeSettingReport &setting, const QString &name, const
     for (const auto &[node, value] : setting.others)
         values.append(u"%1: %2"_s.arg(node, value));
     const QString text = SettingRows::tr("Differs. %1").arg(values.join(u"; "_s));
-    const auto finding = std::ranges::find_if(findings, [&name](const FindingReport &each) { return each.key == name; });
-    if (finding == findings.end())
+    const auto warning = std::ranges::find_if(warnings, [&name](const ClusterWarningReport &each) { return each.key == name; });
+    if (warning == warnings.end())
         return {text, 1, State::Info, text};
-    return {text, 0, State::Warning, text + u'\n' + serverText(finding->advice)};
+    return {text, 0, State::Warning, text + u'\n' + serverText(warning->advice)};
 }
 
 } // namespace
@@ -50,7 +50,7 @@ std::vector<Column> clusterSettingColumns()
             {u"others"_s, SettingRows::tr("Other nodes")}};
 }
 
-std::vector<Row> clusterSettingRows(const NodeSettingsReport &compared, const std::vector<FindingReport> &findings)
+std::vector<Row> clusterSettingRows(const NodeSettingsReport &compared, const std::vector<ClusterWarningReport> &warnings)
 {
     const auto shortened = [](const QString &text) { return Cell{text.size() > 32 ? text.left(31) + u'…' : text, {}, State::None, text}; };
     std::vector<Row> rows;
@@ -61,7 +61,7 @@ std::vector<Row> clusterSettingRows(const NodeSettingsReport &compared, const st
                          {setting.key, {}},
                          {setting.value, {}, State::None, setting.value},
                          shortened(settingOriginText(setting.origin)),
-                         differenceCell(setting, name, findings)}});
+                         diffCell(setting, name, warnings)}});
     }
     return rows;
 }

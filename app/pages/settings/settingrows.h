@@ -7,13 +7,13 @@
 
 namespace mdash::console {
 
-/// GET /api/admin/settings: values by section and key, of one node and without their origin.
+/// Response of GET /api/admin/settings: one node's values by section and key, without their origin.
 using SettingsBySection = std::map<QString, std::map<QString, QString>>;
 
 [[nodiscard]] NodeSettingsReport uncompared(const SettingsBySection &sections);
 
 [[nodiscard]] std::vector<Column> clusterSettingColumns();
-/// Their keys are `section.key`. A difference is a warning if one of @p findings is about it.
-[[nodiscard]] std::vector<Row> clusterSettingRows(const NodeSettingsReport &compared, const std::vector<FindingReport> &findings);
+/// The row keys are `section.key`. A difference is shown as a warning if one of @p warnings refers to it.
+[[nodiscard]] std::vector<Row> clusterSettingRows(const NodeSettingsReport &compared, const std::vector<ClusterWarningReport> &warnings);
 
 } // namespace mdash::console

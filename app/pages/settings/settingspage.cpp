@@ -13,29 +13,30 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-SettingsPage::SettingsPage(ClusterClient &client, ClusterNews &news, Preferences &preferences, Keychain &keychain, QWidget *parent)
-    : Page({u"settings"_s, tr("Settings"), tr("System"), u"settings"_s}, parent), m_client(client), m_news(news),
+SettingsPage::SettingsPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Preferences &preferences, Keychain &keychain,
+                           QWidget *parent)
+    : Page({u"settings"_s, tr("Settings"), tr("System"), u"settings"_s}, parent), m_client(client), m_statusFeed(statusFeed),
       m_settings(clusterSettingColumns()), m_tabs(new QTabWidget(this)), m_view(new RowsView(m_settings, this)),
       m_whose(hintLabel({}, this))
 {
-    m_tabs->addTab(makeTable(), tr("Cluster"));
+    m_tabs->addTab(createTable(), tr("Cluster"));
     m_tabs->addTab(new PreferencesForm(preferences, keychain, this), tr("This console"));
     m_tabs->addTab(new ShortcutEditor(preferences, this), tr("Shortcuts"));
     for (const int local : {1, 2})
         detachFreshness(*m_tabs->widget(local));
     m_tabs->setDocumentMode(true);
     body().addWidget(m_tabs, 1);
-    connect(&news, &ClusterNews::changed, this, &SettingsPage::followNews);
+    connect(&statusFeed, &ClusterStatusFeed::changed, this, &SettingsPage::followStatus);
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         const QString name = m_view->selectedKeys().value(0);
         Q_EMIT objectChanged(name, name);
     });
 }
 
-QWidget *SettingsPage::makeTable()
+QWidget *SettingsPage::createTable()
 {
-    m_view->setWideColumn(2);
-    m_view->setAccessibleName(tr("Settings of the cluster"));
+    m_view->setWideColumn(1);
+    m_view->setAccessibleName(tr("Cluster settings"));
     m_view->setEmptyText(tr("No setting matches."));
     auto *table = new QWidget(this);
     auto *column = new QVBoxLayout(table);
@@ -48,26 +49,26 @@ QWidget *SettingsPage::makeTable()
 
 void SettingsPage::refresh()
 {
-    m_waitsForNews = true; // they say which node answers now
-    m_news.refresh();
+    m_waitsForStatus = true; // the status identifies the node that is currently responding
+    m_statusFeed.refresh();
 }
 
-void SettingsPage::followNews()
+void SettingsPage::followStatus()
 {
-    if (m_news.isCurrent()) {
-        const auto amiss =
-            std::ranges::count_if(m_news.cluster()->findings, [](const FindingReport &each) { return each.key.has_value(); });
-        Q_EMIT badgeChanged(amiss > 0 ? Badge{QString::number(amiss), State::Warning, u"others:!"_s} : Badge{});
+    if (m_statusFeed.isCurrent()) {
+        const auto problem =
+            std::ranges::count_if(m_statusFeed.cluster()->warnings, [](const ClusterWarningReport &each) { return each.key.has_value(); });
+        Q_EMIT badgeChanged(problem > 0 ? Badge{QString::number(problem), State::Warning, u"others:!"_s} : Badge{});
     }
-    if ((!m_news.isCurrent() && !m_news.error()) || !std::exchange(m_waitsForNews, false))
+    if ((!m_statusFeed.isCurrent() && !m_statusFeed.error()) || !std::exchange(m_waitsForStatus, false))
         return;
-    const MemberReport *node = m_news.answeringNode();
-    if (!node || m_news.error())
-        return askTheNode();
+    const MemberReport *node = m_statusFeed.respondingNode();
+    if (!node || m_statusFeed.error())
+        return fetchFromNode();
     const QString path = u"/api/cluster/nodes/%1/config"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(node->id)));
-    m_client.ask<NodeSettingsReport>({.path = path}, this, [this, name = node->name](const Result<NodeSettingsReport> &compared) {
+    m_client.fetch<NodeSettingsReport>({.path = path}, this, [this, name = node->name](const Result<NodeSettingsReport> &compared) {
         if (!compared)
-            return askTheNode();
+            return fetchFromNode();
         const auto differing = std::ranges::count_if(compared->settings, [](const auto &each) { return !each.others.empty(); });
         list(*compared, tr("The settings of %1. Settings that differ on other nodes: %2. "
                            "A node reads its settings from file, environment and command line when it starts.")
@@ -75,9 +76,9 @@ void SettingsPage::followNews()
     });
 }
 
-void SettingsPage::askTheNode()
+void SettingsPage::fetchFromNode()
 {
-    m_client.ask<SettingsBySection>({.path = u"/api/admin/settings"_s}, this, [this](const Result<SettingsBySection> &sections) {
+    m_client.fetch<SettingsBySection>({.path = u"/api/admin/settings"_s}, this, [this](const Result<SettingsBySection> &sections) {
         if (!sections && sections.error().code == ErrorCode::Forbidden) { // the other tabs need no permission
             showFailure(*m_view, sections.error());
             return setReady();
@@ -89,13 +90,14 @@ void SettingsPage::askTheNode()
     });
 }
 
-void SettingsPage::list(const NodeSettingsReport &compared, const QString &sentence)
+void SettingsPage::list(const NodeSettingsReport &compared, const QString &message)
 {
-    m_whose->setText(sentence);
+    m_whose->setText(message);
     setFreshness(*m_view, Freshness::Fresh);
-    m_settings.setRows(clusterSettingRows(compared, m_news.cluster() ? m_news.cluster()->findings : std::vector<FindingReport>()));
-    if (!m_wanted.isEmpty())
-        m_view->selectKey(std::exchange(m_wanted, {}));
+    m_settings.setRows(
+        clusterSettingRows(compared, m_statusFeed.cluster() ? m_statusFeed.cluster()->warnings : std::vector<ClusterWarningReport>()));
+    if (!m_pendingSelection.isEmpty())
+        m_view->selectKey(std::exchange(m_pendingSelection, {}));
     setReady();
 }
 
@@ -108,7 +110,7 @@ void SettingsPage::showFiltered(const QString &filter)
 void SettingsPage::showObject(const QString &object)
 {
     m_tabs->setCurrentIndex(0);
-    m_wanted = m_view->selectKey(object) ? QString() : object;
+    m_pendingSelection = m_view->selectKey(object) ? QString() : object;
 }
 
 } // namespace mdash::console

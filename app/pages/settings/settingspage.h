@@ -1,6 +1,6 @@
 #pragma once
 
-#include "client/clusternews.h"
+#include "client/clusterstatusfeed.h"
 #include "client/keychain.h"
 #include "pages/settings/settingrows.h"
 #include "shell/preferences.h"
@@ -13,32 +13,34 @@ namespace mdash::console {
 
 class RowsView;
 
-/// The settings of the cluster's nodes, to read, and those of this program, to choose. Its objects are settings: `section.key`.
+/// The read-only settings of the cluster's nodes, and the console's editable preferences. The page's objects are settings, as
+/// `section.key`.
 class SettingsPage final : public Page
 {
     Q_OBJECT
 
 public:
-    SettingsPage(ClusterClient &client, ClusterNews &news, Preferences &preferences, Keychain &keychain, QWidget *parent = nullptr);
+    SettingsPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Preferences &preferences, Keychain &keychain,
+                 QWidget *parent = nullptr);
 
     void refresh() override;
     void showObject(const QString &object) override;
     void showFiltered(const QString &filter) override;
 
 private:
-    [[nodiscard]] QWidget *makeTable();
-    void followNews();
-    void askTheNode();
-    void list(const NodeSettingsReport &compared, const QString &sentence);
+    [[nodiscard]] QWidget *createTable();
+    void followStatus();
+    void fetchFromNode();
+    void list(const NodeSettingsReport &compared, const QString &message);
 
     ClusterClient &m_client;
-    ClusterNews &m_news;
+    ClusterStatusFeed &m_statusFeed;
     KeyedModel m_settings;
     QTabWidget *m_tabs;
     RowsView *m_view;
     QLabel *m_whose;
-    QString m_wanted; // to select when it is there
-    bool m_waitsForNews = false;
+    QString m_pendingSelection; // setting to select once it is listed
+    bool m_waitsForStatus = false;
 };
 
 } // namespace mdash::console

@@ -15,16 +15,16 @@ namespace mdash::console {
 
 ShortcutEditor::ShortcutEditor(Preferences &preferences, QWidget *parent)
     : QWidget(parent), m_preferences(preferences),
-      m_rows({{u"command"_s, tr("Command")}, {u"keys"_s, tr("Keys")}, {u"usual"_s, tr("Usual keys")}}), m_view(new RowsView(m_rows, this)),
+      m_rows({{u"command"_s, tr("Command")}, {u"keys"_s, tr("Shortcut")}, {u"usual"_s, tr("Default")}}), m_view(new RowsView(m_rows, this)),
       m_banner(new Banner(this))
 {
     m_view->setAccessibleName(tr("Shortcuts"));
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->setWideColumn(2);
     m_view->installEventFilter(this);
-    auto *change = new QPushButton(icon(u"pencil"_s), tr("Change the keys…"), this);
-    auto *remove = new QPushButton(icon(u"x"_s), tr("No keys"), this);
-    auto *reset = new QPushButton(icon(u"rotate-ccw"_s), tr("Reset all keys"), this);
+    auto *change = new QPushButton(icon(u"pencil"_s), tr("Change shortcut…"), this);
+    auto *remove = new QPushButton(icon(u"x"_s), tr("Clear shortcut"), this);
+    auto *reset = new QPushButton(icon(u"rotate-ccw"_s), tr("Reset all shortcuts"), this);
     auto *row = new QHBoxLayout;
     for (QPushButton *button : {change, remove, reset})
         row->addWidget(button);
@@ -58,14 +58,15 @@ void ShortcutEditor::record()
 {
     m_view->setFocus();
     m_isRecording = true;
-    m_banner->say(State::Info, {},
-                  tr("Press the keys for \"%1\", or Esc to leave them.").arg(m_view->currentIndex().siblingAtColumn(0).data().toString()));
+    m_banner->showMessage(
+        State::Info, {},
+        tr("Press the new shortcut for \"%1\", or Esc to cancel.").arg(m_view->currentIndex().siblingAtColumn(0).data().toString()));
 }
 
 void ShortcutEditor::assign(const QKeySequence &keys)
 {
     if (const auto set = m_preferences.setKeys(m_view->currentIndex().data(KeyedModel::KeyRole).toString(), keys); !set)
-        m_banner->say(State::Warning, {}, set.error().detail);
+        m_banner->showMessage(State::Warning, {}, set.error().detail);
     else
         m_banner->clear();
 }
@@ -74,7 +75,7 @@ bool ShortcutEditor::eventFilter(QObject *watched, QEvent *event)
 {
     if (!m_isRecording)
         return QWidget::eventFilter(watched, event);
-    if (event->type() == QEvent::ShortcutOverride) { // so that keys that are taken come here, too
+    if (event->type() == QEvent::ShortcutOverride) { // also captures keys that are already bound to a shortcut
         event->accept();
         return true;
     }

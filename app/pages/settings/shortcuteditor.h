@@ -10,7 +10,7 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// The commands of the window with their keys. Enter on one of them takes the next keys that are pressed.
+/// Lists the window's commands with their shortcuts. Enter on a command records the next key combination as its shortcut.
 class ShortcutEditor final : public QWidget
 {
     Q_OBJECT

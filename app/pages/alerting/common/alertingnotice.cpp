@@ -17,7 +17,7 @@ AlertingNotice::AlertingNotice(QWidget *parent) : QWidget(parent), m_banner(new 
     layout->addWidget(m_close);
     connect(m_close, &QPushButton::clicked, this, &QWidget::hide);
     connect(m_banner, &Banner::cancelled, this, &QWidget::hide);
-    connect(m_banner, &Banner::acted, this, [this] {
+    connect(m_banner, &Banner::actionTriggered, this, [this] {
         hide();
         if (const auto run = std::exchange(m_run, {}))
             run();
@@ -25,38 +25,36 @@ AlertingNotice::AlertingNotice(QWidget *parent) : QWidget(parent), m_banner(new 
     hide();
 }
 
-void AlertingNotice::ask(const QString &impact, const QString &act, std::function<void()> run)
+void AlertingNotice::confirm(const QString &impact, const QString &actionText, std::function<void()> run)
 {
     m_run = std::move(run);
     m_close->hide();
     show();
-    m_banner->ask({}, impact, act);
-    m_banner->focusCancel();
+    m_banner->confirm({}, impact, actionText);
 }
 
-void AlertingNotice::askToDestroy(const QString &question, const QString &impact, const QString &act, const QString &name,
-                                  std::function<void()> run)
+void AlertingNotice::confirmDestructive(const QString &prompt, const QString &impact, const QString &actionText, const QString &name,
+                                        std::function<void()> run)
 {
     m_run = std::move(run);
     m_close->hide();
-    m_banner->clear(); // with a name that was typed for an earlier question
+    m_banner->clear(); // also clears a name typed for an earlier confirmation
     show();
-    m_banner->askToDestroy(question, impact, act, name);
-    m_banner->focusCancel();
+    m_banner->confirmDestructive(prompt, impact, actionText, name);
 }
 
-void AlertingNotice::tell(State state, const QString &sentence, const QString &act, std::function<void()> run)
+void AlertingNotice::showMessage(State state, const QString &message, const QString &actionText, std::function<void()> run)
 {
     m_run = std::move(run);
     m_close->show();
     show();
-    m_banner->say(state, {}, sentence, act);
+    m_banner->showMessage(state, {}, message, actionText);
 }
 
-void AlertingNotice::tellFailure(const OrderResults &results)
+void AlertingNotice::showFailure(const BatchResults &results)
 {
     if (const auto failed = std::ranges::find_if(results, [](const Result<void> &each) { return !each; }); failed != results.end())
-        tell(State::Down, failed->error().detail);
+        showMessage(State::Down, failed->error().detail);
 }
 
 } // namespace mdash::console

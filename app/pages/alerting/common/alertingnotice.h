@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include <QWidget>
 
@@ -12,7 +12,7 @@ namespace mdash::console {
 
 class Banner;
 
-/// Asks before an act, or says what one did, in place; can be put away.
+/// A dismissible inline banner that confirms an action or shows its result.
 class AlertingNotice final : public QWidget
 {
     Q_OBJECT
@@ -20,13 +20,14 @@ class AlertingNotice final : public QWidget
 public:
     explicit AlertingNotice(QWidget *parent);
 
-    /// Takes the focus to Cancel.
-    void ask(const QString &impact, const QString &act, std::function<void()> run);
-    /// In production the act waits until @p name is typed.
-    void askToDestroy(const QString &question, const QString &impact, const QString &act, const QString &name, std::function<void()> run);
-    void tell(State state, const QString &sentence, const QString &act = {}, std::function<void()> run = {});
-    /// The first one; nothing if all went well.
-    void tellFailure(const OrderResults &results);
+    /// Moves the focus to Cancel.
+    void confirm(const QString &impact, const QString &actionText, std::function<void()> run);
+    /// On a production cluster, the user must type @p name to confirm.
+    void confirmDestructive(const QString &prompt, const QString &impact, const QString &actionText, const QString &name,
+                            std::function<void()> run);
+    void showMessage(State state, const QString &message, const QString &actionText = {}, std::function<void()> run = {});
+    /// Shows the first failure in @p results, if there is one.
+    void showFailure(const BatchResults &results);
 
 private:
     Banner *m_banner;

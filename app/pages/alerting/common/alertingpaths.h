@@ -8,7 +8,7 @@ inline const QString alertmanagerPath = QStringLiteral("/api/alertmanager/grafan
 inline const QString alertRoutingPath = QStringLiteral("/api/alertmanager/grafana/config/api/v1");
 inline const QString ruleStatesPath = QStringLiteral("/api/prometheus/grafana/api/v1/rules");
 
-/// The firing alerts that a silence or an inhibit rule keeps quiet.
+/// Lists the firing alerts that are silenced or inhibited.
 inline const QString quietAlertsPath = alertmanagerPath + QStringLiteral("/alerts?active=false");
 
 [[nodiscard]] inline QString inAlertingPath(const QString &text)

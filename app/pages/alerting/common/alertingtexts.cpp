@@ -23,8 +23,8 @@ QString alertingOriginText(const QString &provenance)
 
 QString firstOfAll(const QStringList &all, const QString &between)
 {
-    constexpr qsizetype most = 6;
-    return all.mid(0, most).join(between) + (all.size() > most ? between + u'…' : QString());
+    constexpr qsizetype limit = 6;
+    return all.mid(0, limit).join(between) + (all.size() > limit ? between + u'…' : QString());
 }
 
 QString nameToConfirm(const QStringList &names)

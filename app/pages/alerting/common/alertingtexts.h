@@ -4,13 +4,13 @@
 
 namespace mdash::console {
 
-/// Epoch ms; 0 for the API's unset time.
+/// Returns epoch ms, or 0 for the API's zero time.
 [[nodiscard]] qint64 alertingTimeOf(const QString &stamp);
-/// Where something was provisioned; empty for what people made.
+/// Describes how an object was provisioned. Empty if it was not provisioned.
 [[nodiscard]] QString alertingOriginText(const QString &provenance);
-/// As many as a sentence can hold, and `…` for the others.
+/// Joins the first few items and replaces the rest with `…`.
 [[nodiscard]] QString firstOfAll(const QStringList &all, const QString &between = QStringLiteral(", "));
-/// What has to be typed in production before @p names are destroyed: the one name, or their number.
+/// The text to type on a production cluster to confirm deleting @p names: the name if there is one, otherwise the count.
 [[nodiscard]] QString nameToConfirm(const QStringList &names);
 
 } // namespace mdash::console

@@ -44,7 +44,7 @@ QTabWidget *alertingTabs(QWidget *parent)
 {
     auto *tabs = new QTabWidget(parent);
     tabs->setDocumentMode(true);
-    for (QToolButton *scroll : tabs->findChildren<QToolButton *>()) { // Qt names them in English where its own texts are not installed
+    for (QToolButton *scroll : tabs->findChildren<QToolButton *>()) { // Qt's own names are English unless its translations are installed
         scroll->setAccessibleName(scroll->objectName() == "ScrollLeftButton"_L1 ? QCoreApplication::translate("Alerting", "Earlier tabs")
                                                                                 : QCoreApplication::translate("Alerting", "Later tabs"));
     }
@@ -61,9 +61,9 @@ void addAlertingButtons(QBoxLayout &row, const QList<QAction *> &actions)
     }
 }
 
-void showRowsAndWanted(KeyedModel &model, const std::vector<Row> &rows, RowsView &view, QString &wanted)
+void showRowsAndRequested(KeyedModel &model, const std::vector<Row> &rows, RowsView &view, QString &wanted)
 {
-    const QString key = wanted; // new rows move the selection, upon which its owner may clear it
+    const QString key = wanted; // setRows() moves the selection, which can make the caller clear the key
     model.setRows(rows);
     wanted = view.selectKey(key) ? QString() : key;
 }

@@ -9,20 +9,20 @@ class QTabWidget;
 
 namespace mdash::console {
 
-/// What the pages of alerting are put together from.
+/// Shared widgets of the alerting pages.
 
-/// Plain text that wraps and can be selected.
+/// A word-wrapped, selectable plain-text label.
 [[nodiscard]] QLabel *alertingText(const QString &text, QWidget *parent);
 [[nodiscard]] QLabel *alertingHeading(const QString &text, QWidget *parent);
 [[nodiscard]] RowsView *alertingTable(KeyedModel &model, const QString &name, int wideColumn, const QString &emptyText, QWidget *parent);
 [[nodiscard]] QTabWidget *alertingTabs(QWidget *parent);
 /// Adds a button for each of @p actions.
 void addAlertingButtons(QBoxLayout &row, const QList<QAction *> &actions);
-/// Selects the row with the key @p wanted, and clears that, if it is among @p rows.
-void showRowsAndWanted(KeyedModel &model, const std::vector<Row> &rows, RowsView &view, QString &wanted);
-/// The text of @p field; toPlainText() would make other characters of some spaces.
+/// Sets @p rows and selects the row with the key @p wanted. Clears @p wanted if that row exists.
+void showRowsAndRequested(KeyedModel &model, const std::vector<Row> &rows, RowsView &view, QString &wanted);
+/// Returns the exact text of @p field. toPlainText() would replace no-break spaces.
 [[nodiscard]] QString textAsTyped(const QPlainTextEdit &field);
-/// Fills @p body with @p editor at the right; what else the page has goes into the layout that is given back.
+/// Fills @p body with a splitter that has @p editor on the right. Returns the layout of the left side.
 [[nodiscard]] QBoxLayout &besideEditor(QBoxLayout &body, QWidget *editor);
 
 } // namespace mdash::console

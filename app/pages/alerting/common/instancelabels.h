@@ -6,11 +6,11 @@
 
 namespace mdash::console {
 
-/// Shows the labels of the instances of one rule so that they can be told apart.
+/// Formats the labels of one rule's instances so that their differences stand out.
 class InstanceLabels
 {
 public:
-    /// Each of @p instances has `labels`.
+    /// Each element of @p instances must have a `labels` member.
     template<class Instances>
     explicit InstanceLabels(const Instances &instances)
     {
@@ -18,7 +18,7 @@ public:
             compare(instances.front().labels, each.labels);
     }
 
-    /// Chips, beginning with the labels that differ. The rule's title and folder are left out unless they differ.
+    /// Returns the labels as chips, those that differ first. The rule title and folder are omitted unless they differ.
     [[nodiscard]] Cell cell(const AlertLabels &labels) const;
 
 private:
@@ -27,7 +27,7 @@ private:
     std::set<std::string> m_differing;
 };
 
-/// All but those that begin with two underscores.
+/// Shows all labels except those that start with two underscores.
 [[nodiscard]] Cell labelsCell(const AlertLabels &labels);
 
 } // namespace mdash::console

@@ -73,7 +73,7 @@ void MatcherFields::setMatchers(const std::vector<ListedMatcher> &matchers)
         addLine(matcher);
 }
 
-/// With a focus proxy, Tab would pass over the button.
+/// Forwards the focus manually, because Tab would skip the Add button with a focus proxy.
 void MatcherFields::focusInEvent(QFocusEvent *)
 {
     (m_lines.empty() ? m_add : m_lines.front().name)->setFocus();

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertmanageranswers.h"
+#include "api/alertmanagerresponses.h"
 
 #include <QWidget>
 
@@ -10,20 +10,20 @@ class QVBoxLayout;
 
 namespace mdash::console {
 
-/// Every alert has it; people are shown the rule's title instead.
+/// Label that every alert has. The UI shows the rule title instead.
 inline const QString ruleUidLabel = QStringLiteral("__alert_rule_uid__");
-/// Whether @p matcher takes the alerts of exactly one rule.
+/// Whether @p matcher selects the alerts of exactly one rule.
 [[nodiscard]] bool namesOneRule(const ListedMatcher &matcher);
 
 /// `=`, `!=`, `=~` or `!~`.
 [[nodiscard]] QString matcherSignOf(const ListedMatcher &matcher);
 [[nodiscard]] ListedMatcher listedMatcherOf(const QString &name, const QString &sign, const QString &value);
-/// Those that take the alerts of one rule that have all of @p labels.
+/// Returns matchers that select the alerts of one rule that have all of @p labels.
 [[nodiscard]] std::vector<ListedMatcher> matchersOfInstance(const QString &ruleUid, const std::map<std::string, std::string> &labels);
-/// `team=~"db|web"`, for people and for the `filter` of a request.
+/// Formats a matcher as `team=~"db|web"`, for display and for the `filter` query parameter.
 [[nodiscard]] QString listedMatcherText(const ListedMatcher &matcher);
 
-/// A line of fields for each matcher, or for each label.
+/// Editor with one row of fields per matcher or label.
 class MatcherFields final : public QWidget
 {
     Q_OBJECT
@@ -32,11 +32,11 @@ public:
     enum class Kind { Matchers, Labels };
     MatcherFields(Kind kind, QWidget *parent);
 
-    /// Without any there is one empty line.
+    /// An empty list shows one blank row.
     void setMatchers(const std::vector<ListedMatcher> &matchers);
-    /// Lines without a label do not count.
+    /// Rows without a label name are ignored.
     [[nodiscard]] std::vector<ListedMatcher> matchers() const;
-    /// Why what is typed must not be saved; empty if it may.
+    /// Returns the validation error, or an empty string if the input is valid.
     [[nodiscard]] QString problem() const;
 
 Q_SIGNALS:

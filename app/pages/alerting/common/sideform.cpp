@@ -91,9 +91,9 @@ void SideForm::present()
     show();
 }
 
-void SideForm::refuse(const QString &sentence, QWidget *field)
+void SideForm::reject(const QString &message, QWidget *field)
 {
-    m_problem->say(State::Down, {}, sentence);
+    m_problem->showMessage(State::Down, {}, message);
     field->setFocus();
 }
 

@@ -9,7 +9,7 @@ namespace mdash::console {
 
 class Banner;
 
-/// A form beside a list: its title, fields that scroll, the reason for a refusal, Cancel and one primary button. Hidden until it is opened.
+/// A form beside a list, with a title, scrollable fields, an error banner, Cancel and one primary button. Hidden until it is opened.
 class SideForm : public Card
 {
     Q_OBJECT
@@ -17,15 +17,15 @@ class SideForm : public Card
 protected:
     SideForm(const QString &title, const QString &submit, QWidget *parent);
 
-    /// @p label also names @p field for screen readers. Without one, the field takes the whole width.
+    /// @p label is also the accessible name of @p field. If it is empty, the field spans the full width.
     void addField(const QString &label, QWidget *field);
     void showField(QWidget *field, bool isShown);
     /// Call after the last field.
     void addButtons();
     [[nodiscard]] QPushButton *submitButton() const { return m_submit; }
-    /// Shows the form without an earlier refusal.
+    /// Shows the form and clears any previous error.
     void present();
-    void refuse(const QString &sentence, QWidget *field);
+    void reject(const QString &message, QWidget *field);
     virtual void submit() = 0;
 
 private:
@@ -35,7 +35,7 @@ private:
     QPushButton *m_submit = nullptr;
 };
 
-/// One widget that shows those of @p forms that are open, and @p detail while none is.
+/// Returns a widget that shows the open @p forms, or @p detail if none is open.
 [[nodiscard]] QWidget *detailOrForms(QWidget *detail, const QList<QWidget *> &forms);
 
 } // namespace mdash::console

@@ -5,16 +5,17 @@
 
 namespace mdash::console {
 
-struct ContactPointSurroundings
+struct ContactPointEnvironment
 {
     const std::vector<ListedNotifier> &notifiers;
-    QStringList contactPoints; // to fall back to
+    QStringList contactPoints; // candidates for the fallback
     std::function<void(std::size_t integration)> test;
 };
 
-/// With one webhook.
+/// Returns a new contact point with one webhook integration.
 [[nodiscard]] JsonTree blankContactPoint();
-/// The fields of each integration are those that the node describes for its type. Stored secrets are never known, only kept or replaced.
-void fillContactPoint(RoutingForm &form, const JsonTree &draft, const ContactPointSurroundings &around);
+/// Each integration gets the fields that the server lists for its type. Stored secrets are never read back. They can only be kept, replaced
+/// or removed.
+void fillContactPoint(RoutingForm &form, const JsonTree &draft, const ContactPointEnvironment &around);
 
 } // namespace mdash::console

@@ -25,57 +25,60 @@ ContactPointsPage::ContactPointsPage(ClusterClient &client, Jobs &jobs, QWidget 
       m_view(alertingTable(m_rows, tr("Contact points"), 0, tr("No contact points yet."), this)),
       m_templatesView(
           alertingTable(m_templates, tr("Templates"), 0, tr("No templates yet. A template defines text that integrations can use."), this)),
-      m_editor(new RoutingEditor(client, jobs, this)), m_pointActs(new RoutingActs(pointKind(), client, jobs, m_document, *m_editor, this)),
-      m_templateActs(new RoutingActs(templateKind(), client, jobs, m_document, *m_editor, this)),
+      m_editor(new RoutingEditor(client, jobs, this)),
+      m_pointActions(new RoutingActions(pointKind(), client, jobs, m_document, *m_editor, this)),
+      m_templateActions(new RoutingActions(templateKind(), client, jobs, m_document, *m_editor, this)),
       m_test(new ReceiverTestView(client, jobs, this)), m_tabs(alertingTabs(this)),
       m_detail(new DetailPane(tr("Select a contact point to see its delivery status."), this))
 {
-    m_tabs->addTab(makePointsTab(), tr("Contact points"));
-    m_tabs->addTab(makeTemplatesTab(), tr("Templates"));
+    m_tabs->addTab(createPointsTab(), tr("Contact points"));
+    m_tabs->addTab(createTemplatesTab(), tr("Templates"));
     QBoxLayout &lists = besideEditor(body(), m_editor);
     lists.addWidget(m_tabs, 3);
     lists.addWidget(m_test, 2);
     m_test->hide();
-    addPageAction(m_templateActs->newAction());
-    addPageAction(primary(m_pointActs->newAction()));
+    addPageAction(m_templateActions->newAction());
+    addPageAction(primary(m_pointActions->newAction()));
     connectParts();
     onSelection();
 }
 
-QWidget *ContactPointsPage::makePointsTab()
+QWidget *ContactPointsPage::createPointsTab()
 {
     using From = ReceiverTestView::From;
     auto *bar = new FilterBar(*m_view, tr("Filter, such as type:webhook -result:delivered"), this);
-    m_acts = {addAction(icon(u"send"_s), tr("Test"), this, [this] { m_test->test(selected(), From::OneNode); }),
-              addAction(icon(u"network"_s), tr("Test from each node"), this, [this] { m_test->test(selected(), From::EachNode); })};
-    for (QAction *action : std::as_const(m_acts))
+    m_rowActions = {addAction(icon(u"send"_s), tr("Test"), this, [this] { m_test->test(selected(), From::OneNode); }),
+                    addAction(icon(u"network"_s), tr("Test from each node"), this, [this] { m_test->test(selected(), From::EachNode); })};
+    for (QAction *action : std::as_const(m_rowActions))
         bar->add(needsPermission(changesCluster(action), u"alert.notifications:write"_s));
-    m_showProblems =
-        addAction(icon(u"triangle-alert"_s), tr("Show problems"), this, [this] { Q_EMIT pageWanted(u"alerting/ha"_s, problemsObject); });
+    m_showProblems = addAction(icon(u"triangle-alert"_s), tr("Show problems"), this, [this] {
+        const auto points = selected();
+        Q_EMIT pageRequested(u"alerting/ha"_s, points.size() == 1 ? problemsOfPrefix + points.front().name : problemsObject);
+    });
     m_detail->addDetailAction(m_showProblems);
     m_view->addRowAction(m_showProblems);
-    m_pointActs->attachTo(*m_view);
+    m_pointActions->attachTo(*m_view, *bar);
     auto *tab = new QWidget(this);
     auto *layout = new QVBoxLayout(tab);
     layout->setContentsMargins(0, 10, 0, 0);
-    layout->addWidget(m_pointActs);
     layout->addWidget(bar);
+    layout->addWidget(m_pointActions);
     layout->addWidget(listAndDetail(m_view, m_detail), 1);
     return tab;
 }
 
-QWidget *ContactPointsPage::makeTemplatesTab()
+QWidget *ContactPointsPage::createTemplatesTab()
 {
-    m_templateActs->attachTo(*m_templatesView);
+    m_templateActions->attachTo(*m_templatesView);
     auto *tab = new QWidget(this);
     auto *layout = new QVBoxLayout(tab);
     layout->setContentsMargins(0, 10, 0, 0);
-    layout->addWidget(m_templateActs);
+    layout->addWidget(m_templateActions);
     layout->addWidget(m_templatesView, 1);
     return tab;
 }
 
-RoutingActs::Kind ContactPointsPage::pointKind()
+RoutingActions::Kind ContactPointsPage::pointKind()
 {
     const auto fill = [this](RoutingForm &form, const JsonTree &draft) {
         QStringList others = routingNames(m_document, RoutingKind::ContactPoint);
@@ -83,7 +86,7 @@ RoutingActs::Kind ContactPointsPage::pointKind()
         fillContactPoint(form, draft, {m_report.notifiers, others, [this](std::size_t integration) { testDraft(integration); }});
     };
     return {RoutingKind::ContactPoint,
-            {}, // the tab is the heading
+            {}, // the tab title serves as the heading
             tr("New contact point"),
             tr("Edit the contact point"),
             tr("Delete the contact point…"),
@@ -91,7 +94,7 @@ RoutingActs::Kind ContactPointsPage::pointKind()
             fill};
 }
 
-RoutingActs::Kind ContactPointsPage::templateKind()
+RoutingActions::Kind ContactPointsPage::templateKind()
 {
     const auto fill = [this](RoutingForm &form, const JsonTree &draft) { fillTemplate(form, draft, m_client); };
     return {RoutingKind::Template, {}, tr("New template"), tr("Edit the template"), tr("Delete the template…"), blankTemplate, fill};
@@ -102,19 +105,19 @@ void ContactPointsPage::connectParts()
     connect(m_view, &RowsView::selectionMoved, this, &ContactPointsPage::onSelection);
     connect(m_templatesView, &RowsView::selectionMoved, this, [this] {
         if (m_templatesView->selectionModel()->hasSelection())
-            m_wantedTemplate.clear();
-        m_templateActs->setSelected(m_templatesView->selectedKeys());
+            m_pendingTemplate.clear();
+        m_templateActions->setSelected(m_templatesView->selectedKeys());
     });
     connect(m_editor, &RoutingEditor::draftChanged, this, [this] {
-        m_detail->setVisible(m_editor->isHidden()); // there is room for one of them
+        m_detail->setVisible(m_editor->isHidden()); // the editor and the detail pane do not both fit
         if (!m_editor->isHidden())
             m_tabs->setCurrentIndex(m_editor->edits(RoutingKind::Template) ? 1 : 0);
     });
     connect(m_test, &ReceiverTestView::ended, this, &ContactPointsPage::refresh);
-    for (const RoutingActs *acts : {m_pointActs, m_templateActs})
-        connect(acts, &RoutingActs::changed, this, &ContactPointsPage::refresh);
+    for (const RoutingActions *actions : {m_pointActions, m_templateActions})
+        connect(actions, &RoutingActions::changed, this, &ContactPointsPage::refresh);
     connect(m_editor, &RoutingEditor::saved, this, [this](RoutingKind kind, const QString &name) {
-        (kind == RoutingKind::Template ? m_wantedTemplate : m_wanted) = name;
+        (kind == RoutingKind::Template ? m_pendingTemplate : m_pendingSelection) = name;
         refresh();
     });
 }
@@ -122,7 +125,7 @@ void ContactPointsPage::connectParts()
 void ContactPointsPage::refresh()
 {
     if (m_report.notifiers.empty()) {
-        return m_client.ask<std::vector<ListedNotifier>>(
+        return m_client.fetch<std::vector<ListedNotifier>>(
             {.path = u"/api/alert-notifiers"_s}, this, [this](const Result<std::vector<ListedNotifier>> &all) {
                 if (!all || all->empty())
                     return setFailed(all ? Error{ErrorCode::NotFound, {}, {}, {}} : all.error());
@@ -131,16 +134,16 @@ void ContactPointsPage::refresh()
             });
     }
     readRouting(m_client, this,
-                [this](const Result<RoutingDocument> &document) { document ? askDeliveries(*document) : setFailed(document.error()); });
+                [this](const Result<RoutingDocument> &document) { document ? fetchDeliveries(*document) : setFailed(document.error()); });
 }
 
-void ContactPointsPage::askDeliveries(const RoutingDocument &document)
+void ContactPointsPage::fetchDeliveries(const RoutingDocument &document)
 {
     using Deliveries = std::vector<ListedDeliveries>;
-    m_client.ask<Deliveries>({.path = alertRoutingPath + u"/receivers"_s}, this, [this, document](const Result<Deliveries> &deliveries) {
+    m_client.fetch<Deliveries>({.path = alertRoutingPath + u"/receivers"_s}, this, [this, document](const Result<Deliveries> &deliveries) {
         if (!deliveries)
             return setFailed(deliveries.error());
-        askDeliveryStatus(m_client, this, DeliveryScope::Undelivered, [this, document, deliveries](const Result<DeliveryStatus> &totals) {
+        fetchDeliveryStatus(m_client, this, DeliveryScope::Undelivered, [this, document, deliveries](const Result<DeliveryStatus> &totals) {
             showBadge(totals);
             if (!totals && totals.error().code != ErrorCode::NotFound)
                 return setFailed(totals.error());
@@ -157,10 +160,10 @@ void ContactPointsPage::askDeliveries(const RoutingDocument &document)
 
 void ContactPointsPage::refreshBadge()
 {
-    askDeliveryStatus(m_client, this, DeliveryScope::Undelivered, [this](const Result<DeliveryStatus> &totals) { showBadge(totals); });
+    fetchDeliveryStatus(m_client, this, DeliveryScope::Undelivered, [this](const Result<DeliveryStatus> &totals) { showBadge(totals); });
 }
 
-/// It counts contact points.
+/// The badge counts contact points, not notifications.
 void ContactPointsPage::showBadge(const Result<DeliveryStatus> &totals)
 {
     const auto hasProblems = [](const ReceiverDeliveryStatus &each) { return each.overdue + each.failed > 0; };
@@ -183,32 +186,32 @@ void ContactPointsPage::showTemplates()
         rows.push_back({name,
                         {{name, {}},
                          {text.simplified().left(200), {}, State::None, text},
-                         {alertingOriginText(routingText(part["provenance"])), {}, State::None, whyRoutingPartIsFixed(part)}}});
+                         {alertingOriginText(routingText(part["provenance"])), {}, State::None, routingReadOnlyReason(part)}}});
     }
-    showRowsAndWanted(m_templates, rows, *m_templatesView, m_wantedTemplate);
-    m_templateActs->setSelected(m_templatesView->selectedKeys());
+    showRowsAndRequested(m_templates, rows, *m_templatesView, m_pendingTemplate);
+    m_templateActions->setSelected(m_templatesView->selectedKeys());
 }
 
 void ContactPointsPage::testDraft(std::size_t integration)
 {
     const JsonTree &draft = m_editor->draft();
-    if (const auto typed = readAnswer<ListedIntegration>(draft[integrationsKey].elements().at(integration).json()))
+    if (const auto typed = readResponse<ListedIntegration>(draft[integrationsKey].elements().at(integration).json()))
         m_test->test({{routingNameOf(draft), {*typed}}}, ReceiverTestView::From::OneNode);
 }
 
 void ContactPointsPage::showPoints()
 {
-    const QString wanted = m_wanted; // new rows move the selection, which gives it up
+    const QString wanted = m_pendingSelection; // setRows() moves the selection, which clears m_pendingSelection
     m_rows.setRows(integrationRows(m_report));
     if (!wanted.isEmpty())
         showObject(wanted);
-    enableActs();
+    enableActions();
 }
 
 void ContactPointsPage::showObject(const QString &name)
 {
     const auto point = std::ranges::find(m_report.points, name, &ListedContactPoint::name);
-    m_wanted = point != m_report.points.end() && m_view->selectKey(integrationRowKey(*point, 0)) ? QString() : name;
+    m_pendingSelection = point != m_report.points.end() && m_view->selectKey(integrationRowKey(*point, 0)) ? QString() : name;
 }
 
 std::vector<ListedContactPoint> ContactPointsPage::selected() const
@@ -227,12 +230,12 @@ std::vector<ListedContactPoint> ContactPointsPage::selected() const
     return points;
 }
 
-void ContactPointsPage::enableActs()
+void ContactPointsPage::enableActions()
 {
     QStringList names;
     std::ranges::transform(selected(), std::back_inserter(names), &ListedContactPoint::name);
-    m_pointActs->setSelected(names);
-    for (QAction *action : std::as_const(m_acts))
+    m_pointActions->setSelected(names);
+    for (QAction *action : std::as_const(m_rowActions))
         action->setEnabled(!names.isEmpty());
     showDetail();
 }
@@ -241,7 +244,7 @@ void ContactPointsPage::showDetail()
 {
     const auto chosen = selected();
     const auto point = std::ranges::find(m_report.points, chosen.size() == 1 ? chosen.front().name : QString(), &ListedContactPoint::name);
-    m_showProblems->setVisible(m_report.totals && m_report.totals->problems() > 0);
+    m_showProblems->setVisible(std::ranges::any_of(chosen, [this](const auto &each) { return hasDeliveryProblems(m_report, each); }));
     if (point == m_report.points.end())
         m_detail->clear();
     else
@@ -250,10 +253,10 @@ void ContactPointsPage::showDetail()
 
 void ContactPointsPage::onSelection()
 {
-    enableActs();
+    enableActions();
     const auto points = selected();
     if (!points.empty())
-        m_wanted.clear();
+        m_pendingSelection.clear();
     const QString name = points.size() == 1 ? points.front().name : QString();
     Q_EMIT objectChanged(name, name);
 }

@@ -2,7 +2,7 @@
 
 #include "pages/alerting/contactpoints/integrationrows.h"
 #include "pages/alerting/contactpoints/receivertestview.h"
-#include "pages/alerting/routing/routingacts.h"
+#include "pages/alerting/routing/routingactions.h"
 #include "widgets/page.h"
 
 class QTabWidget;
@@ -12,8 +12,8 @@ namespace mdash::console {
 class DetailPane;
 class RowsView;
 
-/// The integrations of all contact points, their delivery state, tests, and the notification templates. Its objects
-/// are names of contact points.
+/// The integrations of all contact points with their delivery state and tests, and the notification templates. The page's objects are
+/// contact point names.
 class ContactPointsPage final : public Page
 {
     Q_OBJECT
@@ -27,20 +27,20 @@ public:
     [[nodiscard]] QStringList unsavedChanges() const override;
 
 private:
-    [[nodiscard]] RoutingActs::Kind pointKind();
-    [[nodiscard]] RoutingActs::Kind templateKind();
-    [[nodiscard]] QWidget *makePointsTab();
-    [[nodiscard]] QWidget *makeTemplatesTab();
+    [[nodiscard]] RoutingActions::Kind pointKind();
+    [[nodiscard]] RoutingActions::Kind templateKind();
+    [[nodiscard]] QWidget *createPointsTab();
+    [[nodiscard]] QWidget *createTemplatesTab();
     void connectParts();
-    void askDeliveries(const RoutingDocument &document);
+    void fetchDeliveries(const RoutingDocument &document);
     void showTemplates();
     void testDraft(std::size_t integration);
     void showBadge(const Result<DeliveryStatus> &totals);
     void showPoints();
     void showDetail();
-    void enableActs();
+    void enableActions();
     void onSelection();
-    /// Each with only its selected integrations.
+    /// Returns the selected contact points, each with only its selected integrations.
     [[nodiscard]] std::vector<ListedContactPoint> selected() const;
 
     ClusterClient &m_client;
@@ -49,13 +49,13 @@ private:
     KeyedModel m_rows, m_templates;
     RowsView *m_view, *m_templatesView;
     RoutingEditor *m_editor;
-    RoutingActs *m_pointActs, *m_templateActs;
+    RoutingActions *m_pointActions, *m_templateActions;
     ReceiverTestView *m_test;
     QTabWidget *m_tabs;
     DetailPane *m_detail;
     QAction *m_showProblems = nullptr;
-    QList<QAction *> m_acts;
-    QString m_wanted, m_wantedTemplate; // names to select once they are listed
+    QList<QAction *> m_rowActions;
+    QString m_pendingSelection, m_pendingTemplate; // names to select once they are listed
 };
 
 } // namespace mdash::console

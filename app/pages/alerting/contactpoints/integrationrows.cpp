@@ -1,6 +1,5 @@
 #include "pages/alerting/contactpoints/integrationrows.h"
 
-#include "client/servertext.h"
 #include "models/alertingrows.h"
 #include "models/texts.h"
 #include "pages/alerting/common/alertingtexts.h"
@@ -25,15 +24,15 @@ Entry entryOfPoint(const std::vector<Entry> &all, const ListedContactPoint &poin
     return found == all.end() ? Entry() : *found;
 }
 
-ListedDeliveries::Try lastAttemptOf(const ListedDeliveries &deliveries, std::size_t place)
+ListedDeliveries::Attempt lastAttemptOf(const ListedDeliveries &deliveries, std::size_t position)
 {
-    return place < deliveries.integrations.size() ? deliveries.integrations[place] : ListedDeliveries::Try();
+    return position < deliveries.integrations.size() ? deliveries.integrations[position] : ListedDeliveries::Attempt();
 }
 
-Cell lastAttemptCell(const ListedDeliveries::Try &last)
+Cell lastAttemptCell(const ListedDeliveries::Attempt &last)
 {
     if (!last.error.isEmpty())
-        return {IntegrationTexts::tr("Failed"), {}, State::Down, serverText(last.error)};
+        return {IntegrationTexts::tr("Failed"), {}, State::Down, last.error};
     return alertingTimeOf(last.at) > 0 ? Cell{IntegrationTexts::tr("Delivered"), {}, State::Ok}
                                        : Cell{IntegrationTexts::tr("Nothing sent yet"), {}, State::None};
 }
@@ -46,8 +45,17 @@ Cell problemsCell(const ContactPointReport &report, const ListedContactPoint &po
     if (counts.overdue + counts.failed == 0)
         return {u"–"_s, 0};
     const Cell whole = undeliveredCell(counts);
-    return {IntegrationTexts::tr("%1 overdue, %2 failed").arg(counts.overdue).arg(counts.failed), counts.overdue + counts.failed,
-            whole.state, whole.tip};
+    return {deliveryProblemsText(counts.failed, counts.overdue), counts.overdue + counts.failed, whole.state, whole.tip};
+}
+
+/// The totals are those of the whole contact point. They are shown in the row of its first failing integration, or else in its first row.
+std::size_t rowOfProblems(const ListedDeliveries &deliveries, const ListedContactPoint &point)
+{
+    for (std::size_t i = 0; i < point.integrations.size(); ++i) {
+        if (!lastAttemptOf(deliveries, i).error.isEmpty())
+            return i;
+    }
+    return 0;
 }
 
 Cell usedByPolicyCell(const ListedDeliveries &deliveries)
@@ -57,21 +65,28 @@ Cell usedByPolicyCell(const ListedDeliveries &deliveries)
 
 } // namespace
 
-QString integrationRowKey(const ListedContactPoint &point, std::size_t place)
+QString integrationRowKey(const ListedContactPoint &point, std::size_t position)
 {
-    return point.name + u'\n' + (place < point.integrations.size() ? point.integrations[place].uid : QString());
+    return point.name + u'\n' + (position < point.integrations.size() ? point.integrations[position].uid : QString());
 }
 
-QString integrationLabel(const ContactPointReport &report, const ListedContactPoint &point, std::size_t place)
+QString integrationLabel(const ContactPointReport &report, const ListedContactPoint &point, std::size_t position)
 {
     const auto &all = point.integrations;
-    const QString &type = all.at(place).type;
+    const QString &type = all.at(position).type;
     const auto notifier = std::ranges::find(report.notifiers, type, &ListedNotifier::type);
     const QString name = notifier == report.notifiers.end() ? type : notifier->name;
     if (std::ranges::count(all, type, &ListedIntegration::type) < 2)
         return name;
-    const auto before = std::ranges::count(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(place), type, &ListedIntegration::type);
+    const auto before =
+        std::ranges::count(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(position), type, &ListedIntegration::type);
     return name + u' ' + QString::number(before + 1);
+}
+
+bool hasDeliveryProblems(const ContactPointReport &report, const ListedContactPoint &point)
+{
+    const ReceiverDeliveryStatus counts = report.totals ? entryOfPoint(report.totals->receivers, point) : ReceiverDeliveryStatus();
+    return counts.overdue + counts.failed > 0;
 }
 
 std::vector<Column> integrationColumns()
@@ -97,12 +112,12 @@ std::vector<Row> integrationRows(const ContactPointReport &report)
             rows.push_back({integrationRowKey(point, 0), {name, none, problems, {}, alertTimeCell(0), used, {}, {}}});
         }
         for (std::size_t i = 0; i < point.integrations.size(); ++i) {
-            const ListedDeliveries::Try last = lastAttemptOf(known, i);
+            const ListedDeliveries::Attempt last = lastAttemptOf(known, i);
             const qint64 at = alertingTimeOf(last.at);
             rows.push_back({integrationRowKey(point, i),
                             {name,
                              {integrationLabel(report, point, i), {}, State::None, point.integrations[i].uid},
-                             i == 0 ? problems : Cell{{}, problems.order}, // they are the whole contact point's
+                             i == rowOfProblems(known, point) ? problems : Cell{{}, problems.order},
                              lastAttemptCell(last),
                              alertTimeCell(at),
                              used,
@@ -121,11 +136,11 @@ std::vector<Fact> contactPointFacts(const ContactPointReport &report, const List
         const ReceiverDeliveryStatus counts = entryOfPoint(report.totals->receivers, point);
         facts.push_back(
             {IntegrationTexts::tr("Undelivered"), counts.pending + counts.failed > 0 ? undeliveredCell(counts) : Cell{u"–"_s, {}}});
-        facts.push_back({IntegrationTexts::tr("Last error"), {serverText(counts.lastError), {}}});
+        facts.push_back({IntegrationTexts::tr("Last error"), {counts.lastError, {}}});
     }
     facts.push_back({IntegrationTexts::tr("In a policy"), usedByPolicyCell(known)});
     for (std::size_t i = 0; i < point.integrations.size(); ++i) {
-        const ListedDeliveries::Try last = lastAttemptOf(known, i);
+        const ListedDeliveries::Attempt last = lastAttemptOf(known, i);
         Cell attempt = lastAttemptCell(last);
         if (const qint64 at = alertingTimeOf(last.at); at > 0)
             attempt.text += u" (%1)"_s.arg(timeText(at));

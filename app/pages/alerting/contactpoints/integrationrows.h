@@ -1,13 +1,13 @@
 #pragma once
 
-#include "api/alertmanageranswers.h"
+#include "api/alertmanagerresponses.h"
 #include "api/alertnotifiers.h"
 #include "api/deliverystatus.h"
 #include "widgets/factlist.h"
 
 namespace mdash::console {
 
-/// What the node reports of all contact points.
+/// The server's data on all contact points.
 struct ContactPointReport
 {
     std::vector<ListedNotifier> notifiers;
@@ -16,11 +16,12 @@ struct ContactPointReport
     std::optional<DeliveryStatus> totals; // absent on an older node
 };
 
-/// Of the row of the integration at @p place. A contact point without integrations has one row too.
-[[nodiscard]] QString integrationRowKey(const ListedContactPoint &point, std::size_t place);
-/// "Email", or "Webhook 2" among several webhooks, as the node names it in notifications.
-[[nodiscard]] QString integrationLabel(const ContactPointReport &report, const ListedContactPoint &point, std::size_t place);
+/// Returns the row key of the integration at @p position. A contact point without integrations also has one row.
+[[nodiscard]] QString integrationRowKey(const ListedContactPoint &point, std::size_t position);
+/// Returns "Email", or "Webhook 2" if there are several webhooks. This matches the name that the server uses in notifications.
+[[nodiscard]] QString integrationLabel(const ContactPointReport &report, const ListedContactPoint &point, std::size_t position);
 
+[[nodiscard]] bool hasDeliveryProblems(const ContactPointReport &report, const ListedContactPoint &point);
 [[nodiscard]] std::vector<Column> integrationColumns();
 [[nodiscard]] std::vector<Row> integrationRows(const ContactPointReport &report);
 [[nodiscard]] std::vector<Fact> contactPointFacts(const ContactPointReport &report, const ListedContactPoint &point);

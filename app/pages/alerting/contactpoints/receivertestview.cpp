@@ -1,7 +1,7 @@
 #include "pages/alerting/contactpoints/receivertestview.h"
 
 #include "api/sourcereports.h"
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingwidgets.h"
 #include "widgets/banner.h"
@@ -14,11 +14,12 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-/// Of one integration on one node.
+/// Test result of one integration on one node.
 struct ReceiverTestView::Outcome
 {
-    QString node, status, error; // status: OK, ERROR or SILENT
-    QString title{}, message{}; // as rendered; empty from older nodes, and in a test from each node
+    QString node, status; // status: OK, ERROR or SILENT
+    UserText error;
+    QString title{}, message{}; // rendered text; empty from older nodes and for From::EachNode
     QStringList templateProblems{};
 };
 
@@ -34,7 +35,7 @@ ReceiverTestView::ReceiverTestView(ClusterClient &client, Jobs &jobs, QWidget *p
     layout->setContentsMargins({});
     layout->addWidget(m_summary);
     layout->addWidget(results, 1);
-    connect(m_summary, &Banner::acted, this, &QWidget::hide);
+    connect(m_summary, &Banner::actionTriggered, this, &QWidget::hide);
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         const QStringList keys = m_view->selectedKeys();
         if (const std::size_t row = keys.value(0).toULongLong(); keys.size() == 1 && row < m_rows.size())
@@ -48,12 +49,12 @@ void ReceiverTestView::test(const std::vector<ListedContactPoint> &points, From 
 {
     if (m_isRunning)
         return;
-    std::vector<Order> orders;
+    std::vector<WriteRequest> requests;
     QStringList names, abouts;
     for (const ListedContactPoint &point : points) {
         names.append(point.name);
         for (const ListedIntegration &integration : point.integrations)
-            abouts.append(orders.emplace_back(orderFor(point.name, integration, from)).about);
+            abouts.append(requests.emplace_back(requestFor(point.name, integration, from)).subject);
     }
     names.removeDuplicates();
     m_isClosable |= isHidden();
@@ -62,11 +63,11 @@ void ReceiverTestView::test(const std::vector<ListedContactPoint> &points, From 
     m_facts.clear();
     m_hasTemplateProblems = false;
     m_model.setRows({});
-    if (orders.empty())
-        return m_summary->say(State::Info, {}, tr("This contact point has no integrations, so it sends nothing."), closeText());
+    if (requests.empty())
+        return m_summary->showMessage(State::Info, {}, tr("This contact point has no integrations, so it sends nothing."), closeText());
     m_isRunning = true;
-    m_summary->say(State::Unknown, {}, tr("Sending…"));
-    runOrders(m_client, m_jobs, this, tr("Test %1").arg(names.join(u", "_s)), orders, [this, abouts](const OrderResults &results) {
+    m_summary->showMessage(State::Unknown, {}, tr("Sending…"));
+    runBatch(m_client, m_jobs, this, tr("Test %1").arg(names.join(u", "_s)), requests, [this, abouts](const BatchResults &results) {
         m_isRunning = false;
         for (std::size_t i = 0; i < results.size(); ++i) {
             if (!results[i] && results[i].error().messageId != "test.notDelivered"_L1)
@@ -87,29 +88,29 @@ void ReceiverTestView::showSummary()
     const auto isDelivered = [](const Row &row) { return row.cells.back().state == State::Ok; };
     const auto good = std::ranges::count_if(m_rows, isDelivered);
     const State state = good == 0 ? State::Down : good < std::ssize(m_rows) || m_hasTemplateProblems ? State::Warning : State::Ok;
-    m_summary->say(state, tr("Test notifications delivered: %1 of %2.").arg(good).arg(m_rows.size()),
-                   m_hasTemplateProblems ? tr("A template has problems.") : QString(), closeText());
+    m_summary->showMessage(state, tr("Test notifications delivered: %1 of %2.").arg(good).arg(m_rows.size()),
+                           m_hasTemplateProblems ? tr("A template has problems.") : QString(), closeText());
     if (const auto failed = std::ranges::find_if_not(m_rows, isDelivered); !m_rows.empty())
         m_view->selectKey(failed == m_rows.end() ? m_rows.front().key : failed->key);
 }
 
-Result<std::vector<ReceiverTestView::Outcome>> ReceiverTestView::outcomesIn(const ApiAnswer &answer, From from)
+Result<std::vector<ReceiverTestView::Outcome>> ReceiverTestView::outcomesIn(const ApiResponse &response, From from)
 {
     std::vector<Outcome> outcomes;
     if (from == From::EachNode) {
-        return readAnswer<SourceHealthReport>(answer.body.toStdString()).map([&](const SourceHealthReport &report) {
+        return readResponse<SourceHealthReport>(response.body.toStdString()).map([&](const SourceHealthReport &report) {
             for (const SourceHealthAtNode &node : report.nodes)
                 outcomes.push_back({node.name, node.status, node.message});
             return outcomes;
         });
     }
-    return JsonDocument::parse(answer.body.toStdString()).map([&](const JsonDocument &document) {
+    return JsonDocument::parse(response.body.toStdString()).map([&](const JsonDocument &document) {
         for (const JsonValue &receiver : document.root()["receivers"].elements()) {
             for (const JsonValue &each : receiver["grafana_managed_receiver_configs"].elements()) {
-                outcomes.push_back(
-                    {answer.nodeName, each["status"].text().toUpper(), each["error"].text(), each["title"].text(), each["message"].text()});
-                for (const JsonValue &problem : each["templateProblems"].elements())
-                    outcomes.back().templateProblems.append(serverText(problem.text()));
+                outcomes.push_back({response.nodeName, each["status"].text().toUpper(), readUserText(each, "error"), each["title"].text(),
+                                    each["message"].text()});
+                for (const UserText &problem : readUserTexts(each, "templateProblems"))
+                    outcomes.back().templateProblems.append(serverText(problem));
             }
         }
         return outcomes;
@@ -117,7 +118,7 @@ Result<std::vector<ReceiverTestView::Outcome>> ReceiverTestView::outcomesIn(cons
 }
 
 /// The job fails if a notification was not delivered.
-Order ReceiverTestView::orderFor(const QString &point, const ListedIntegration &integration, From from)
+WriteRequest ReceiverTestView::requestFor(const QString &point, const ListedIntegration &integration, From from)
 {
     const QString about = u"%1 › %2 (%3)"_s.arg(point, integration.type, integration.uid);
     const auto show = [self = QPointer(this), about](const std::vector<Outcome> &outcomes) -> Result<void> {
@@ -133,21 +134,21 @@ Order ReceiverTestView::orderFor(const QString &point, const ListedIntegration &
         return fail(ErrorCode::BadGateway, tr("The test failed on %1.").arg(failed.join(u", "_s)), u"test.notDelivered"_s);
     };
     const ApiCall call = from == From::EachNode
-                             ? ApiCall::order("POST", u"/api/alerting/integrations/"_s + inAlertingPath(integration.uid) + u"/test"_s)
-                             : ApiCall::order("POST", alertRoutingPath + u"/receivers/test"_s,
-                                              R"({"receivers":[)" + jsonOf(ListedContactPoint{point, {integration}}) + "]}");
-    return {about, call, [show, from](const ApiAnswer &answer) { return outcomesIn(answer, from).and_then(show); }};
+                             ? ApiCall::submit("POST", u"/api/alerting/integrations/"_s + inAlertingPath(integration.uid) + u"/test"_s)
+                             : ApiCall::submit("POST", alertRoutingPath + u"/receivers/test"_s,
+                                               R"({"receivers":[)" + jsonOf(ListedContactPoint{point, {integration}}) + "]}");
+    return {about, call, [show, from](const ApiResponse &response) { return outcomesIn(response, from).and_then(show); }};
 }
 
 void ReceiverTestView::add(const QString &integration, const Outcome &outcome)
 {
-    constexpr qsizetype longestShown = 4'000;
+    constexpr qsizetype maxShownLength = 4'000;
     const bool isDelivered = outcome.status == "OK"_L1;
     const QString error = isDelivered ? QString() : serverText(outcome.error);
     const Cell result = isDelivered                     ? Cell{tr("Delivered"), {}, State::Ok}
                         : outcome.status == "SILENT"_L1 ? Cell{tr("No response"), {}, State::Unknown, error}
                                                         : Cell{tr("Failed"), {}, State::Down, error};
-    const auto shown = [](const QString &text) { return Cell{text.size() > longestShown ? text.left(longestShown) + u'…' : text, {}}; };
+    const auto shown = [](const QString &text) { return Cell{text.size() > maxShownLength ? text.left(maxShownLength) + u'…' : text, {}}; };
     m_hasTemplateProblems |= !outcome.templateProblems.isEmpty();
     m_facts.push_back({{tr("Result"), result},
                        {tr("Error"), shown(error)},

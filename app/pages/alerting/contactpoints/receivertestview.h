@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/alertmanageranswers.h"
-#include "models/orders.h"
+#include "api/alertmanagerresponses.h"
+#include "models/writerequests.h"
 #include "widgets/factlist.h"
 
 #include <QWidget>
@@ -21,7 +21,7 @@ public:
     enum class From { OneNode, EachNode };
     ReceiverTestView(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Does nothing while a test runs.
+    /// Does nothing while another test is running.
     void test(const std::vector<ListedContactPoint> &points, From from);
 
 Q_SIGNALS:
@@ -30,8 +30,8 @@ Q_SIGNALS:
 private:
     struct Outcome;
 
-    [[nodiscard]] static Result<std::vector<Outcome>> outcomesIn(const ApiAnswer &answer, From from);
-    [[nodiscard]] Order orderFor(const QString &point, const ListedIntegration &integration, From from);
+    [[nodiscard]] static Result<std::vector<Outcome>> outcomesIn(const ApiResponse &response, From from);
+    [[nodiscard]] WriteRequest requestFor(const QString &point, const ListedIntegration &integration, From from);
     [[nodiscard]] QString closeText() const;
     void showSummary();
     void add(const QString &integration, const Outcome &outcome);
@@ -45,7 +45,7 @@ private:
     std::vector<Row> m_rows;
     std::vector<std::vector<Fact>> m_facts; // by row
     bool m_hasTemplateProblems = false;
-    bool m_isClosable = false; // it was hidden until a test showed it
+    bool m_isClosable = false; // the view was hidden until a test showed it
     bool m_isRunning = false;
 };
 

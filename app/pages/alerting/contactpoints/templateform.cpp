@@ -17,19 +17,19 @@ struct TemplateTexts
     Q_DECLARE_TR_FUNCTIONS(TemplateForm)
 };
 
-void showRendered(const Result<ApiAnswer> &answer, Banner &problem, QLabel &preview)
+void showRendered(const Result<ApiResponse> &response, Banner &problem, QLabel &preview)
 {
-    constexpr qsizetype longest = 4'000;
-    const auto document = answer.and_then([](const ApiAnswer &good) { return JsonDocument::parse(good.body.toStdString()); });
+    constexpr qsizetype maxLength = 4'000;
+    const auto document = response.and_then([](const ApiResponse &good) { return JsonDocument::parse(good.body.toStdString()); });
     if (!document)
-        return problem.say(State::Warning, {}, document.error().detail);
+        return problem.showMessage(State::Warning, {}, document.error().detail);
     QStringList texts, errors;
     for (const JsonValue &each : document->root()["results"].elements())
         texts.append(each["name"].text() + u":\n"_s + each["text"].text());
     for (const JsonValue &each : document->root()["errors"].elements())
         errors.append(each["message"].text());
-    errors.isEmpty() ? problem.clear() : problem.say(State::Warning, {}, errors.join(u' ').left(longest));
-    preview.setText(texts.join(u"\n\n"_s).left(longest));
+    errors.isEmpty() ? problem.clear() : problem.showMessage(State::Warning, {}, errors.join(u' ').left(maxLength));
+    preview.setText(texts.join(u"\n\n"_s).left(maxLength));
 }
 
 } // namespace
@@ -56,12 +56,12 @@ void fillTemplate(RoutingForm &form, const JsonTree &draft, ClusterClient &clien
     typing->start(300);
     QObject::connect(text, &QPlainTextEdit::textChanged, typing, qOverload<>(&QTimer::start));
     QObject::connect(typing, &QTimer::timeout, preview, [&client, text, problem, preview, name = draft["name"]] {
-        const QString asked = textAsTyped(*text);
-        const std::string body = JsonTree::object({{"name", name}, {"template", asked.toStdString()}}).json();
+        const QString requested = textAsTyped(*text);
+        const std::string body = JsonTree::object({{"name", name}, {"template", requested.toStdString()}}).json();
         client.send({.path = alertRoutingPath + u"/templates/test"_s, .method = "POST", .body = body}, preview,
-                    [text, problem, preview, asked](const Result<ApiAnswer> &answer) {
-                        if (asked == textAsTyped(*text))
-                            showRendered(answer, *problem, *preview);
+                    [text, problem, preview, requested](const Result<ApiResponse> &response) {
+                        if (requested == textAsTyped(*text))
+                            showRendered(response, *problem, *preview);
                     });
     });
 }

@@ -6,7 +6,7 @@
 namespace mdash::console {
 
 [[nodiscard]] JsonTree blankTemplate();
-/// Below the text stands what the node makes of it for a sample alert.
+/// Adds the template fields and, below them, a preview that the server renders for a sample alert.
 void fillTemplate(RoutingForm &form, const JsonTree &draft, ClusterClient &client);
 
 } // namespace mdash::console

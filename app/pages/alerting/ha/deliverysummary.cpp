@@ -1,6 +1,5 @@
 #include "pages/alerting/ha/deliverysummary.h"
 
-#include "client/servertext.h"
 #include "models/texts.h"
 #include "widgets/banner.h"
 
@@ -16,29 +15,29 @@ struct DeliveryTexts
     Q_DECLARE_TR_FUNCTIONS(Delivery)
 };
 
-/// The first contact point with a problem, its error, and how many others have one.
-QString troubledReceiversText(const DeliveryStatus &status)
+/// Names the contact points that have problems. If there is only one, includes its last error.
+QString failingReceiversText(const DeliveryStatus &status)
 {
-    std::vector<ReceiverDeliveryStatus> troubled = status.receivers;
-    std::erase_if(troubled, [](const ReceiverDeliveryStatus &each) { return each.overdue + each.failed == 0; });
-    if (troubled.size() == 1 && !troubled.front().lastError.isEmpty())
-        return DeliveryTexts::tr("Last error of %1: %2.").arg(troubled.front().name, serverText(troubled.front().lastError).left(200));
-    constexpr std::size_t mostNamed = 5;
+    std::vector<ReceiverDeliveryStatus> failing = status.receivers;
+    std::erase_if(failing, [](const ReceiverDeliveryStatus &each) { return each.overdue + each.failed == 0; });
+    if (failing.size() == 1 && !failing.front().lastError.isEmpty())
+        return DeliveryTexts::tr("Last error of %1: %2.").arg(failing.front().name, failing.front().lastError.left(200));
+    constexpr std::size_t maxNamed = 5;
     QStringList names;
-    for (std::size_t i = 0; i < std::min(troubled.size(), mostNamed); ++i)
-        names.append(troubled[i].name);
-    if (troubled.size() > mostNamed)
+    for (std::size_t i = 0; i < std::min(failing.size(), maxNamed); ++i)
+        names.append(failing[i].name);
+    if (failing.size() > maxNamed)
         names.append(u"…"_s);
     return names.isEmpty() ? QString() : DeliveryTexts::tr("Affected contact points: %1.").arg(names.join(u", "_s));
 }
 
 } // namespace
 
-void askDeliveryStatus(ClusterClient &client, QObject *context, DeliveryScope scope,
-                       std::function<void(const Result<DeliveryStatus> &)> done)
+void fetchDeliveryStatus(ClusterClient &client, QObject *context, DeliveryScope scope,
+                         std::function<void(const Result<DeliveryStatus> &)> done)
 {
     const QString query = scope == DeliveryScope::Undelivered ? u"?brief=true"_s : QString();
-    client.ask<DeliveryStatus>({.path = u"/api/alerting/delivery-status"_s + query}, context, std::move(done));
+    client.fetch<DeliveryStatus>({.path = u"/api/alerting/delivery-status"_s + query}, context, std::move(done));
 }
 
 Cell undeliveredCell(const ReceiverDeliveryStatus &counts)
@@ -48,30 +47,30 @@ Cell undeliveredCell(const ReceiverDeliveryStatus &counts)
         counts.pending == 1
             ? DeliveryTexts::tr("1 notification pending, %1 failed").arg(failed)
             : DeliveryTexts::tr("%1 notifications pending, %2 failed").arg(numberText(static_cast<double>(counts.pending)), failed);
-    return {text, {}, counts.failed > 0 ? State::Down : counts.overdue > 0 ? State::Warning : State::Info, serverText(counts.lastError)};
+    return {text, {}, counts.failed > 0 ? State::Down : counts.overdue > 0 ? State::Warning : State::Info, counts.lastError};
 }
 
 void showDeliverySummary(Banner &banner, const Result<DeliveryStatus> &status, const QString &more)
 {
     if (!status) {
         const bool isOlder = status.error().code == ErrorCode::NotFound;
-        return banner.say(State::Unknown, DeliveryTexts::tr("Delivery status unknown."),
-                          isOlder ? DeliveryTexts::tr("Not supported by this node's version.") + u' ' + more : more);
+        return banner.showMessage(State::Unknown, DeliveryTexts::tr("Delivery status unknown."),
+                                  isOlder ? DeliveryTexts::tr("Not supported by this node's version.") + u' ' + more : more);
     }
     if (status->pending + status->failed == 0) {
         const bool hadFailures = status->states.contains(u"dead"_s) || status->states.contains(u"unknown"_s);
-        return banner.say(State::Ok,
-                          hadFailures ? DeliveryTexts::tr("No pending or failed notifications.")
-                                      : DeliveryTexts::tr("All notifications delivered."),
-                          more);
+        return banner.showMessage(State::Ok,
+                                  hadFailures ? DeliveryTexts::tr("No pending or failed notifications.")
+                                              : DeliveryTexts::tr("All notifications delivered."),
+                                  more);
     }
     const Cell totals = undeliveredCell({.pending = status->pending, .overdue = status->overdue, .failed = status->failed});
-    QStringList sentences{troubledReceiversText(*status), more};
+    QStringList messages{failingReceiversText(*status), more};
     if (status->overdue > 0)
-        sentences.prepend(DeliveryTexts::tr("The oldest has waited for %1.").arg(durationText(status->oldestPendingSeconds * 1'000)));
-    sentences.removeAll(QString());
-    banner.say(totals.state, totals.text + u'.', sentences.join(u' '),
-               status->problems() > 0 ? DeliveryTexts::tr("Show problems") : QString());
+        messages.prepend(DeliveryTexts::tr("The oldest has waited for %1.").arg(durationText(status->oldestPendingSeconds * 1'000)));
+    messages.removeAll(QString());
+    banner.showMessage(totals.state, totals.text + u'.', messages.join(u' '),
+                       status->problems() > 0 ? DeliveryTexts::tr("Show problems") : QString());
 }
 
 Badge deliveryBadge(const DeliveryStatus &status, qint64 count, const QString &filter)

@@ -6,20 +6,22 @@
 
 namespace mdash::console {
 
-/// How the pages HA and Contact points request and word the server's totals.
+/// Fetches and formats the server's delivery totals for the HA and Contact points pages.
 
-/// The object of the page HA, and the filter of its badge, that shows overdue and failed notifications.
+/// Object name and badge filter of the HA page that shows overdue and failed notifications.
 inline const QString problemsObject = QStringLiteral("problems");
+/// Followed by a contact point name, shows only the problems of that contact point.
+inline const QString problemsOfPrefix = QStringLiteral("problems:");
 
 enum class DeliveryScope { Undelivered, WithHistory };
-void askDeliveryStatus(ClusterClient &client, QObject *context, DeliveryScope scope,
-                       std::function<void(const Result<DeliveryStatus> &)> done);
+void fetchDeliveryStatus(ClusterClient &client, QObject *context, DeliveryScope scope,
+                         std::function<void(const Result<DeliveryStatus> &)> done);
 
-/// "2 notifications pending, 0 failed", with the state of the worst.
+/// For example "2 notifications pending, 0 failed". The cell has the worst state of the counts.
 [[nodiscard]] Cell undeliveredCell(const ReceiverDeliveryStatus &counts);
-/// Shows @p status in @p banner; never Ok without one.
+/// Shows @p status in @p banner. The banner is never Ok if the status could not be fetched.
 void showDeliverySummary(Banner &banner, const Result<DeliveryStatus> &status, const QString &more);
-/// @p count is what the badge shows of @p status.
+/// @p count is the number that the badge shows. @p status determines its state.
 [[nodiscard]] Badge deliveryBadge(const DeliveryStatus &status, qint64 count, const QString &filter);
 
 } // namespace mdash::console

@@ -6,8 +6,8 @@
 #include "pages/alerting/contactpoints/receivertestview.h"
 #include "pages/alerting/ha/deliverysummary.h"
 #include "pages/alerting/ha/incidentexport.h"
-#include "pages/alerting/ha/messageledgerview.h"
-#include "pages/alerting/ha/messagestory.h"
+#include "pages/alerting/ha/notificationdetailview.h"
+#include "pages/alerting/ha/notificationhistoryview.h"
 #include "pages/alerting/ha/outageview.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
@@ -43,73 +43,74 @@ Badge haBadgeOf(const Result<DeliveryStatus> &totals)
 
 } // namespace
 
-HaPage::HaPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent)
-    : Page({u"alerting/ha"_s, tr("HA"), tr("Alerting"), u"network"_s}, parent), m_client(client), m_news(news), m_jobs(jobs),
-      m_summary(new Banner(this)), m_notice(new AlertingNotice(this)), m_nodes(evaluatorColumns()), m_holders(holderColumns()),
+HaPage::HaPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent)
+    : Page({u"alerting/ha"_s, tr("HA"), tr("Alerting"), u"network"_s}, parent), m_client(client), m_statusFeed(statusFeed), m_jobs(jobs),
+      m_summary(new Banner(this)), m_notice(new AlertingNotice(this)), m_nodes(evaluatorColumns()), m_owners(ownerColumns()),
       m_nodesView(alertingTable(m_nodes, tr("Nodes"), 0, {}, this)),
-      m_holdersView(alertingTable(m_holders, tr("Rule groups"), 0, tr("There are no alert rules yet."), this)), m_mode(hintLabel({}, this)),
-      m_tabs(alertingTabs(this)), m_ledger(new MessageLedgerView(client, jobs, this)), m_outage(new OutageView(client, this)),
-      m_test(makeTest())
+      m_ownersView(alertingTable(m_owners, tr("Rule groups"), 0, tr("There are no alert rules yet."), this)), m_mode(hintLabel({}, this)),
+      m_tabs(alertingTabs(this)), m_history(new NotificationHistoryView(client, jobs, this)), m_outage(new OutageView(client, this)),
+      m_test(createTest())
 {
-    m_tabs->addTab(m_ledger, tr("Notifications"));
-    m_tabs->addTab(makeNodes(), tr("Nodes"));
-    m_tabs->addTab(m_holdersView, tr("Rule groups"));
+    m_tabs->addTab(m_history, tr("Notifications"));
+    m_tabs->addTab(createNodes(), tr("Nodes"));
+    m_tabs->addTab(m_ownersView, tr("Rule groups"));
     m_tabs->addTab(m_outage, tr("Simulate"));
     m_tabs->addTab(m_test, tr("Test from each node"));
     body().addWidget(m_summary);
     body().addWidget(m_notice);
     body().addWidget(m_tabs, 1);
-    for (RowsView *view : {m_nodesView, m_holdersView})
+    for (RowsView *view : {m_nodesView, m_ownersView})
         setFreshness(*view, Freshness::Loading);
-    makeActs();
-    connect(m_summary, &Banner::acted, this, [this] { showFiltered(problemsObject); });
-    connect(&news, &ClusterNews::changed, this, [this] {
+    createActions();
+    connect(m_summary, &Banner::actionTriggered, this, [this] { showFiltered(problemsObject); });
+    connect(&statusFeed, &ClusterStatusFeed::changed, this, [this] {
         if (isVisible())
             showNodes();
     });
     connect(m_tabs, &QTabWidget::currentChanged, this, &HaPage::refreshTab);
-    connect(m_ledger, &MessageLedgerView::loaded, this, &HaPage::setReady);
-    connect(m_ledger, &MessageLedgerView::failed, this, &HaPage::setFailed);
-    connect(m_ledger, &MessageLedgerView::chosen, this, &Page::objectChanged);
-    connect(&m_ledger->story(), &MessageStory::settled, this, &HaPage::refresh);
-    connect(&m_ledger->story(), &MessageStory::ruleWanted, this,
-            [this](const QString &uid) { Q_EMIT pageWanted(u"alerting/rules"_s, uid); });
+    connect(m_history, &NotificationHistoryView::loaded, this, &HaPage::setReady);
+    connect(m_history, &NotificationHistoryView::failed, this, &HaPage::setFailed);
+    connect(m_history, &NotificationHistoryView::chosen, this, &Page::objectChanged);
+    connect(&m_history->detailView(), &NotificationDetailView::resolved, this, &HaPage::refresh);
+    connect(&m_history->detailView(), &NotificationDetailView::ruleRequested, this,
+            [this](const QString &uid) { Q_EMIT pageRequested(u"alerting/rules"_s, uid); });
 }
 
-void HaPage::makeActs()
+void HaPage::createActions()
 {
     addAction(icon(u"unplug"_s), tr("Simulate a node failure"), this, [this] { m_tabs->setCurrentWidget(m_outage); });
     addAction(icon(u"send"_s), tr("Test a contact point from each node"), this, [this] { m_tabs->setCurrentWidget(m_test); });
     QAction *save = addAction(icon(u"download"_s), tr("Export incident…"), this, [this] {
         chooseFileToWrite(this, tr("Export incident"), u"incident.json"_s,
-                          [this, message = m_ledger->story().message().notification](const QString &path) {
+                          [this, message = m_history->detailView().message().notification](const QString &path) {
                               exportAlertIncident(m_client, m_jobs, message, path);
                           });
     });
-    m_dismissAll = needsPermission(changesCluster(addAction(icon(u"x"_s), tr("Dismiss all failed…"), this, &HaPage::askToDismissAll)),
+    m_dismissAll = needsPermission(changesCluster(addAction(icon(u"x"_s), tr("Dismiss all failed…"), this, &HaPage::confirmDismissAll)),
                                    u"alert.notifications:write"_s);
     m_dismissAll->setVisible(false);
     addPageAction(m_dismissAll);
     addPageAction(save);
 }
 
-void HaPage::askToDismissAll()
+void HaPage::confirmDismissAll()
 {
     if (!m_totals)
         return;
-    const ApiCall call = ApiCall::order("POST", u"/api/alerting/notifications/dismiss"_s, jsonOf(NotificationDismissal{m_totals->now, {}}));
-    m_notice->ask(tr("The failed notifications (%1) stay in the list, but no longer count as problems. They are not sent again.")
-                      .arg(m_totals->failed),
-                  tr("Dismiss all"), [this, call] {
-                      runOrders(m_client, m_jobs, this, tr("Dismiss all failed notifications"), {{tr("Notifications"), call}},
-                                [this](const OrderResults &results) {
-                                    m_notice->tellFailure(results);
-                                    refresh();
-                                });
-                  });
+    const ApiCall call =
+        ApiCall::submit("POST", u"/api/alerting/notifications/dismiss"_s, jsonOf(NotificationDismissal{m_totals->now, {}}));
+    m_notice->confirm(tr("The failed notifications (%1) stay in the list, but no longer count as problems. They are not sent again.")
+                          .arg(m_totals->failed),
+                      tr("Dismiss all"), [this, call] {
+                          runBatch(m_client, m_jobs, this, tr("Dismiss all failed notifications"), {{tr("Notifications"), call}},
+                                   [this](const BatchResults &results) {
+                                       m_notice->showFailure(results);
+                                       refresh();
+                                   });
+                      });
 }
 
-QWidget *HaPage::makeNodes()
+QWidget *HaPage::createNodes()
 {
     auto *frame = new QWidget(this);
     auto *layout = new QVBoxLayout(frame);
@@ -119,7 +120,7 @@ QWidget *HaPage::makeNodes()
     return frame;
 }
 
-QWidget *HaPage::makeTest()
+QWidget *HaPage::createTest()
 {
     auto *frame = new QWidget(this);
     m_point = new QComboBox(frame);
@@ -147,12 +148,12 @@ QWidget *HaPage::makeTest()
 
 void HaPage::refresh()
 {
-    m_news.refresh();
+    m_statusFeed.refresh();
     refreshShards();
-    askDeliveryStatus(m_client, this, DeliveryScope::WithHistory, [this](const Result<DeliveryStatus> &totals) {
+    fetchDeliveryStatus(m_client, this, DeliveryScope::WithHistory, [this](const Result<DeliveryStatus> &totals) {
         showTotals(totals);
-        if (totals || totals.error().code == ErrorCode::NotFound) // an older node still has the list
-            m_ledger->refresh();
+        if (totals || totals.error().code == ErrorCode::NotFound) // older nodes lack the totals but have the list
+            m_history->refresh();
         else
             setFailed(totals.error());
     });
@@ -161,8 +162,8 @@ void HaPage::refresh()
 
 void HaPage::refreshShards()
 {
-    m_client.ask<AlertShardsAnswer>({.path = u"/api/alerting/shards"_s}, this, [this](const Result<AlertShardsAnswer> &shards) {
-        showOutcome(*m_holdersView, shards);
+    m_client.fetch<AlertShardsResponse>({.path = u"/api/alerting/shards"_s}, this, [this](const Result<AlertShardsResponse> &shards) {
+        showOutcome(*m_ownersView, shards);
         m_shards = shards ? std::optional(*shards) : std::nullopt;
         showNodes();
     });
@@ -170,8 +171,8 @@ void HaPage::refreshShards()
 
 void HaPage::refreshBadge()
 {
-    askDeliveryStatus(m_client, this, DeliveryScope::Undelivered,
-                      [this](const Result<DeliveryStatus> &totals) { Q_EMIT badgeChanged(haBadgeOf(totals)); });
+    fetchDeliveryStatus(m_client, this, DeliveryScope::Undelivered,
+                        [this](const Result<DeliveryStatus> &totals) { Q_EMIT badgeChanged(haBadgeOf(totals)); });
 }
 
 void HaPage::showFiltered(const QString &filter)
@@ -182,13 +183,13 @@ void HaPage::showFiltered(const QString &filter)
         Page::showFiltered(filter);
 }
 
-void HaPage::showObject(const QString &nkey)
+void HaPage::showObject(const QString &idempotencyKey)
 {
-    m_tabs->setCurrentWidget(m_ledger);
-    if (nkey == problemsObject)
-        m_ledger->showProblems();
+    m_tabs->setCurrentWidget(m_history);
+    if (idempotencyKey == problemsObject || idempotencyKey.startsWith(problemsOfPrefix))
+        m_history->showProblems(idempotencyKey.mid(problemsOfPrefix.size()));
     else
-        m_ledger->showMessage(nkey);
+        m_history->showMessage(idempotencyKey);
 }
 
 void HaPage::refreshTab()
@@ -197,7 +198,7 @@ void HaPage::refreshTab()
         m_outage->refresh();
     if (m_tabs->currentWidget() != m_test)
         return;
-    m_client.ask<ListedRouting>({.path = alertRoutingPath + u"/alerts"_s}, this, [this](const Result<ListedRouting> &routing) {
+    m_client.fetch<ListedRouting>({.path = alertRoutingPath + u"/alerts"_s}, this, [this](const Result<ListedRouting> &routing) {
         routing ? showContactPoints(routing->config.contactPoints) : setFailed(routing.error());
     });
 }
@@ -217,16 +218,16 @@ void HaPage::showContactPoints(const std::vector<ListedContactPoint> &points)
 
 void HaPage::showNodes()
 {
-    if (m_news.cluster()) {
-        const ClusterReport &cluster = *m_news.cluster();
+    if (m_statusFeed.cluster()) {
+        const ClusterReport &cluster = *m_statusFeed.cluster();
         m_nodes.setRows(evaluatorRows(cluster, m_shards, m_totals));
         if (m_shards)
-            m_holders.setRows(holderRows(*m_shards, cluster.now));
+            m_owners.setRows(ownerRows(*m_shards, cluster.now));
         m_outage->setCluster(cluster);
         setFreshness(*m_nodesView, Freshness::Fresh);
     }
-    if (m_news.error())
-        showFailure(*m_nodesView, *m_news.error());
+    if (m_statusFeed.error())
+        showFailure(*m_nodesView, *m_statusFeed.error());
     const QString mode = m_shards ? m_shards->mode : QString();
     m_mode->setText(mode == "all"_L1     ? tr("Every node evaluates every rule, and the owner of its shard stores the result.")
                     : mode == "shard"_L1 ? tr("Each node evaluates the rules of the shards that it owns.")
@@ -236,9 +237,9 @@ void HaPage::showNodes()
 void HaPage::showTotals(const Result<DeliveryStatus> &totals)
 {
     m_totals = totals ? std::optional(*totals) : std::nullopt;
-    const QStringList down = m_news.cluster() ? goneNodes(*m_news.cluster()) : QStringList();
+    const QStringList down = m_statusFeed.cluster() ? goneNodes(*m_statusFeed.cluster()) : QStringList();
     showDeliverySummary(*m_summary, totals, down.isEmpty() ? QString() : tr("Down: %1.").arg(down.join(u", "_s)));
-    m_ledger->setTotals(m_totals);
+    m_history->setTotals(m_totals);
     m_dismissAll->setVisible(totals && totals->failed > 0);
     showNodes();
     Q_EMIT badgeChanged(haBadgeOf(totals));

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/alertmanageranswers.h"
-#include "client/clusternews.h"
+#include "api/alertmanagerresponses.h"
+#include "client/clusterstatusfeed.h"
 #include "models/alertingrows.h"
 #include "models/jobs.h"
 #include "widgets/page.h"
@@ -13,29 +13,29 @@ class QTabWidget;
 namespace mdash::console {
 
 class AlertingNotice;
-class MessageLedgerView;
+class NotificationHistoryView;
 class OutageView;
 class RowsView;
 
-/// Whether notifications are delivered, which node evaluates and sends what, and what would happen without a node. Its objects are
-/// keys of notifications.
+/// Shows whether notifications are delivered, which node evaluates and sends what, and the effect of a node failure. The page's objects are
+/// idempotency keys of notifications.
 class HaPage final : public Page
 {
     Q_OBJECT
 
 public:
-    HaPage(ClusterClient &client, ClusterNews &news, Jobs &jobs, QWidget *parent = nullptr);
+    HaPage(ClusterClient &client, ClusterStatusFeed &statusFeed, Jobs &jobs, QWidget *parent = nullptr);
 
     void refresh() override;
     void refreshBadge() override;
-    void showObject(const QString &nkey) override;
+    void showObject(const QString &idempotencyKey) override;
     void showFiltered(const QString &filter) override;
 
 private:
-    [[nodiscard]] QWidget *makeTest();
-    [[nodiscard]] QWidget *makeNodes();
-    void makeActs();
-    void askToDismissAll();
+    [[nodiscard]] QWidget *createTest();
+    [[nodiscard]] QWidget *createNodes();
+    void createActions();
+    void confirmDismissAll();
     void refreshShards();
     void refreshTab();
     void showContactPoints(const std::vector<ListedContactPoint> &points);
@@ -43,20 +43,20 @@ private:
     void showTotals(const Result<DeliveryStatus> &totals);
 
     ClusterClient &m_client;
-    ClusterNews &m_news;
+    ClusterStatusFeed &m_statusFeed;
     Jobs &m_jobs;
     Banner *m_summary;
     AlertingNotice *m_notice;
-    KeyedModel m_nodes, m_holders;
-    RowsView *m_nodesView, *m_holdersView;
+    KeyedModel m_nodes, m_owners;
+    RowsView *m_nodesView, *m_ownersView;
     QLabel *m_mode;
     QAction *m_dismissAll = nullptr;
     QTabWidget *m_tabs;
-    MessageLedgerView *m_ledger;
+    NotificationHistoryView *m_history;
     OutageView *m_outage;
     QComboBox *m_point = nullptr;
     QWidget *m_test;
-    std::optional<AlertShardsAnswer> m_shards; // both absent unless their last request succeeded
+    std::optional<AlertShardsResponse> m_shards; // each is empty unless its last request succeeded
     std::optional<DeliveryStatus> m_totals;
     std::vector<ListedContactPoint> m_points;
 };

@@ -1,6 +1,6 @@
 #include "pages/alerting/ha/incidentexport.h"
 
-#include "client/wholefile.h"
+#include "client/fileio.h"
 #include "models/dashboardtext.h"
 #include "pages/alerting/common/alertingpaths.h"
 
@@ -18,16 +18,16 @@ struct IncidentTexts
 
 using IncidentParts = std::map<QString, RawJson>;
 
-/// Paths by the name of their part.
-std::map<QString, QString> incidentQuestions(const NotificationEntry &message)
+/// Returns the API path for each part of the export, by part name.
+std::map<QString, QString> incidentRequests(const NotificationEntry &message)
 {
     std::map<QString, QString> paths{{u"alerting"_s, u"/api/alerting/as-of"_s},
                                      {u"cluster"_s, u"/api/cluster"_s},
                                      {u"events"_s, u"/api/cluster/events"_s},
                                      {u"shards"_s, u"/api/alerting/shards"_s}};
-    if (!message.nkey.isEmpty()) {
+    if (!message.idempotencyKey.isEmpty()) {
         paths[u"alerting"_s] += u"?at=%1"_s.arg(message.decidedAt);
-        paths[u"message"_s] = u"/api/alerting/notifications/"_s + inAlertingPath(message.nkey);
+        paths[u"message"_s] = u"/api/alerting/notifications/"_s + inAlertingPath(message.idempotencyKey);
         paths[u"messagesOfGroup"_s] = u"/api/alerting/notifications?limit=500&group="_s + inAlertingPath(message.groupId);
     }
     return paths;
@@ -39,24 +39,24 @@ void exportAlertIncident(ClusterClient &client, Jobs &jobs, const NotificationEn
 {
     const auto parts = std::make_shared<IncidentParts>();
     (*parts)[u"exportedAt"_s] = {std::to_string(QDateTime::currentMSecsSinceEpoch())};
-    std::vector<Order> orders;
-    for (const auto &question : incidentQuestions(message)) {
-        (*parts)[question.first] = {};
-        orders.push_back({question.first, {.path = question.second}, [parts, name = question.first](const ApiAnswer &answer) {
-                              return JsonDocument::parse(answer.body.toStdString()).map([&](const JsonDocument &part) {
-                                  (*parts)[name] = {part.root().json()};
-                              });
-                          }});
+    std::vector<WriteRequest> requests;
+    for (const auto &prompt : incidentRequests(message)) {
+        (*parts)[prompt.first] = {};
+        requests.push_back({prompt.first, {.path = prompt.second}, [parts, name = prompt.first](const ApiResponse &response) {
+                                return JsonDocument::parse(response.body.toStdString()).map([&](const JsonDocument &part) {
+                                    (*parts)[name] = {part.root().json()};
+                                });
+                            }});
     }
-    const std::size_t count = orders.size();
-    runOrders(client, jobs, &jobs, IncidentTexts::tr("Collect incident data"), std::move(orders),
-              [&jobs, parts, path, count](const OrderResults &results) {
-                  if (results.size() < count) // cancelled
-                      return;
-                  const Jobs::Number job = jobs.start(IncidentTexts::tr("Export the incident to %1").arg(path));
-                  const auto written = writeWhole(path, withLines(jsonOf(*parts)));
-                  written ? jobs.finish(job) : jobs.fail(job, written.error());
-              });
+    const std::size_t count = requests.size();
+    runBatch(client, jobs, &jobs, IncidentTexts::tr("Collect incident data"), std::move(requests),
+             [&jobs, parts, path, count](const BatchResults &results) {
+                 if (results.size() < count) // cancelled
+                     return;
+                 const Jobs::Number job = jobs.start(IncidentTexts::tr("Export the incident to %1").arg(path));
+                 const auto written = writeAtomically(path, withLines(jsonOf(*parts)));
+                 written ? jobs.finish(job) : jobs.fail(job, written.error());
+             });
 }
 
 } // namespace mdash::console

@@ -1,12 +1,12 @@
 #pragma once
 
 #include "api/alertnotifications.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 namespace mdash::console {
 
-/// Writes what the cluster knows around @p message, or around now if that has no key, into one JSON file, as a job. Parts that the node
-/// refuses are null there, and the job names them.
+/// Starts a job that writes the cluster state at the time of @p message to one JSON file. If @p message has no key, it exports the current
+/// state. Parts whose request fails are null in the file, and the job lists them.
 void exportAlertIncident(ClusterClient &client, Jobs &jobs, const NotificationEntry &message, const QString &path);
 
 } // namespace mdash::console

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/alertingrows.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include <QWidget>
 
@@ -15,27 +15,27 @@ class DetailPane;
 class FactList;
 class RowsView;
 
-/// The details of one notification, and the actions on it if it has failed.
-class MessageStory final : public QWidget
+/// The details of one notification, with actions to handle a failed delivery.
+class NotificationDetailView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    MessageStory(ClusterClient &client, Jobs &jobs, QWidget *parent);
+    NotificationDetailView(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Asks anew; an empty key shows none.
-    void explain(const QString &nkey);
-    /// What is shown.
+    /// Fetches and shows the notification. An empty key clears the view.
+    void explain(const QString &idempotencyKey);
+    /// The displayed notification.
     [[nodiscard]] const NotificationDetails &message() const { return m_message; }
-    /// Puts the actions into the context menu of @p list.
-    void offerActionsIn(RowsView &list);
+    /// Adds the actions to the context menu of @p list.
+    void addActionsIn(RowsView &list);
 
 Q_SIGNALS:
-    /// Also when the node refused.
-    void answered();
-    /// After an action.
-    void settled();
-    void ruleWanted(const QString &uid);
+    /// Emitted after each response, including errors.
+    void responseReceived();
+    /// Emitted after an action finishes.
+    void resolved();
+    void ruleRequested(const QString &uid);
 
 private:
     [[nodiscard]] QAction *addWriteAction(const QString &iconName, const QString &text, const std::function<void()> &run);
@@ -48,11 +48,11 @@ private:
     Jobs &m_jobs;
     DetailPane *m_pane;
     AlertingNotice *m_notice;
-    QLabel *m_sentences;
+    QLabel *m_messages;
     FactList *m_steps;
     QPushButton *m_earlier;
     QAction *m_retry = nullptr, *m_dismiss = nullptr, *m_arrived = nullptr, *m_rule = nullptr;
-    QString m_wanted; // nkey
+    QString m_pendingSelection; // idempotency key
     NotificationDetails m_message;
     std::size_t m_shownAttempts = 0;
     bool m_isPosting = false;

@@ -1,54 +1,57 @@
 #pragma once
 
 #include "models/alertingrows.h"
-#include "models/orders.h"
+#include "models/writerequests.h"
 
 #include <QWidget>
 
 class QComboBox;
+class QPushButton;
 
 namespace mdash::console {
 
-class MessageStory;
+class NotificationDetailView;
 class RowsView;
 
-/// The notifications, a page at a time, beside the details of the selected one.
-class MessageLedgerView final : public QWidget
+/// A paginated list of notifications, with the details of the selected one beside it.
+class NotificationHistoryView final : public QWidget
 {
     Q_OBJECT
 
 public:
-    MessageLedgerView(ClusterClient &client, Jobs &jobs, QWidget *parent);
+    NotificationHistoryView(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
     void refresh();
-    /// Puts the server's totals beside the choices. Without any, those that need the same release cannot be chosen.
+    /// Shows the server's totals in the result filter. Without totals (older nodes), the Problems and Pending filters are disabled.
     void setTotals(const std::optional<DeliveryStatus> &totals);
-    /// Only overdue and failed notifications.
-    void showProblems();
-    /// Explains it, also if it is on another page.
-    void showMessage(const QString &nkey);
-    [[nodiscard]] MessageStory &story() { return *m_story; }
+    /// Shows only overdue and failed notifications. An empty @p receiver means all contact points.
+    void showProblems(const QString &receiver);
+    /// Shows the details of a notification, even if it is not on the current page.
+    void showMessage(const QString &idempotencyKey);
+    [[nodiscard]] NotificationDetailView &detailView() { return *m_detailView; }
 
 Q_SIGNALS:
-    /// Page and story are there.
+    /// Emitted when both the page and the details have loaded.
     void loaded();
     void failed(const mdash::Error &error);
-    void chosen(const QString &nkey, const QString &title);
+    void chosen(const QString &idempotencyKey, const QString &title);
 
 private:
-    [[nodiscard]] QWidget *makeList();
+    [[nodiscard]] QWidget *createList();
     [[nodiscard]] QString query() const;
     void turnTo(const QStringList &cursors);
+    void setReceiver(const QString &receiver);
     void showPage(const NotificationList &page);
 
     ClusterClient &m_client;
     KeyedModel m_rows;
     QComboBox *m_state;
+    QPushButton *m_receiverFilter; // shows and removes the filter by contact point
     RowsView *m_view;
-    MessageStory *m_story;
+    NotificationDetailView *m_detailView;
     QAction *m_newer, *m_older;
-    QStringList m_cursors; // of the pages from the second to the one that is shown
-    QString m_next, m_explained;
+    QStringList m_cursors; // cursors from the second page up to the current one
+    QString m_next, m_explained, m_receiver;
     bool m_wasFilled = false;
 };
 

@@ -1,4 +1,4 @@
-#include "pages/alerting/ha/messagetimeline.h"
+#include "pages/alerting/ha/notificationtimeline.h"
 
 #include "models/alertingrows.h"
 #include "models/texts.h"
@@ -15,7 +15,8 @@ struct TimelineTexts
     Q_DECLARE_TR_FUNCTIONS(Delivery)
 };
 
-/// The labels that tell @p alert from the others of @p all. One that is alone shows its labels without those of its rule.
+/// Returns the labels that distinguish @p alert from the others in @p all. For a single alert, returns all labels except the rule title and
+/// folder.
 QStringList distinctLabelsOf(const NotifiedAlert &alert, const std::vector<NotifiedAlert> &all)
 {
     QStringList labels;
@@ -33,14 +34,14 @@ QStringList distinctLabelsOf(const NotifiedAlert &alert, const std::vector<Notif
 
 std::vector<Fact> notifiedAlertSteps(const NotificationDetails &message)
 {
-    constexpr std::size_t mostAlerts = 10;
+    constexpr std::size_t maxAlerts = 10;
     const auto timeOf = [](const NotifiedAlert &alert) { return alert.resolvedAt.value_or(alert.startsAt); };
     std::vector<NotifiedAlert> alerts = message.alerts;
     std::ranges::stable_sort(alerts, {}, timeOf);
-    alerts.resize(std::min(alerts.size(), mostAlerts));
+    alerts.resize(std::min(alerts.size(), maxAlerts));
     std::vector<Fact> steps;
     for (const NotifiedAlert &alert : alerts) {
-        steps.push_back({timeText(timeOf(alert)), messageKindCell(alert.resolvedAt ? u"resolved"_s : u"firing"_s)});
+        steps.push_back({timeText(timeOf(alert)), notificationKindCell(alert.resolvedAt ? u"resolved"_s : u"firing"_s)});
         steps.push_back({{}, chipCell(distinctLabelsOf(alert, message.alerts))});
     }
     if (const qint64 more = message.notification.firing + message.notification.resolved - std::ssize(alerts); more > 0 && !alerts.empty())
@@ -50,7 +51,7 @@ std::vector<Fact> notifiedAlertSteps(const NotificationDetails &message)
 
 } // namespace
 
-std::vector<Fact> messageTimeline(const NotificationDetails &message, std::size_t mostAttempts)
+std::vector<Fact> notificationTimeline(const NotificationDetails &message, std::size_t maxAttempts)
 {
     const NotificationEntry &entry = message.notification;
     std::vector<Fact> steps = notifiedAlertSteps(message);
@@ -59,7 +60,7 @@ std::vector<Fact> messageTimeline(const NotificationDetails &message, std::size_
     int number = 0;
     for (std::size_t left = message.attempts.size(); const NotificationAttempt &attempt : message.attempts) {
         number += attempt.outcome == "settled"_L1 ? 0 : 1;
-        if (left-- <= mostAttempts)
+        if (left-- <= maxAttempts)
             steps.push_back({timeText(attempt.armedAt.value_or(attempt.endedAt.value_or(0))), attemptCell(attempt, number)});
     }
     return steps;

@@ -5,7 +5,7 @@
 
 namespace mdash::console {
 
-/// The steps of one notification, oldest first: its own alerts, its creation, and the last @p mostAttempts attempts.
-[[nodiscard]] std::vector<Fact> messageTimeline(const NotificationDetails &message, std::size_t mostAttempts);
+/// The timeline of one notification, oldest first: its alerts, its creation, and the last @p maxAttempts attempts.
+[[nodiscard]] std::vector<Fact> notificationTimeline(const NotificationDetails &message, std::size_t maxAttempts);
 
 } // namespace mdash::console

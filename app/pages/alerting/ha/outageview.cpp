@@ -24,16 +24,16 @@ OutageView::OutageView(ClusterClient &client, QWidget *parent)
           {{u"group"_s, tr("Rule group")}, {u"rules"_s, tr("Rules"), true}, {u"from"_s, tr("Now")}, {u"to"_s, tr("After the failure")}}),
       m_choices(new QHBoxLayout), m_summary(new Banner(this))
 {
-    auto *question = new QHBoxLayout;
-    question->addWidget(new QLabel(tr("Simulate the failure of:"), this));
-    question->addLayout(m_choices);
-    question->addStretch();
+    auto *prompt = new QHBoxLayout;
+    prompt->addWidget(new QLabel(tr("Simulate the failure of:"), this));
+    prompt->addLayout(m_choices);
+    prompt->addStretch();
     auto *tables = new QHBoxLayout;
     tables->addWidget(alertingTable(m_nodes, tr("Nodes in the simulation"), 0, {}, this));
-    tables->addWidget(alertingTable(m_groups, tr("Groups that move"), 0, tr("No rule group moves."), this));
+    tables->addWidget(alertingTable(m_groups, tr("Groups that fail over"), 0, tr("No rule group fails over."), this));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 10, 0, 0);
-    layout->addLayout(question);
+    layout->addLayout(prompt);
     layout->addWidget(m_summary);
     layout->addLayout(tables, 1);
 }
@@ -57,8 +57,8 @@ void OutageView::setCluster(const ClusterReport &cluster)
         if (m_boxes.contains(name))
             continue;
         auto *box = new QCheckBox(QString(name).replace(u'&', u"&&"_s), this);
-        const auto place = m_boxes.emplace(name, box).first;
-        m_choices->insertWidget(static_cast<int>(std::distance(m_boxes.begin(), place)), box);
+        const auto it = m_boxes.emplace(name, box).first;
+        m_choices->insertWidget(static_cast<int>(std::distance(m_boxes.begin(), it)), box);
         connect(box, &QCheckBox::toggled, this, &OutageView::refresh);
     }
 }
@@ -75,21 +75,21 @@ QString OutageView::query() const
 
 void OutageView::refresh()
 {
-    m_client.ask<AlertOutage>({.path = u"/api/alerting/simulate"_s + query()}, this,
-                              [this, asked = query()](const Result<AlertOutage> &outage) {
-                                  if (asked != query())
-                                      return;
-                                  showOutcome(*this, outage);
-                                  if (outage) {
-                                      showOutage(*outage);
-                                      return showSummary(*outage);
-                                  }
-                                  showOutage({});
-                                  if (outage.error().code == ErrorCode::NotFound)
-                                      m_summary->say(State::Warning, {}, tr("Not supported by this node's version."));
-                                  else
-                                      m_summary->say(State::Warning, {}, outage.error().detail);
-                              });
+    m_client.fetch<AlertOutage>({.path = u"/api/alerting/simulate"_s + query()}, this,
+                                [this, requested = query()](const Result<AlertOutage> &outage) {
+                                    if (requested != query())
+                                        return;
+                                    showOutcome(*this, outage);
+                                    if (outage) {
+                                        showOutage(*outage);
+                                        return showSummary(*outage);
+                                    }
+                                    showOutage({});
+                                    if (outage.error().code == ErrorCode::NotFound)
+                                        m_summary->showMessage(State::Warning, {}, tr("Not supported by this node's version."));
+                                    else
+                                        m_summary->showMessage(State::Warning, {}, outage.error().detail);
+                                });
 }
 
 void OutageView::showOutage(const AlertOutage &outage)
@@ -120,7 +120,7 @@ void OutageView::showOutage(const AlertOutage &outage)
 void OutageView::showSummary(const AlertOutage &outage)
 {
     if (std::ranges::none_of(outage.nodes, &NodeInOutage::isDown))
-        return m_summary->say(State::Info, {}, tr("Select a node to see which nodes would take over. Nothing is changed."));
+        return m_summary->showMessage(State::Info, {}, tr("Select a node to see which nodes would take over. Nothing is changed."));
     QStringList senders;
     qint64 shards = 0, moved = 0;
     for (const NodeInOutage &node : outage.nodes) {
@@ -130,16 +130,16 @@ void OutageView::showSummary(const AlertOutage &outage)
         moved += node.isDown ? node.rulesBefore : 0;
     }
     if (senders.isEmpty())
-        return m_summary->say(State::Down, tr("No node would evaluate rules or send notifications."),
-                              tr("Pending notifications would wait in the database."));
+        return m_summary->showMessage(State::Down, tr("No node would evaluate rules or send notifications."),
+                                      tr("Pending notifications would wait in the database."));
     const QString sending = tr("Notifications would be sent by: %1.").arg(senders.join(u", "_s));
     if (shards == 0)
-        return m_summary->say(State::Down, tr("No node would evaluate rules."), sending);
-    QStringList sentences{tr("Rules that fail over: %1, within %2.").arg(moved).arg(durationText(outage.takeOverMs))};
+        return m_summary->showMessage(State::Down, tr("No node would evaluate rules."), sending);
+    QStringList messages{tr("Rules that fail over: %1, within %2.").arg(moved).arg(durationText(outage.failoverMs))};
     if (moved > 0)
-        sentences.append(outage.mode == "all"_L1 ? tr("No evaluation is lost, because every node evaluates every rule.")
-                                                 : tr("Their evaluations during the failover are lost."));
-    m_summary->say(senders.size() > 1 ? State::Ok : State::Degraded, tr("Alerting continues."), (sentences << sending).join(u' '));
+        messages.append(outage.mode == "all"_L1 ? tr("No evaluation is lost, because every node evaluates every rule.")
+                                                : tr("Their evaluations during the failover are lost."));
+    m_summary->showMessage(senders.size() > 1 ? State::Ok : State::Degraded, tr("Alerting continues."), (messages << sending).join(u' '));
 }
 
 } // namespace mdash::console

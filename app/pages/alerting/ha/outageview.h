@@ -14,7 +14,7 @@ namespace mdash::console {
 
 class Banner;
 
-/// Who would evaluate and who would send if the nodes that one ticks were down, as the cluster itself would decide it.
+/// Simulates a failure of the checked nodes. The server computes which nodes would evaluate rules and send notifications.
 class OutageView final : public QWidget
 {
     Q_OBJECT
@@ -22,7 +22,7 @@ class OutageView final : public QWidget
 public:
     OutageView(ClusterClient &client, QWidget *parent);
 
-    /// Offers its live nodes; ticks stay.
+    /// Lists the live nodes of @p cluster. Checked nodes stay checked.
     void setCluster(const ClusterReport &cluster);
     void refresh();
 

@@ -22,7 +22,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace mdash::console {
 
-/// What a row stands for. That of a rule has no labels.
+/// The value of a row. A rule's row has no labels.
 struct InstanceOfRule
 {
     QString ruleUid, ruleTitle;
@@ -32,7 +32,7 @@ struct InstanceOfRule
 
 namespace {
 
-constexpr int mostInstancesOfRule = 1'000;
+constexpr int maxInstancesPerRule = 1'000;
 
 struct AllInstances
 {
@@ -45,11 +45,11 @@ std::vector<Column> allInstancesColumns()
     std::vector<Column> columns = alertInstanceColumns();
     std::swap(columns[0], columns[1]);
     columns[0].title = InstancesPage::tr("Rule and labels");
-    columns.push_back({u"rule"_s, InstancesPage::tr("Rule")}); // hidden; for the filter
+    columns.push_back({u"rule"_s, InstancesPage::tr("Rule")}); // hidden; used only by the filter
     return columns;
 }
 
-/// With its instances as children, and the worst of their states.
+/// Returns the rule's row, with its instances as children and the worst of their states.
 Row ruleWithInstances(const ListedRuleState &rule, const SuppressedAlerts &quiet)
 {
     std::vector<Row> instances = alertInstanceRows(rule.alerts, quiet);
@@ -77,7 +77,7 @@ AllInstances allInstancesOf(const ListedRuleStates &states, const Result<std::ve
     AllInstances all;
     for (const ListedRuleStates::Group &group : states.data.groups) {
         for (const ListedRuleState &rule : group.rules) {
-            all.isCut = all.isCut || std::ssize(rule.alerts) == mostInstancesOfRule;
+            all.isCut = all.isCut || std::ssize(rule.alerts) == maxInstancesPerRule;
             if (!rule.alerts.empty())
                 all.rows.push_back(ruleWithInstances(rule, quiet ? SuppressedAlerts(quietByRule[rule.uid]) : std::nullopt));
         }
@@ -85,7 +85,7 @@ AllInstances allInstancesOf(const ListedRuleStates &states, const Result<std::ve
     return all;
 }
 
-/// The cells of its row, then all labels and the other annotations.
+/// Returns the cells of the instance's row, followed by all labels and the remaining annotations.
 std::vector<Fact> factsOfInstance(const InstanceOfRule &instance, const std::vector<Column> &columns, const std::vector<Cell> &cells)
 {
     std::vector<Fact> facts;
@@ -111,12 +111,12 @@ InstancesPage::InstancesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
       m_silence(new SilenceForm(client, jobs, this)), m_cut(new Banner(this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter, such as state:firing team=db"), this);
-    makeActs(*bar);
+    createActions(*bar);
     m_view->sortByColumn(1, Qt::AscendingOrder);
     m_view->setRootIsDecorated(true);
     m_view->setIndentation(14);
     m_view->setExpandsOnDoubleClick(false);
-    for (int column = 3; column < m_rows.columnCount(); ++column) // the labels need the room, and the detail pane shows these
+    for (int column = 3; column < m_rows.columnCount(); ++column) // leaves room for the labels; the detail pane shows these columns
         m_view->hideColumn(column);
     connect(&m_view->rows(), &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex &above, int first, int last) {
         for (int row = first; row <= last && !above.isValid(); ++row)
@@ -126,23 +126,23 @@ InstancesPage::InstancesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
     body().addWidget(m_cut);
     body().addWidget(listAndDetail(m_view, detailOrForms(m_detail, {m_silence})), 1);
     connect(m_view, &RowsView::selectionMoved, this, &InstancesPage::showSelected);
-    connect(m_silence, &SilenceForm::made, this, &InstancesPage::refresh);
+    connect(m_silence, &SilenceForm::created, this, &InstancesPage::refresh);
     showSelected();
 }
 
-void InstancesPage::makeActs(FilterBar &bar)
+void InstancesPage::createActions(FilterBar &bar)
 {
     const auto selected = [this] { return m_view->selectedValues().value(0).value<InstanceOfRule>(); };
     QAction *silence = addAction(icon(u"bell-off"_s), tr("Silence…"), this, [this, selected] {
         m_silence->open(matchersOfInstance(selected().ruleUid, selected().labels), selected().ruleTitle);
     });
     QAction *rule = addAction(icon(u"bell"_s), tr("Go to rule"), this,
-                              [this, selected] { Q_EMIT pageWanted(u"alerting/rules"_s, selected().ruleUid); });
+                              [this, selected] { Q_EMIT pageRequested(u"alerting/rules"_s, selected().ruleUid); });
     QAction *copy = addAction(icon(u"copy"_s), tr("Copy labels"), this,
                               [selected] { QGuiApplication::clipboard()->setText(alertLabelsText(selected().labels)); });
-    m_actsOnOne = {changesCluster(silence), rule, copy};
-    for (QAction *act : std::as_const(m_actsOnOne))
-        bar.add(act);
+    m_actionsOnOne = {changesCluster(silence), rule, copy};
+    for (QAction *action : std::as_const(m_actionsOnOne))
+        bar.add(action);
     m_view->setDefaultAction(rule);
 }
 
@@ -154,10 +154,10 @@ QStringList InstancesPage::unsavedChanges() const
 void InstancesPage::showSelected()
 {
     const bool isOne = m_view->selectionModel()->selectedRows().size() == 1;
-    for (QAction *act : std::as_const(m_actsOnOne))
-        act->setEnabled(isOne);
-    m_actsOnOne.last()->setEnabled(isOne &&
-                                   m_view->selectionModel()->selectedRows().first().parent().isValid()); // a rule has no labels to copy
+    for (QAction *action : std::as_const(m_actionsOnOne))
+        action->setEnabled(isOne);
+    m_actionsOnOne.last()->setEnabled(isOne &&
+                                      m_view->selectionModel()->selectedRows().first().parent().isValid()); // a rule has no labels to copy
     if (!isOne)
         return m_detail->clear();
     const auto instance = m_view->selectedValues().first().value<InstanceOfRule>();
@@ -165,39 +165,39 @@ void InstancesPage::showSelected()
                         factsOfInstance(instance, m_rows.columns(), m_rows.cells(m_rows.find(m_view->selectedKeys().first()))));
 }
 
-/// One question at a time: in a storm the answer is large.
+/// Sends one request at a time, because the response is large during an alert storm.
 void InstancesPage::refresh()
 {
     m_silence->refresh();
-    m_isStale = std::exchange(m_isAsking, true);
+    m_isStale = std::exchange(m_isFetching, true);
     if (m_isStale)
         return;
     const QString path =
-        ruleStatesPath + u"?state=firing&state=pending&state=error&state=nodata&limit_alerts=%1"_s.arg(mostInstancesOfRule);
-    m_client.ask<ListedRuleStates>({.path = path}, this, [this](const Result<ListedRuleStates> &states) {
+        ruleStatesPath + u"?state=firing&state=pending&state=error&state=nodata&limit_alerts=%1"_s.arg(maxInstancesPerRule);
+    m_client.fetch<ListedRuleStates>({.path = path}, this, [this](const Result<ListedRuleStates> &states) {
         if (!states) {
-            m_isAsking = false;
+            m_isFetching = false;
             return setFailed(states.error());
         }
         using Alerts = std::vector<ListedAlert>;
-        m_client.ask<Alerts>({.path = quietAlertsPath}, this,
-                             [this, listed = *states](const Result<Alerts> &quiet) { showInstances(listed, quiet); });
+        m_client.fetch<Alerts>({.path = quietAlertsPath}, this,
+                               [this, listed = *states](const Result<Alerts> &quiet) { showInstances(listed, quiet); });
     });
 }
 
 void InstancesPage::showInstances(const ListedRuleStates &states, const Result<std::vector<ListedAlert>> &quiet)
 {
-    const auto take = [this, problem = quiet ? QString() : quiet.error().detail](const AllInstances &all) {
+    const auto take = [this, problem = quiet ? UserText() : quiet.error().detail](const AllInstances &all) {
         m_rows.setRows(all.rows);
         if (!problem.isEmpty())
-            m_cut->say(State::Warning, tr("It is unknown which alerts are silenced."), problem);
+            m_cut->showMessage(State::Warning, tr("It is unknown which alerts are silenced."), problem);
         else if (all.isCut)
-            m_cut->say(State::Info, {}, tr("Only the first %1 instances of each rule are listed.").arg(mostInstancesOfRule));
+            m_cut->showMessage(State::Info, {}, tr("Only the first %1 instances of each rule are listed.").arg(maxInstancesPerRule));
         else
             m_cut->clear();
         showSelected();
         setReady();
-        m_isAsking = false;
+        m_isFetching = false;
         if (m_isStale)
             refresh();
     };

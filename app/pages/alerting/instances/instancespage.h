@@ -12,7 +12,7 @@ class FilterBar;
 class RowsView;
 class SilenceForm;
 
-/// What is not normal, of all rules in one list.
+/// Lists the alert instances of all rules that are not in the Normal state.
 class InstancesPage final : public Page
 {
     Q_OBJECT
@@ -24,7 +24,7 @@ public:
     [[nodiscard]] QStringList unsavedChanges() const override;
 
 private:
-    void makeActs(FilterBar &bar);
+    void createActions(FilterBar &bar);
     void showInstances(const ListedRuleStates &states, const Result<std::vector<ListedAlert>> &quiet);
     void showSelected();
 
@@ -34,8 +34,8 @@ private:
     DetailPane *m_detail;
     SilenceForm *m_silence;
     Banner *m_cut;
-    QList<QAction *> m_actsOnOne;
-    bool m_isAsking = false, m_isStale = false;
+    QList<QAction *> m_actionsOnOne;
+    bool m_isFetching = false, m_isStale = false;
 };
 
 } // namespace mdash::console

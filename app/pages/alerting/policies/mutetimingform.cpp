@@ -1,4 +1,4 @@
-#include "pages/alerting/policies/timingform.h"
+#include "pages/alerting/policies/mutetimingform.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -8,17 +8,17 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-struct TimingTexts
+struct MuteTimingTexts
 {
-    Q_DECLARE_TR_FUNCTIONS(TimingForm)
+    Q_DECLARE_TR_FUNCTIONS(MuteTimingForm)
 };
 
-JsonTree &periodAt(JsonTree &draft, std::size_t place)
+JsonTree &periodAt(JsonTree &draft, std::size_t position)
 {
-    return draft.at("time_intervals").writableElements().at(place);
+    return draft.at("time_intervals").writableElements().at(position);
 }
 
-/// Of `8:00-17:30`. What is no time goes to the node as it is, which says what it expects.
+/// Parses a range such as `8:00-17:30`. Invalid times are sent unchanged, so that the server reports the expected format.
 JsonTree timeOfDayRange(const QString &text)
 {
     static const QRegularExpression dash(u"[-–]"_s), shortHour(u"\\A(?=\\d:)"_s);
@@ -26,59 +26,61 @@ JsonTree timeOfDayRange(const QString &text)
     return JsonTree::object({{"start_time", end(text.section(dash, 0, 0))}, {"end_time", end(text.section(dash, 1))}});
 }
 
-void addTimesOfDay(RoutingForm &form, const JsonTree &period, std::size_t place)
+void addTimesOfDay(RoutingForm &form, const JsonTree &period, std::size_t position)
 {
     QStringList times;
     for (const JsonTree &each : period["times"].elements())
         times.append(routingText(each["start_time"]) + u'-' + routingText(each["end_time"]));
-    form.addWords(TimingTexts::tr("Times of day"), times, TimingTexts::tr("Any. For example: %1").arg(u"00:00-06:00, 22:00-24:00"_s),
-                  [place](JsonTree &draft, const QStringList &typed) {
+    form.addWords(MuteTimingTexts::tr("Times of day"), times,
+                  MuteTimingTexts::tr("Any. For example: %1").arg(u"00:00-06:00, 22:00-24:00"_s),
+                  [position](JsonTree &draft, const QStringList &typed) {
                       JsonTree ranges = JsonTree::array();
                       std::ranges::transform(typed, std::back_inserter(ranges.writableElements()), timeOfDayRange);
-                      setOrLeaveOut(periodAt(draft, place), "times", ranges);
+                      setOrSkip(periodAt(draft, position), "times", ranges);
                   });
 }
 
-void addPeriod(RoutingForm &form, const JsonTree &period, std::size_t place)
+void addPeriod(RoutingForm &form, const JsonTree &period, std::size_t position)
 {
-    form.addHeading(TimingTexts::tr("Period %1").arg(place + 1));
-    addTimesOfDay(form, period, place);
+    form.addHeading(MuteTimingTexts::tr("Time interval %1").arg(position + 1));
+    addTimesOfDay(form, period, position);
     const std::tuple<const char *, QString, QString> ranges[] = {
-        {"weekdays", TimingTexts::tr("Days of the week"), u"monday:friday, sunday"_s},
-        {"days_of_month", TimingTexts::tr("Days of the month"), u"1:5, -1"_s},
-        {"months", TimingTexts::tr("Months"), u"1:3, december"_s},
-        {"years", TimingTexts::tr("Years"), u"2030:2032"_s}};
+        {"weekdays", MuteTimingTexts::tr("Days of the week"), u"monday:friday, sunday"_s},
+        {"days_of_month", MuteTimingTexts::tr("Days of the month"), u"1:5, -1"_s},
+        {"months", MuteTimingTexts::tr("Months"), u"1:3, december"_s},
+        {"years", MuteTimingTexts::tr("Years"), u"2030:2032"_s}};
     for (const auto &[key, label, sample] : ranges) {
-        form.addWords(label, routingTexts(period[key]), TimingTexts::tr("Any. For example: %1").arg(sample),
-                      [place, name = key](JsonTree &draft, const QStringList &typed) {
-                          setOrLeaveOut(periodAt(draft, place), name, routingArray(typed));
+        form.addWords(label, routingTexts(period[key]), MuteTimingTexts::tr("Any. For example: %1").arg(sample),
+                      [position, name = key](JsonTree &draft, const QStringList &typed) {
+                          setOrSkip(periodAt(draft, position), name, routingArray(typed));
                       });
     }
-    form.addLine(
-        TimingTexts::tr("Time zone"), routingText(period["location"]), TimingTexts::tr("UTC. For example: %1").arg(u"Europe/Berlin"_s),
-        [place](JsonTree &draft, const QString &zone) { setOrLeaveOut(periodAt(draft, place), "location", zone.trimmed().toStdString()); });
-    form.addButton(u"x"_s, TimingTexts::tr("Remove period %1").arg(place + 1), [place](JsonTree &draft) {
+    form.addLine(MuteTimingTexts::tr("Time zone"), routingText(period["location"]),
+                 MuteTimingTexts::tr("UTC. For example: %1").arg(u"Europe/Berlin"_s), [position](JsonTree &draft, const QString &zone) {
+                     setOrSkip(periodAt(draft, position), "location", zone.trimmed().toStdString());
+                 });
+    form.addButton(u"x"_s, MuteTimingTexts::tr("Remove time interval %1").arg(position + 1), [position](JsonTree &draft) {
         JsonTree::Array &all = draft.at("time_intervals").writableElements();
-        all.erase(all.begin() + static_cast<std::ptrdiff_t>(place));
+        all.erase(all.begin() + static_cast<std::ptrdiff_t>(position));
     });
 }
 
 } // namespace
 
-JsonTree blankTiming()
+JsonTree blankMuteTiming()
 {
     return JsonTree::object({{"name", ""}, {"time_intervals", JsonTree::array({JsonTree::object()})}});
 }
 
-void fillTiming(RoutingForm &form, const JsonTree &draft)
+void fillMuteTiming(RoutingForm &form, const JsonTree &draft)
 {
     form.addName(draft);
-    form.addHint(TimingTexts::tr(
-        "A mute timing applies during each of its periods. A period applies when all its fields match. An empty period always applies."));
-    for (std::size_t place = 0; const JsonTree &period : draft["time_intervals"].elements())
-        addPeriod(form, period, place++);
-    form.addButton(u"plus"_s, TimingTexts::tr("Add period"),
-                   [](JsonTree &timing) { timing.at("time_intervals").append(JsonTree::object()); });
+    form.addHint(MuteTimingTexts::tr(
+        "A mute timing applies during each of its time intervals. An interval applies when all its fields match. An empty interval always applies."));
+    for (std::size_t position = 0; const JsonTree &period : draft["time_intervals"].elements())
+        addPeriod(form, period, position++);
+    form.addButton(u"plus"_s, MuteTimingTexts::tr("Add time interval"),
+                   [](JsonTree &muteTiming) { muteTiming.at("time_intervals").append(JsonTree::object()); });
 }
 
 } // namespace mdash::console

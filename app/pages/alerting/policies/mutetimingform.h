@@ -4,7 +4,7 @@
 
 namespace mdash::console {
 
-[[nodiscard]] JsonTree blankTiming();
-void fillTiming(RoutingForm &form, const JsonTree &draft);
+[[nodiscard]] JsonTree blankMuteTiming();
+void fillMuteTiming(RoutingForm &form, const JsonTree &draft);
 
 } // namespace mdash::console

@@ -2,9 +2,9 @@
 
 #include "pages/alerting/common/alertingwidgets.h"
 #include "pages/alerting/common/matcherfields.h"
+#include "pages/alerting/policies/mutetimingform.h"
 #include "pages/alerting/policies/policyrows.h"
 #include "pages/alerting/policies/policytree.h"
-#include "pages/alerting/policies/timingform.h"
 #include "widgets/banner.h"
 
 #include <QLabel>
@@ -15,18 +15,24 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 
 PoliciesPage::PoliciesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
-    : Page({u"alerting/policies"_s, tr("Policies"), tr("Alerting"), u"route"_s}, parent), m_client(client), m_routes(takenRouteColumns()),
-      m_timings(muteTimingColumns()), m_editor(new RoutingEditor(client, jobs, this)), m_tree(new PolicyTree(m_document, *m_editor, this)),
-      m_labels(new MatcherFields(MatcherFields::Kind::Labels, this)), m_problem(new Banner(this)),
+    : Page({u"alerting/policies"_s, tr("Policies"), tr("Alerting"), u"route"_s}, parent), m_client(client), m_routes(matchedRouteColumns()),
+      m_muteTimings(muteTimingColumns()), m_editor(new RoutingEditor(client, jobs, this)),
+      m_tree(new PolicyTree(m_document, *m_editor, this)), m_labels(new MatcherFields(MatcherFields::Kind::Labels, this)),
+      m_problem(new Banner(this)),
       m_routesView(alertingTable(m_routes, tr("Routes"), 0, tr("Enter the labels of an alert to see where it would be sent."), this)),
-      m_timingActs(new RoutingActs(
-          {RoutingKind::Timing, {}, tr("New mute timing"), tr("Edit mute timing"), tr("Delete mute timing…"), blankTiming, fillTiming},
-          client, jobs, m_document, *m_editor, this)),
-      m_timingsView(alertingTable(m_timings, tr("Mute timings"), 0,
-                                  tr("No mute timings. A mute timing pauses the notifications of a policy at recurring times."), this))
+      m_muteTimingActions(new RoutingActions({RoutingKind::MuteTiming,
+                                              {},
+                                              tr("New mute timing"),
+                                              tr("Edit mute timing"),
+                                              tr("Delete mute timing…"),
+                                              blankMuteTiming,
+                                              fillMuteTiming},
+                                             client, jobs, m_document, *m_editor, this)),
+      m_muteTimingsView(alertingTable(m_muteTimings, tr("Mute timings"), 0,
+                                      tr("No mute timings. A mute timing pauses the notifications of a policy at recurring times."), this))
 {
     layOut();
-    addPageAction(m_timingActs->newAction());
+    addPageAction(m_muteTimingActions->newAction());
     addPageAction(primary(m_tree->newAction()));
     m_typing.setSingleShot(true);
     m_typing.setInterval(250);
@@ -43,22 +49,22 @@ void PoliciesPage::layOut()
         return layout;
     };
     auto *test = new Card(tr("Test routing"), this);
-    auto *trial = new QHBoxLayout;
+    auto *testRow = new QHBoxLayout;
     m_routesView->setMinimumHeight(96);
-    trial->addWidget(m_labels, 2);
-    trial->addWidget(m_routesView, 3);
+    testRow->addWidget(m_labels, 2);
+    testRow->addWidget(m_routesView, 3);
     test->body().addWidget(m_problem);
-    test->body().addLayout(trial);
-    QVBoxLayout *policies = addTab(tr("Notification policies")), *timings = addTab(tr("Mute timings"));
+    test->body().addLayout(testRow);
+    QVBoxLayout *policies = addTab(tr("Notification policies")), *muteTimings = addTab(tr("Mute timings"));
     policies->addWidget(m_tree, 1);
     policies->addWidget(test);
-    timings->addWidget(m_timingActs);
-    timings->addWidget(m_timingsView, 1);
-    m_timingActs->attachTo(*m_timingsView);
+    muteTimings->addWidget(m_muteTimingActions);
+    muteTimings->addWidget(m_muteTimingsView, 1);
+    m_muteTimingActions->attachTo(*m_muteTimingsView);
     besideEditor(body(), m_editor).addWidget(tabs);
     connect(m_tree, &PolicyTree::editing, tabs, [tabs] { tabs->setCurrentIndex(0); });
     connect(m_editor, &RoutingEditor::saved, tabs,
-            [tabs](RoutingKind kind) { tabs->setCurrentIndex(kind == RoutingKind::Timing ? 1 : 0); });
+            [tabs](RoutingKind kind) { tabs->setCurrentIndex(kind == RoutingKind::MuteTiming ? 1 : 0); });
 }
 
 QStringList PoliciesPage::unsavedChanges() const
@@ -71,22 +77,22 @@ void PoliciesPage::connectParts()
 {
     connect(m_labels, &MatcherFields::edited, &m_typing, qOverload<>(&QTimer::start));
     connect(&m_typing, &QTimer::timeout, this, &PoliciesPage::findRoutes);
-    connect(m_tree, &PolicyTree::contactPointWanted, this,
-            [this](const QString &name) { Q_EMIT pageWanted(u"alerting/contact-points"_s, name); });
-    connect(m_timingsView, &RowsView::selectionMoved, this, [this] {
-        if (m_timingsView->selectionModel()->hasSelection())
-            m_wantedTiming.clear();
-        m_timingActs->setSelected(m_timingsView->selectedKeys());
+    connect(m_tree, &PolicyTree::contactPointRequested, this,
+            [this](const QString &name) { Q_EMIT pageRequested(u"alerting/contact-points"_s, name); });
+    connect(m_muteTimingsView, &RowsView::selectionMoved, this, [this] {
+        if (m_muteTimingsView->selectionModel()->hasSelection())
+            m_wantedMuteTiming.clear();
+        m_muteTimingActions->setSelected(m_muteTimingsView->selectedKeys());
     });
-    connect(m_timingActs, &RoutingActs::changed, this, &PoliciesPage::refresh);
+    connect(m_muteTimingActions, &RoutingActions::changed, this, &PoliciesPage::refresh);
     connect(m_editor, &RoutingEditor::draftChanged, this, [this] {
         m_tree->showTree(m_taken);
         m_typing.start();
     });
     connect(m_editor, &RoutingEditor::saved, this, [this](RoutingKind kind, const QString &name) {
-        if (kind == RoutingKind::Policies) // else the old tree would be shown until the node answers
+        if (kind == RoutingKind::Policies) // otherwise the old tree would be shown until the refresh completes
             applyRoutingChange(m_document, {kind, {}, m_editor->draft()});
-        m_wantedTiming = name;
+        m_wantedMuteTiming = name;
         refresh();
     });
 }
@@ -97,15 +103,15 @@ void PoliciesPage::refresh()
         if (!document)
             return setFailed(document.error());
         m_document = document->whole;
-        showRowsAndWanted(m_timings, muteTimingRows(document->listed.timings), *m_timingsView, m_wantedTiming);
-        m_timingActs->setSelected(m_timingsView->selectedKeys());
+        showRowsAndRequested(m_muteTimings, muteTimingRows(document->listed.muteTimings), *m_muteTimingsView, m_wantedMuteTiming);
+        m_muteTimingActions->setSelected(m_muteTimingsView->selectedKeys());
         showRoutes(m_taken);
         findRoutes();
         setReady();
     });
 }
 
-std::string PoliciesPage::question() const
+std::string PoliciesPage::prompt() const
 {
     JsonTree body;
     for (const ListedMatcher &label : m_labels->matchers())
@@ -119,17 +125,17 @@ std::string PoliciesPage::question() const
 
 void PoliciesPage::findRoutes()
 {
-    const std::string asked = question();
-    if (asked.empty()) {
+    const std::string requested = prompt();
+    if (requested.empty()) {
         m_problem->clear();
         setFreshness(*m_routesView, Freshness::Fresh);
         return showRoutes({});
     }
-    const ApiCall call{.path = u"/api/alerting/routes"_s, .method = "POST", .body = asked};
-    m_client.ask<RoutePreview>(call, this, [this, asked](const Result<RoutePreview> &taken) {
-        if (asked != question())
+    const ApiCall call{.path = u"/api/alerting/routes"_s, .method = "POST", .body = requested};
+    m_client.fetch<RoutePreview>(call, this, [this, requested](const Result<RoutePreview> &taken) {
+        if (requested != prompt())
             return;
-        taken ? m_problem->clear() : m_problem->say(State::Warning, {}, taken.error().detail);
+        taken ? m_problem->clear() : m_problem->showMessage(State::Warning, {}, taken.error().detail);
         showOutcome(*m_routesView, taken);
         showRoutes(taken ? *taken : RoutePreview());
     });
@@ -138,7 +144,7 @@ void PoliciesPage::findRoutes()
 void PoliciesPage::showRoutes(const RoutePreview &taken)
 {
     m_taken = taken;
-    m_routes.setRows(takenRouteRows(m_taken));
+    m_routes.setRows(matchedRouteRows(m_taken));
     m_tree->showTree(m_taken);
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/alertrehearsal.h"
-#include "pages/alerting/routing/routingacts.h"
+#include "api/alertbacktest.h"
+#include "pages/alerting/routing/routingactions.h"
 #include "widgets/page.h"
 
 namespace mdash::console {
@@ -10,7 +10,7 @@ class MatcherFields;
 class PolicyTree;
 class RowsView;
 
-/// The tree of policies, the timings, and the routes that the node finds for labels.
+/// The policy tree, the mute timings, and a routing test for a set of labels.
 class PoliciesPage final : public Page
 {
     Q_OBJECT
@@ -24,24 +24,24 @@ public:
 private:
     void layOut();
     void connectParts();
-    /// For POST /api/alerting/routes; empty while no label is typed.
-    [[nodiscard]] std::string question() const;
+    /// Returns the body for POST /api/alerting/routes, or an empty string if no label is entered.
+    [[nodiscard]] std::string prompt() const;
     void findRoutes();
     void showRoutes(const RoutePreview &taken);
 
     ClusterClient &m_client;
     JsonTree m_document;
-    KeyedModel m_routes, m_timings;
+    KeyedModel m_routes, m_muteTimings;
     RoutingEditor *m_editor;
     PolicyTree *m_tree;
     MatcherFields *m_labels;
     Banner *m_problem;
     RowsView *m_routesView;
-    RoutingActs *m_timingActs;
-    RowsView *m_timingsView;
+    RoutingActions *m_muteTimingActions;
+    RowsView *m_muteTimingsView;
     QTimer m_typing;
     RoutePreview m_taken;
-    QString m_wantedTiming; // name to select once it is listed
+    QString m_wantedMuteTiming; // name to select once it is listed
 };
 
 } // namespace mdash::console

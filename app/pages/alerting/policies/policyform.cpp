@@ -17,12 +17,12 @@ struct PolicyFormTexts
 
 RoutingForm::Store<QString> policyTextAt(const PolicyPath &path, const char *key)
 {
-    return [path, key](JsonTree &root, const QString &text) { setOrLeaveOut(policyAt(root, path), key, text.toStdString()); };
+    return [path, key](JsonTree &root, const QString &text) { setOrSkip(policyAt(root, path), key, text.toStdString()); };
 }
 
 RoutingForm::Store<QStringList> policyListAt(const PolicyPath &path, const char *key)
 {
-    return [path, key](JsonTree &root, const QStringList &texts) { setOrLeaveOut(policyAt(root, path), key, routingArray(texts)); };
+    return [path, key](JsonTree &root, const QStringList &texts) { setOrSkip(policyAt(root, path), key, routingArray(texts)); };
 }
 
 void addMatchers(RoutingForm &form, const JsonTree &policy, const PolicyPath &path)
@@ -39,18 +39,18 @@ void addMatchers(RoutingForm &form, const JsonTree &policy, const PolicyPath &pa
         JsonTree typed = JsonTree::array();
         for (const ListedMatcher &each : fields->matchers())
             typed.append(routingArray({each.name, matcherSignOf(each), each.value}));
-        Q_EMIT form.edited([path, typed](JsonTree &root) { setOrLeaveOut(policyAt(root, path), "object_matchers", typed); }, fields);
+        Q_EMIT form.edited([path, typed](JsonTree &root) { setOrSkip(policyAt(root, path), "object_matchers", typed); }, fields);
     });
 }
 
 InheritedSettings settingsAbove(const JsonTree &root, const PolicyPath &path)
 {
     InheritedSettings settings;
-    const auto listed = readAnswer<ListedPolicy>(root.json());
+    const auto listed = readResponse<ListedPolicy>(root.json());
     const ListedPolicy *policy = listed ? &*listed : nullptr;
-    for (auto place = path.begin(); policy && place != path.end(); ++place) {
+    for (auto it = path.begin(); policy && it != path.end(); ++it) {
         settings = settings.below(*policy);
-        policy = *place < std::ssize(policy->routes) ? &policy->routes[static_cast<std::size_t>(*place)] : nullptr;
+        policy = *it < std::ssize(policy->routes) ? &policy->routes[static_cast<std::size_t>(*it)] : nullptr;
     }
     return settings;
 }
@@ -60,7 +60,7 @@ void addGrouping(RoutingForm &form, const JsonTree &policy, const PolicyPath &pa
     const QString unset = path.empty() ? PolicyFormTexts::tr("Default: %1") : PolicyFormTexts::tr("Inherited: %1");
     form.addWords(PolicyFormTexts::tr("Group by"), routingTexts(policy["group_by"]),
                   above.groupBy.isEmpty() ? QString() : unset.arg(above.groupBy), policyListAt(path, "group_by"));
-    form.addHint(PolicyFormTexts::tr("Labels, separated by commas. Three dots stand for all labels."));
+    form.addHint(PolicyFormTexts::tr("Labels, separated by commas. Use ... to group by all labels."));
     const std::tuple<const char *, QString, QString> spans[] = {
         {"group_wait", PolicyFormTexts::tr("Group wait"), above.groupWait},
         {"group_interval", PolicyFormTexts::tr("Group interval"), above.groupInterval},
@@ -75,10 +75,10 @@ void addGrouping(RoutingForm &form, const JsonTree &policy, const PolicyPath &pa
 JsonTree &policyAt(JsonTree &root, const PolicyPath &path)
 {
     JsonTree *policy = &root;
-    for (const qint64 place : path) {
-        if (place >= std::ssize((*policy)["routes"].elements()))
+    for (const qint64 position : path) {
+        if (position >= std::ssize((*policy)["routes"].elements()))
             break;
-        policy = &policy->at("routes").writableElements()[static_cast<std::size_t>(place)];
+        policy = &policy->at("routes").writableElements()[static_cast<std::size_t>(position)];
     }
     return *policy;
 }
@@ -95,14 +95,14 @@ void fillPolicy(RoutingForm &form, JsonTree draft, const PolicyPath &path, const
     form.addChoice(PolicyFormTexts::tr("Contact point"), points.mid(isRoot ? 1 : 0), routingText(policy["receiver"]),
                    policyTextAt(path, "receiver"));
     if (!isRoot) {
-        form.addSwitch(PolicyFormTexts::tr("Continue matching the following policies"), policy["continue"].boolean(),
-                       [path](JsonTree &root, bool goesOn) { setOrLeaveOut(policyAt(root, path), "continue", goesOn); });
+        form.addSwitch(PolicyFormTexts::tr("Continue matching subsequent sibling policies"), policy["continue"].boolean(),
+                       [path](JsonTree &root, bool shouldContinue) { setOrSkip(policyAt(root, path), "continue", shouldContinue); });
     }
     addGrouping(form, policy, path, above);
-    if (const QStringList timings = routingNames(document, RoutingKind::Timing); !timings.isEmpty()) {
+    if (const QStringList muteTimings = routingNames(document, RoutingKind::MuteTiming); !muteTimings.isEmpty()) {
         for (const auto &[key, label] : {std::pair("mute_time_intervals", PolicyFormTexts::tr("Mute timings")),
                                          std::pair("active_time_intervals", PolicyFormTexts::tr("Active timings"))})
-            form.addTicks(label, timings, routingTexts(policy[key]), policyListAt(path, key));
+            form.addCheckBoxes(label, muteTimings, routingTexts(policy[key]), policyListAt(path, key));
     }
 }
 

@@ -4,12 +4,12 @@
 
 namespace mdash::console {
 
-/// Places among the `routes`, from the root downwards.
+/// Indices into the nested `routes` arrays, starting at the root.
 using PolicyPath = std::vector<qint64>;
 
-/// The policy at @p path, or the last one on the way that there is.
+/// Returns the policy at @p path, or its deepest existing ancestor.
 [[nodiscard]] JsonTree &policyAt(JsonTree &root, const PolicyPath &path);
-/// The fields of one policy of the tree @p draft; @p document has the contact points and timings to choose from.
+/// Adds the fields of one policy in the tree @p draft. @p document provides the contact points and mute timings to choose from.
 void fillPolicy(RoutingForm &form, JsonTree draft, const PolicyPath &path, const JsonTree &document);
 
 } // namespace mdash::console

@@ -19,7 +19,7 @@ struct PolicyTexts
     Q_DECLARE_TR_FUNCTIONS(Policies)
 };
 
-QString timingsText(const QStringList &mute, const QStringList &active)
+QString muteTimingsText(const QStringList &mute, const QStringList &active)
 {
     QStringList parts;
     if (!mute.isEmpty())
@@ -29,7 +29,7 @@ QString timingsText(const QStringList &mute, const QStringList &active)
     return parts.join(u"; "_s);
 }
 
-QStringList timingNames(const std::vector<std::string> &names)
+QStringList muteTimingNames(const std::vector<std::string> &names)
 {
     QStringList all;
     std::ranges::transform(names, std::back_inserter(all), &QString::fromStdString);
@@ -48,15 +48,15 @@ Row policyRow(const ListedPolicy &policy, const InheritedSettings &above, const 
     const QString what = policyTitle(policy.matchers, path.empty());
     const InheritedSettings effective = above.below(policy);
     const bool isTaken = std::ranges::any_of(taken.routes, [&path](const PreviewedRoute &route) { return route.path == path; });
-    const qint64 place = path.empty() ? 0 : path.back();
+    const qint64 position = path.empty() ? 0 : path.back();
     Row row{policyKeyOf(path),
-            {isTaken ? Cell{PolicyTexts::tr("%1 (matches)").arg(what), place, State::Ok, what} : Cell{what, place, State::None, what},
+            {isTaken ? Cell{PolicyTexts::tr("%1 (matches)").arg(what), position, State::Ok, what} : Cell{what, position, State::None, what},
              settingCell(policy.receiver, above.receiver),
              settingCell(policy.groupBy.join(u", "_s), above.groupBy),
              settingCell(policy.groupWait, above.groupWait),
              settingCell(policy.groupInterval, above.groupInterval),
              settingCell(policy.repeatInterval, above.repeatInterval),
-             {timingsText(policy.muteTimings, policy.activeTimings), {}},
+             {muteTimingsText(policy.muteTimings, policy.activeTimings), {}},
              {policy.continues ? PolicyTexts::tr("Yes") : QString(), {}}},
             {},
             effective.receiver};
@@ -68,7 +68,7 @@ Row policyRow(const ListedPolicy &policy, const InheritedSettings &above, const 
     return row;
 }
 
-/// `22:00–24:00 saturday, sunday Europe/Berlin`, with the words of the definition.
+/// Formats an interval as `22:00–24:00 saturday, sunday Europe/Berlin`. Values appear as they are defined, untranslated.
 QString intervalText(const JsonValue &interval)
 {
     QStringList parts;
@@ -98,8 +98,8 @@ InheritedSettings InheritedSettings::below(const ListedPolicy &policy) const
 QString policyKeyOf(const std::vector<qint64> &path)
 {
     QString key = u"/"_s;
-    for (const qint64 place : path)
-        key += QString::number(place) + u'/';
+    for (const qint64 position : path)
+        key += QString::number(position) + u'/';
     return key;
 }
 
@@ -128,25 +128,25 @@ std::vector<Row> policyRows(const ListedPolicy &root, const RoutePreview &taken)
     return {policyRow(root, {}, {}, taken)};
 }
 
-std::vector<Column> takenRouteColumns()
+std::vector<Column> matchedRouteColumns()
 {
     std::vector<Column> columns = policyColumns();
     return {columns.begin() + 1, columns.end() - 1};
 }
 
-std::vector<Row> takenRouteRows(const RoutePreview &taken)
+std::vector<Row> matchedRouteRows(const RoutePreview &taken)
 {
     const auto span = [](qint64 ms) { return Cell{QString::fromStdString(formatDuration(Millis(ms))), ms}; };
     std::vector<Row> rows;
     for (const PreviewedRoute &route : taken.routes) {
-        const auto place = static_cast<int>(rows.size());
-        rows.push_back({QString::number(place),
-                        {{route.receiver, place},
+        const auto position = static_cast<int>(rows.size());
+        rows.push_back({QString::number(position),
+                        {{route.receiver, position},
                          labelsCell(route.groupLabels),
                          span(route.groupWait),
                          span(route.groupInterval),
                          span(route.repeatInterval),
-                         {timingsText(timingNames(route.muteTimings), timingNames(route.activeTimings)), {}}}});
+                         {muteTimingsText(muteTimingNames(route.muteTimings), muteTimingNames(route.activeTimings)), {}}}});
     }
     return rows;
 }
@@ -156,16 +156,17 @@ std::vector<Column> muteTimingColumns()
     return {{u"name"_s, PolicyTexts::tr("Name")}, {u"when"_s, PolicyTexts::tr("When")}, {u"origin"_s, PolicyTexts::tr("Provisioned")}};
 }
 
-std::vector<Row> muteTimingRows(const std::vector<ListedTiming> &timings)
+std::vector<Row> muteTimingRows(const std::vector<ListedMuteTiming> &muteTimings)
 {
     std::vector<Row> rows;
-    for (const ListedTiming &timing : timings) {
-        const auto document = JsonDocument::parse(timing.intervals.text);
+    for (const ListedMuteTiming &muteTiming : muteTimings) {
+        const auto document = JsonDocument::parse(muteTiming.intervals.text);
         QStringList intervals;
         for (const JsonValue &each : document ? document->root().elements() : std::vector<JsonValue>())
             intervals.append(intervalText(each));
         const QString when = intervals.isEmpty() ? PolicyTexts::tr("never") : intervals.join(u"; "_s);
-        rows.push_back({timing.name, {{timing.name, {}}, {when, {}, State::None, when}, {alertingOriginText(timing.provenance), {}}}});
+        rows.push_back(
+            {muteTiming.name, {{muteTiming.name, {}}, {when, {}, State::None, when}, {alertingOriginText(muteTiming.provenance), {}}}});
     }
     return rows;
 }

@@ -37,12 +37,12 @@ PolicyTree::PolicyTree(const JsonTree &document, RoutingEditor &editor, QWidget 
       m_notice(new AlertingNotice(this)), m_view(alertingTable(m_rows, tr("Policies"), 0, {}, this))
 {
     m_view->setRootIsDecorated(true);
-    m_view->setSortingEnabled(false); // their order decides
+    m_view->setSortingEnabled(false); // the order of policies determines routing
     m_view->setExpandsOnDoubleClick(false);
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
-    layout->addLayout(makeActs(*page));
+    layout->addLayout(createActions(*page));
     layout->addWidget(m_note);
     layout->addWidget(m_notice);
     layout->addWidget(m_view, 1);
@@ -54,30 +54,30 @@ PolicyTree::PolicyTree(const JsonTree &document, RoutingEditor &editor, QWidget 
     m_view->setDefaultAction(m_edit);
     connect(m_view, &RowsView::selectionMoved, this, [this] {
         m_notice->hide();
-        enableActs();
+        enableActions();
         if (m_editor.edits(RoutingKind::Policies))
             m_editor.refill();
     });
-    enableActs();
+    enableActions();
 }
 
-QLayout *PolicyTree::makeActs(QWidget &page)
+QLayout *PolicyTree::createActions(QWidget &page)
 {
-    const auto act = [&](const QString &iconName, const QString &text, const QString &shortText, const std::function<void()> &run) {
+    const auto actionText = [&](const QString &iconName, const QString &text, const QString &shortText, const std::function<void()> &run) {
         QAction *action = page.addAction(iconName.isEmpty() ? QIcon() : icon(iconName), text, this, run);
         action->setIconText(shortText);
         return action;
     };
-    m_add = changesCluster(act(u"plus"_s, tr("New policy"), tr("New policy"), [this] { add(); }));
-    m_edit = changesCluster(act(u"pencil"_s, tr("Edit policy"), tr("Edit"), [this] { begin() ? m_editor.focusForm() : void(); }));
-    m_up = changesCluster(act(u"chevron-up"_s, tr("Move policy up"), tr("Up"), [this] { shift(-1); }));
-    m_down = changesCluster(act(u"chevron-down"_s, tr("Move policy down"), tr("Down"), [this] { shift(1); }));
-    m_delete = changesCluster(act(u"trash-2"_s, tr("Delete policy…"), tr("Delete…"), [this] { askToDelete(); }));
+    m_add = changesCluster(actionText(u"plus"_s, tr("New policy"), tr("New policy"), [this] { add(); }));
+    m_edit = changesCluster(actionText(u"pencil"_s, tr("Edit policy"), tr("Edit"), [this] { begin() ? m_editor.focusForm() : void(); }));
+    m_up = changesCluster(actionText(u"chevron-up"_s, tr("Move policy up"), tr("Up"), [this] { shift(-1); }));
+    m_down = changesCluster(actionText(u"chevron-down"_s, tr("Move policy down"), tr("Down"), [this] { shift(1); }));
+    m_delete = changesCluster(actionText(u"trash-2"_s, tr("Delete policy…"), tr("Delete…"), [this] { confirmDelete(); }));
     m_add->setToolTip(tr("Add a policy below the selected one"));
     m_up->setShortcut(Qt::ALT | Qt::Key_Up);
     m_down->setShortcut(Qt::ALT | Qt::Key_Down);
-    QAction *point = act(u"mail"_s, tr("Go to contact point"), tr("Contact point"),
-                         [this] { Q_EMIT contactPointWanted(m_view->selectedValues().value(0).toString()); });
+    QAction *point = actionText(u"mail"_s, tr("Go to contact point"), tr("Contact point"),
+                                [this] { Q_EMIT contactPointRequested(m_view->selectedValues().value(0).toString()); });
     m_view->addRowAction(m_add);
     auto *bar = new ActionBar(this);
     for (QAction *action : {m_edit, m_up, m_down, destructive(m_delete), point}) {
@@ -100,12 +100,12 @@ JsonTree PolicyTree::tree() const
 void PolicyTree::showTree(const RoutePreview &taken)
 {
     const JsonTree root = tree();
-    if (const auto listed = readAnswer<ListedPolicy>(root.json()); listed && !root.isNull())
+    if (const auto listed = readResponse<ListedPolicy>(root.json()); listed && !root.isNull())
         m_rows.setRows(policyRows(*listed, taken));
     const QString note =
-        m_editor.edits(RoutingKind::Policies) ? tr("This is a draft. It takes effect when you save it.") : whyRoutingPartIsFixed(root);
-    note.isEmpty() ? m_note->clear() : m_note->say(State::Info, {}, note);
-    enableActs();
+        m_editor.edits(RoutingKind::Policies) ? tr("This is a draft. It takes effect when you save it.") : routingReadOnlyReason(root);
+    note.isEmpty() ? m_note->clear() : m_note->showMessage(State::Info, {}, note);
+    enableActions();
 }
 
 PolicyPath PolicyTree::selected() const
@@ -113,11 +113,11 @@ PolicyPath PolicyTree::selected() const
     return policyPathOf(m_view->selectedKeys().value(0));
 }
 
-void PolicyTree::enableActs()
+void PolicyTree::enableActions()
 {
     JsonTree root = tree();
     const PolicyPath path = selected();
-    const bool mayChange = !root.isNull() && whyRoutingPartIsFixed(root).isEmpty() && !m_editor.isSaving();
+    const bool mayChange = !root.isNull() && routingReadOnlyReason(root).isEmpty() && !m_editor.isSaving();
     const bool isMovable = mayChange && !path.empty();
     m_add->setEnabled(mayChange);
     m_edit->setEnabled(mayChange);
@@ -145,7 +145,7 @@ void PolicyTree::changeBelow(const PolicyPath &above, const std::function<void(J
         JsonTree &policy = policyAt(root, above);
         JsonTree routes = policy["routes"];
         change(routes.writableElements());
-        setOrLeaveOut(policy, "routes", routes);
+        setOrSkip(policy, "routes", routes);
     });
     m_view->selectKey(policyKeyOf(next));
     m_view->setFocus();
@@ -154,10 +154,10 @@ void PolicyTree::changeBelow(const PolicyPath &above, const std::function<void(J
 void PolicyTree::add()
 {
     JsonTree root = tree();
-    PolicyPath made = selected();
-    made.push_back(std::ssize(policyAt(root, made)["routes"].elements()));
+    PolicyPath created = selected();
+    created.push_back(std::ssize(policyAt(root, created)["routes"].elements()));
     changeBelow(
-        selected(), [](JsonTree::Array &routes) { routes.push_back(JsonTree::object()); }, made);
+        selected(), [](JsonTree::Array &routes) { routes.push_back(JsonTree::object()); }, created);
     m_editor.focusForm();
 }
 
@@ -172,7 +172,7 @@ void PolicyTree::shift(int by)
     changeBelow(pathAbove(from), swap, to);
 }
 
-void PolicyTree::askToDelete()
+void PolicyTree::confirmDelete()
 {
     JsonTree root = tree();
     const PolicyPath path = selected(), above = pathAbove(path);
@@ -184,12 +184,13 @@ void PolicyTree::askToDelete()
                            .arg(m_rows.find(policyKeyOf(above)).data(KeyedModel::ValueRole).toString())};
     if (const qint64 count = policiesBelow(policy); count > 0)
         impact.append(tr("Child policies that are also deleted: %1.").arg(count));
-    m_notice->askToDestroy(tr("Delete the policy %1?").arg(title), impact.join(u' '), tr("Delete"), title, [this, path, above, policy] {
-        if (JsonTree now = tree(); policyAt(now, path) != policy) // a place means another policy now
-            return m_notice->tell(State::Warning, tr("The policy tree has changed in the meantime, so nothing was deleted."));
-        changeBelow(
-            above, [&path](JsonTree::Array &routes) { routes.erase(routes.begin() + path.back()); }, above);
-    });
+    m_notice->confirmDestructive(
+        tr("Delete the policy %1?").arg(title), impact.join(u' '), tr("Delete"), title, [this, path, above, policy] {
+            if (JsonTree now = tree(); policyAt(now, path) != policy) // the path now refers to a different policy
+                return m_notice->showMessage(State::Warning, tr("The policy tree has changed in the meantime, so nothing was deleted."));
+            changeBelow(
+                above, [&path](JsonTree::Array &routes) { routes.erase(routes.begin() + path.back()); }, above);
+        });
 }
 
 } // namespace mdash::console

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertrehearsal.h"
+#include "api/alertbacktest.h"
 #include "pages/alerting/policies/policyform.h"
 #include "pages/alerting/routing/routingeditor.h"
 
@@ -11,38 +11,38 @@ namespace mdash::console {
 class Banner;
 class RowsView;
 
-/// The tree of policies, and what changes it. All changes go into one draft, which it shows instead of the stored tree while there is one.
+/// The policy tree and its edit actions. All edits go into one draft, which is shown instead of the stored tree while it exists.
 class PolicyTree final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// The actions are added to @p page. @p document is the newest that it has read.
+    /// The actions are added to @p page. @p document refers to the page's latest routing document.
     PolicyTree(const JsonTree &document, RoutingEditor &editor, QWidget *page);
 
     /// For Page::addPageAction().
     [[nodiscard]] QAction *newAction() const { return m_add; }
-    /// The draft, or else the stored one.
+    /// Returns the draft if there is one, otherwise the stored tree.
     [[nodiscard]] JsonTree tree() const;
-    /// Shows tree() anew, with the policies of @p taken marked.
+    /// Redraws tree() and marks the policies in @p taken.
     void showTree(const RoutePreview &taken);
 
 Q_SIGNALS:
-    void contactPointWanted(const QString &name);
-    /// An action has begun or changed the draft.
+    void contactPointRequested(const QString &name);
+    /// Emitted when an action starts or changes the draft.
     void editing();
 
 private:
-    [[nodiscard]] QLayout *makeActs(QWidget &page);
-    void enableActs();
+    [[nodiscard]] QLayout *createActions(QWidget &page);
+    void enableActions();
     [[nodiscard]] PolicyPath selected() const;
-    /// False while the editor has another draft.
+    /// Opens the policy draft. Returns false if the editor has another unsaved draft.
     bool begin();
-    /// Changes the policies directly below @p above, and selects the one at @p next.
+    /// Applies @p change to the direct children of @p above, then selects the policy at @p next.
     void changeBelow(const PolicyPath &above, const std::function<void(JsonTree::Array &)> &change, const PolicyPath &next);
     void add();
     void shift(int by);
-    void askToDelete();
+    void confirmDelete();
 
     const JsonTree &m_document;
     RoutingEditor &m_editor;

@@ -1,4 +1,4 @@
-#include "pages/alerting/routing/routingacts.h"
+#include "pages/alerting/routing/routingactions.h"
 
 #include "api/alertrules.h"
 #include "pages/alerting/common/alertingnotice.h"
@@ -8,6 +8,7 @@
 #include "widgets/actionbar.h"
 #include "widgets/banner.h"
 #include "widgets/buttons.h"
+#include "widgets/filterbar.h"
 #include "widgets/icons.h"
 #include "widgets/page.h"
 
@@ -26,17 +27,19 @@ bool losesSecrets(const RoutingChange &deletion)
 
 } // namespace
 
-RoutingActs::RoutingActs(Kind kind, ClusterClient &client, Jobs &jobs, const JsonTree &document, RoutingEditor &editor, QWidget *page)
-    : QWidget(page), m_kind(std::move(kind)), m_client(client), m_jobs(jobs), m_document(document), m_note(new Banner(this)),
-      m_notice(new AlertingNotice(this)), m_make(changesCluster(page->addAction(icon(u"plus"_s), m_kind.make))),
+RoutingActions::RoutingActions(Kind kind, ClusterClient &client, Jobs &jobs, const JsonTree &document, RoutingEditor &editor, QWidget *page)
+    : QWidget(page), m_kind(std::move(kind)), m_client(client), m_jobs(jobs), m_document(document), m_row(new QWidget(this)),
+      m_note(new Banner(this)), m_notice(new AlertingNotice(this)),
+      m_create(changesCluster(page->addAction(icon(u"plus"_s), m_kind.create))),
       m_edit(changesCluster(page->addAction(icon(u"pencil"_s), m_kind.edit))),
       m_delete(changesCluster(page->addAction(icon(u"trash-2"_s), m_kind.remove)))
 {
-    for (QAction *action : {m_make, m_edit, m_delete})
+    for (QAction *action : {m_create, m_edit, m_delete})
         needsPermission(action, u"alert.notifications:write"_s);
     m_edit->setIconText(tr("Edit"));
     m_delete->setIconText(tr("Delete…"));
-    auto *row = new QHBoxLayout;
+    auto *row = new QHBoxLayout(m_row);
+    row->setContentsMargins({});
     row->addWidget(alertingHeading(m_kind.heading, this), 1);
     auto *bar = new ActionBar(this);
     bar->add(m_edit);
@@ -44,68 +47,77 @@ RoutingActs::RoutingActs(Kind kind, ClusterClient &client, Jobs &jobs, const Jso
     row->addWidget(bar);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
-    layout->addLayout(row);
+    layout->addWidget(m_row);
     layout->addWidget(m_note);
     layout->addWidget(m_notice);
-    connect(m_make, &QAction::triggered, &editor, [this, &editor] {
-        editor.open(m_kind.make, {m_kind.kind, {}, m_kind.blank()}, m_kind.fill);
+    connect(m_create, &QAction::triggered, &editor, [this, &editor] {
+        editor.open(m_kind.create, {m_kind.kind, {}, m_kind.blank()}, m_kind.fill);
     });
     connect(m_edit, &QAction::triggered, &editor, [this, &editor] {
         const JsonTree part = routingPart(m_document, m_kind.kind, m_selected.value(0));
         editor.open(m_kind.edit, {m_kind.kind, part, part}, m_kind.fill);
     });
-    for (const QAction *action : {m_make, m_edit})
+    for (const QAction *action : {m_create, m_edit})
         connect(action, &QAction::triggered, m_notice, &QWidget::hide);
-    connect(m_delete, &QAction::triggered, this, [this] { askForRules(m_selected, 0, {}); });
+    connect(m_delete, &QAction::triggered, this, [this] { fetchRules(m_selected, 0, {}); });
     setSelected({});
 }
 
-void RoutingActs::attachTo(RowsView &view)
+void RoutingActions::attachTo(RowsView &view)
 {
     view.addRowAction(m_edit);
     view.addRowAction(m_delete);
     view.setDefaultAction(m_edit);
 }
 
-void RoutingActs::setSelected(const QStringList &names)
+void RoutingActions::attachTo(RowsView &view, FilterBar &bar)
+{
+    delete std::exchange(m_row, nullptr);
+    bar.add(m_edit);
+    bar.add(m_delete);
+    view.setDefaultAction(m_edit);
+}
+
+void RoutingActions::setSelected(const QStringList &names)
 {
     m_selected.clear();
-    QString fixedName, why;
+    QString fixedName, reason;
     for (const QString &name : names) {
         const JsonTree part = routingPart(m_document, m_kind.kind, name);
         if (!part.isNull())
             m_selected.append(name);
-        if (const QString fixed = whyRoutingPartIsFixed(part); !fixed.isEmpty())
-            std::tie(fixedName, why) = std::pair(name, fixed);
+        if (const QString fixed = routingReadOnlyReason(part); !fixed.isEmpty())
+            std::tie(fixedName, reason) = std::pair(name, fixed);
     }
-    why.isEmpty() ? m_note->clear() : m_note->say(State::Info, fixedName + u':', why);
-    m_make->setEnabled(!m_document.isNull());
-    m_edit->setEnabled(m_selected.size() == 1 && why.isEmpty());
-    m_delete->setEnabled(!m_selected.isEmpty() && why.isEmpty());
+    reason.isEmpty() ? m_note->clear() : m_note->showMessage(State::Info, fixedName + u':', reason);
+    m_create->setEnabled(!m_document.isNull());
+    m_edit->setEnabled(m_selected.size() == 1 && reason.isEmpty());
+    m_delete->setEnabled(!m_selected.isEmpty() && reason.isEmpty());
 }
 
-/// Rules may name contact points themselves. Those that this misses, and those that name a timing, are named by the node's refusal.
-void RoutingActs::askForRules(const QStringList &names, qsizetype next, const QStringList &users)
+/// Rules can reference contact points directly. Rules that this lookup misses, and rules that use a mute timing, are listed in the server's
+/// error.
+void RoutingActions::fetchRules(const QStringList &names, qsizetype next, const QStringList &users)
 {
     if (m_kind.kind != RoutingKind::ContactPoint || next == names.size())
-        return askToDelete(names, users);
+        return confirmDelete(names, users);
     const ApiCall call{.path = u"/api/alerting/rules?limit=10&receiver="_s + inAlertingPath(names.at(next))};
-    m_client.ask<RuleListPage>(call, this, [this, names, next, users](const Result<RuleListPage> &page) {
+    m_client.fetch<RuleListPage>(call, this, [this, names, next, users](const Result<RuleListPage> &page) {
         if (!page)
-            return m_notice->tell(
+            return m_notice->showMessage(
                 State::Down,
                 tr("Nothing was deleted, because the rules that use %1 could not be listed: %2").arg(names.at(next), page.error().detail));
         QStringList all = users;
         for (const RuleListEntry &rule : page->rules)
             all.append(tr("the rule %1").arg(rule.title));
-        askForRules(names, next + 1, all);
+        fetchRules(names, next + 1, all);
     });
 }
 
-void RoutingActs::askToDelete(const QStringList &names, const QStringList &users)
+void RoutingActions::confirmDelete(const QStringList &names, const QStringList &users)
 {
     std::vector<RoutingChange> changes;
-    JsonTree after = m_document; // what goes with it does not count as using it
+    JsonTree after = m_document; // references from parts that are also deleted do not count
     for (const QString &name : names)
         applyRoutingChange(after, changes.emplace_back(RoutingChange{m_kind.kind, routingPart(m_document, m_kind.kind, name), {}}));
     const bool isTemplate = m_kind.kind == RoutingKind::Template;
@@ -115,36 +127,36 @@ void RoutingActs::askToDelete(const QStringList &names, const QStringList &users
     all += users;
     all.removeDuplicates();
     if (!all.isEmpty() && !isTemplate)
-        return m_notice->tell(State::Warning,
-                              tr("%1 cannot be deleted, because it is used by: %2.").arg(firstOfAll(names), firstOfAll(all, u"; "_s)));
+        return m_notice->showMessage(
+            State::Warning, tr("%1 cannot be deleted, because it is used by: %2.").arg(firstOfAll(names), firstOfAll(all, u"; "_s)));
     QString impact = all.isEmpty() ? tr("No use of it was found.")
                                    : tr("Templates that call it will fail. It is used by: %1.").arg(firstOfAll(all, u"; "_s));
     if (std::ranges::any_of(changes, losesSecrets))
         impact += u' ' + tr("Its secrets are deleted too, so you cannot undo this.");
-    m_notice->askToDestroy(tr("Delete %1?").arg(firstOfAll(names)), impact, tr("Delete"), nameToConfirm(names),
-                           [this, names, changes] { remove(names, changes); });
+    m_notice->confirmDestructive(tr("Delete %1?").arg(firstOfAll(names)), impact, tr("Delete"), nameToConfirm(names),
+                                 [this, names, changes] { remove(names, changes); });
 }
 
-void RoutingActs::remove(const QStringList &names, const std::vector<RoutingChange> &changes)
+void RoutingActions::remove(const QStringList &names, const std::vector<RoutingChange> &changes)
 {
     store(tr("Delete %1").arg(firstOfAll(names)), changes, [this, names, changes] {
         std::vector<RoutingChange> back = changes;
         for (RoutingChange &change : back)
             std::swap(change.before, change.after);
         const QString undo = std::ranges::any_of(changes, losesSecrets) ? QString() : tr("Undo");
-        m_notice->tell(State::Info, tr("Deleted: %1.").arg(firstOfAll(names)), undo,
-                       [this, names, back] { store(tr("Restore %1").arg(firstOfAll(names)), back, [] {}); });
+        m_notice->showMessage(State::Info, tr("Deleted: %1.").arg(firstOfAll(names)), undo,
+                              [this, names, back] { store(tr("Restore %1").arg(firstOfAll(names)), back, [] {}); });
     });
 }
 
-void RoutingActs::store(const QString &title, const std::vector<RoutingChange> &changes, const std::function<void()> &then)
+void RoutingActions::store(const QString &title, const std::vector<RoutingChange> &changes, const std::function<void()> &then)
 {
     saveRouting(m_client, m_jobs, this, title, changes, [this, then](const Result<void> &result, const auto &) {
-        result ? then() : m_notice->tell(State::Down, result.error().detail);
+        result ? then() : m_notice->showMessage(State::Down, result.error().detail);
         Q_EMIT changed();
     });
 }
 
 } // namespace mdash::console
 
-#include "moc_routingacts.cpp"
+#include "moc_routingactions.cpp"

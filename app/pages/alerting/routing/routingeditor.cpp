@@ -22,7 +22,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// Undoing and redoing are the same: the draft and the other one change places.
+/// Undo and redo are the same operation: both swap the draft with the stored copy.
 class DraftStep final : public QUndoCommand
 {
 public:
@@ -39,7 +39,7 @@ private:
     QPointer<const QWidget> m_typedIn;
 };
 
-/// What takes the keyboard in @p part, as its layouts have it.
+/// Returns the widgets in @p part that accept Tab focus, in layout order.
 QList<QWidget *> fieldsInOrder(QWidget &part)
 {
     const QLayout *layout = part.layout();
@@ -65,10 +65,10 @@ RoutingEditor::RoutingEditor(ClusterClient &client, Jobs &jobs, QWidget *parent)
     m_area->setFocusPolicy(Qt::NoFocus);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(8, 0, 0, 0);
-    layout->addLayout(makeHead());
+    layout->addLayout(createHead());
     layout->addWidget(m_area, 1);
     layout->addWidget(m_notice);
-    layout->addLayout(makeButtons());
+    layout->addLayout(createButtons());
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *now) {
         if (now && isAncestorOf(now))
             now->installEventFilter(this);
@@ -76,7 +76,7 @@ RoutingEditor::RoutingEditor(ClusterClient &client, Jobs &jobs, QWidget *parent)
     hide();
 }
 
-QLayout *RoutingEditor::makeHead()
+QLayout *RoutingEditor::createHead()
 {
     auto *head = new QHBoxLayout;
     head->addWidget(m_title, 1);
@@ -93,7 +93,7 @@ QLayout *RoutingEditor::makeHead()
     return head;
 }
 
-QLayout *RoutingEditor::makeButtons()
+QLayout *RoutingEditor::createButtons()
 {
     auto *discard = new QPushButton(tr("Cancel"), this);
     auto *store = changesCluster(new QPushButton(tr("Save"), this));
@@ -112,7 +112,7 @@ QString RoutingEditor::unsavedDraft() const
     return name.isEmpty() ? m_title->text() : u"%1: %2"_s.arg(m_title->text(), name);
 }
 
-/// A field would take these keys for an undo of its own.
+/// Keeps the fields from handling the undo and redo shortcuts themselves.
 bool RoutingEditor::eventFilter(QObject *, QEvent *event)
 {
     const auto *key = event->type() == QEvent::ShortcutOverride ? static_cast<const QKeyEvent *>(event) : nullptr;
@@ -122,7 +122,7 @@ bool RoutingEditor::eventFilter(QObject *, QEvent *event)
 bool RoutingEditor::open(const QString &title, const RoutingChange &change, Fill fill)
 {
     if (m_isSaving || !m_steps.isClean()) {
-        m_notice->tell(State::Info, tr("Save or cancel the open draft first."));
+        m_notice->showMessage(State::Info, tr("Save or cancel the open draft first."));
         return false;
     }
     if (isHidden())
@@ -156,8 +156,8 @@ void RoutingEditor::refill()
 {
     const qsizetype focused = fields().indexOf(window()->focusWidget());
     const int scrolled = m_area->verticalScrollBar()->value();
-    if (QWidget *former = m_area->takeWidget())
-        former->deleteLater(); // one of its fields may be what called
+    if (QWidget *previous = m_area->takeWidget())
+        previous->deleteLater(); // the caller may be one of its fields
     auto *form = new RoutingForm;
     m_fill(*form, draft());
     connect(form, &RoutingForm::edited, this, &RoutingEditor::record);
@@ -201,7 +201,7 @@ void RoutingEditor::step(void (QUndoStack::*how)())
 void RoutingEditor::setSaving(bool isSaving)
 {
     m_isSaving = isSaving;
-    m_area->setEnabled(!isSaving); // what is typed now would be lost when the save succeeds
+    m_area->setEnabled(!isSaving); // input during the save would be lost if it succeeds
     Q_EMIT draftChanged();
 }
 
@@ -212,15 +212,15 @@ void RoutingEditor::save()
     const QString name = routingNameOf(draft());
     if (m_change.kind != RoutingKind::Policies && name.isEmpty()) {
         focusForm();
-        return m_notice->tell(State::Down, tr("Enter a name."));
+        return m_notice->showMessage(State::Down, tr("Enter a name."));
     }
     for (MatcherFields *matchers : m_area->widget()->findChildren<MatcherFields *>()) {
         if (const QString problem = matchers->problem(); !problem.isEmpty()) {
             matchers->setFocus();
-            return m_notice->tell(State::Down, problem);
+            return m_notice->showMessage(State::Down, problem);
         }
     }
-    m_notice->tell(State::Info, tr("Saving…"));
+    m_notice->showMessage(State::Info, tr("Saving…"));
     setSaving(true);
     const QString title = name.isEmpty() ? tr("Save policies") : tr("Save %1").arg(name);
     saveRouting(m_client, m_jobs, this, title, {m_change}, [this, name](const Result<void> &result, const auto &conflict) {
@@ -229,11 +229,11 @@ void RoutingEditor::save()
             Q_EMIT saved(m_change.kind, name);
             end();
         } else if (!conflict) {
-            m_notice->tell(State::Down, result.error().detail);
-        } else if (const QString fixed = whyRoutingPartIsFixed(conflict->stored); !fixed.isEmpty()) {
-            m_notice->tell(State::Down, conflict->sentence + u' ' + fixed);
+            m_notice->showMessage(State::Down, result.error().detail);
+        } else if (const QString fixed = routingReadOnlyReason(conflict->stored); !fixed.isEmpty()) {
+            m_notice->showMessage(State::Down, conflict->message + u' ' + fixed);
         } else {
-            m_notice->ask(conflict->sentence, tr("Overwrite"), [this, stored = conflict->stored] {
+            m_notice->confirm(conflict->message, tr("Overwrite"), [this, stored = conflict->stored] {
                 m_change.before = stored;
                 save();
             });
@@ -247,10 +247,10 @@ void RoutingEditor::leave()
         return;
     if (m_steps.isClean())
         return end();
-    m_notice->ask(tr("Your changes are not saved."), tr("Discard changes"), [this] { end(); });
+    m_notice->confirm(tr("Your changes are not saved."), tr("Discard changes"), [this] { end(); });
 }
 
-/// Secrets that were typed are in the steps, the draft and the form.
+/// Clears the undo stack, the draft and the form, because all of them can contain typed secrets.
 void RoutingEditor::end()
 {
     m_steps.clear();
@@ -258,8 +258,8 @@ void RoutingEditor::end()
     if (QWidget *form = m_area->takeWidget())
         form->deleteLater();
     hide();
-    if (QWidget *former = m_cameFrom.data())
-        former->setFocus();
+    if (QWidget *previous = m_cameFrom.data())
+        previous->setFocus();
     Q_EMIT draftChanged();
 }
 

@@ -12,8 +12,8 @@ namespace mdash::console {
 
 class AlertingNotice;
 
-/// Edits one part of the routing document at a time, with undo and redo; hidden while there is none. The draft stays until the cluster has
-/// taken it or it is discarded.
+/// Edits one part of the routing document at a time, with undo and redo. Hidden while there is no draft. The draft is kept until it is
+/// saved or discarded.
 class RoutingEditor final : public QWidget
 {
     Q_OBJECT
@@ -22,31 +22,31 @@ public:
     using Fill = std::function<void(RoutingForm &, const JsonTree &draft)>;
     RoutingEditor(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// The draft begins as `change.after`. False if another one has changes that are not saved, which is then said.
+    /// Starts a draft from `change.after`. Shows a notice and returns false if another draft has unsaved changes.
     bool open(const QString &title, const RoutingChange &change, Fill fill);
     [[nodiscard]] bool edits(RoutingKind kind) const { return !isHidden() && m_change.kind == kind; }
-    /// What would be lost, for Page::unsavedChanges(); empty if nothing.
+    /// Describes the unsaved draft for Page::unsavedChanges(). Empty if there are no changes.
     [[nodiscard]] QString unsavedDraft() const;
     [[nodiscard]] bool isSaving() const { return m_isSaving; }
     [[nodiscard]] const JsonTree &draft() const { return m_change.after; }
-    /// One step that can be undone; the form is made anew.
+    /// Applies @p edit as one undo step and rebuilds the form.
     void reshape(const RoutingForm::Edit &edit);
-    /// Makes the form anew.
+    /// Rebuilds the form.
     void refill();
     void focusForm();
 
 Q_SIGNALS:
-    /// Also when it is opened and closed.
+    /// Also emitted when the editor opens or closes.
     void draftChanged();
-    /// Just before it is closed.
+    /// Emitted just before the editor closes.
     void saved(mdash::console::RoutingKind kind, const QString &name);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    [[nodiscard]] QLayout *makeHead();
-    [[nodiscard]] QLayout *makeButtons();
+    [[nodiscard]] QLayout *createHead();
+    [[nodiscard]] QLayout *createButtons();
     [[nodiscard]] QList<QWidget *> fields() const;
     void record(const RoutingForm::Edit &edit, const QWidget *typedIn);
     void step(void (QUndoStack::*how)());
@@ -63,7 +63,7 @@ private:
     QUndoStack m_steps;
     RoutingChange m_change;
     Fill m_fill;
-    QPointer<QWidget> m_cameFrom; // had the focus
+    QPointer<QWidget> m_cameFrom; // had the focus before the editor opened
     bool m_isSaving = false;
 };
 

@@ -26,8 +26,8 @@ RoutingForm::Edit storing(const RoutingForm::Store<Input> &store, Input input)
     return [store, input = std::move(input)](JsonTree &draft) { store(draft, input); };
 }
 
-/// Lets the wheel scroll the form: else it would change whatever passes under the pointer.
-class SteadyChoice final : public QComboBox
+/// Passes wheel events on to the form. Otherwise scrolling would change any combo box under the pointer.
+class NoWheelComboBox final : public QComboBox
 {
 public:
     using QComboBox::QComboBox;
@@ -121,7 +121,7 @@ void RoutingForm::addSwitch(const QString &label, bool isOn, const Store<bool> &
 
 void RoutingForm::addChoice(const QString &label, const Choices &choices, const QString &chosen, const Store<QString> &store, bool reshapes)
 {
-    auto *field = new SteadyChoice(this);
+    auto *field = new NoWheelComboBox(this);
     field->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     field->setFocusPolicy(Qt::StrongFocus);
     for (const auto &[value, text] : choices)
@@ -136,15 +136,15 @@ void RoutingForm::addChoice(const QString &label, const Choices &choices, const 
     });
 }
 
-void RoutingForm::addTicks(const QString &label, const QStringList &all, const QStringList &ticked, const Store<QStringList> &store)
+void RoutingForm::addCheckBoxes(const QString &label, const QStringList &all, const QStringList &ticked, const Store<QStringList> &store)
 {
-    constexpr int mostShown = 5;
+    constexpr int maxShown = 5;
     auto *field = new QListWidget(this);
     QStringList names = all + ticked;
     names.removeDuplicates();
     for (const QString &name : std::as_const(names))
         (new QListWidgetItem(name, field))->setCheckState(ticked.contains(name) ? Qt::Checked : Qt::Unchecked);
-    field->setFixedHeight(std::min(field->count(), mostShown) * field->sizeHintForRow(0) + 2 * field->frameWidth() + 2);
+    field->setFixedHeight(std::min(field->count(), maxShown) * field->sizeHintForRow(0) + 2 * field->frameWidth() + 2);
     addField(label, field);
     connect(field, &QListWidget::itemChanged, this, [this, field, store] {
         QStringList now;

@@ -12,7 +12,8 @@ class QPlainTextEdit;
 
 namespace mdash::console {
 
-/// The fields of one draft. It keeps nothing: each field says what its input makes of the draft, and what has no field stays as it is.
+/// The fields of one draft. The form is stateless: each field emits an edit to apply to the draft. Values without a field are left
+/// unchanged.
 class RoutingForm final : public QWidget
 {
     Q_OBJECT
@@ -27,33 +28,33 @@ public:
 
     void addHeading(const QString &text);
     void addHint(const QString &text);
-    /// Under @p label, which also names it for screen readers; without one, over the whole width.
+    /// Adds @p field below @p label, which is also its accessible name. Without a label, the field spans the full width.
     void addField(const QString &label, QWidget *field);
     QLineEdit *addLine(const QString &label, const QString &text, const QString &placeholder, const Store<QString> &store);
     QPlainTextEdit *addLines(const QString &label, const QString &text, const QString &placeholder, const Store<QString> &store,
                              int lines = 3);
-    /// The draft's `name`.
+    /// Adds the field for the draft's `name`.
     void addName(const JsonTree &draft);
-    /// Words between commas.
+    /// Adds a field for a comma-separated list.
     void addWords(const QString &label, const QStringList &words, const QString &placeholder, const Store<QStringList> &store);
     void addSwitch(const QString &label, bool isOn, const Store<bool> &store);
-    /// A @p chosen value that is not among @p choices is offered as it is. @p reshapes: other fields follow from the choice.
+    /// If @p chosen is not in @p choices, it is added as an extra item. Set @p reshapes if other fields depend on the choice.
     void addChoice(const QString &label, const Choices &choices, const QString &chosen, const Store<QString> &store, bool reshapes = false);
-    void addTicks(const QString &label, const QStringList &all, const QStringList &ticked, const Store<QStringList> &store);
-    /// A button that adds or removes fields.
+    void addCheckBoxes(const QString &label, const QStringList &all, const QStringList &ticked, const Store<QStringList> &store);
+    /// Adds a button whose @p edit adds or removes fields.
     void addButton(const QString &iconName, const QString &text, const Edit &edit);
 
 Q_SIGNALS:
-    /// Edits that follow each other with the same @p typedIn are undone as one.
+    /// Consecutive edits with the same @p typedIn are merged into one undo step.
     void edited(const mdash::console::RoutingForm::Edit &edit, const QWidget *typedIn);
-    /// The form has to be made anew afterwards.
+    /// The form must be rebuilt after applying @p edit.
     void reshaped(const mdash::console::RoutingForm::Edit &edit);
 
 private:
     QFormLayout *m_layout;
 };
 
-/// Each name stands for itself, after an empty value that is called @p none.
+/// Returns an empty value labelled @p none, followed by each name as both value and label.
 [[nodiscard]] RoutingForm::Choices choicesAfter(const QString &none, const QStringList &names);
 
 } // namespace mdash::console

@@ -18,45 +18,45 @@ struct RoutingTexts
 };
 
 constexpr std::string_view routingConfigKey = "alertmanager_config", templateFilesKey = "template_files";
-constexpr std::string_view timingListsOfPolicy[] = {"mute_time_intervals", "active_time_intervals"};
+constexpr std::string_view muteTimingListsOfPolicy[] = {"mute_time_intervals", "active_time_intervals"};
 
 std::string_view listKeyOf(RoutingKind kind)
 {
     return kind == RoutingKind::ContactPoint ? "receivers" : "mute_time_intervals";
 }
 
-void renameInPolicy(JsonTree &policy, RoutingKind kind, const JsonTree &former, const JsonTree &name)
+void renameInPolicy(JsonTree &policy, RoutingKind kind, const JsonTree &previous, const JsonTree &name)
 {
-    if (kind == RoutingKind::ContactPoint && policy["receiver"] == former)
+    if (kind == RoutingKind::ContactPoint && policy["receiver"] == previous)
         policy.set("receiver", name);
-    for (const std::string_view key : timingListsOfPolicy) {
-        if (kind == RoutingKind::Timing && policy.has(key))
-            std::ranges::replace(policy.at(key).writableElements(), former, name);
+    for (const std::string_view key : muteTimingListsOfPolicy) {
+        if (kind == RoutingKind::MuteTiming && policy.has(key))
+            std::ranges::replace(policy.at(key).writableElements(), previous, name);
     }
     if (policy.has("routes")) {
         for (JsonTree &child : policy.at("routes").writableElements())
-            renameInPolicy(child, kind, former, name);
+            renameInPolicy(child, kind, previous, name);
     }
 }
 
-void renameInFallbacks(JsonTree &points, const JsonTree &former, const JsonTree &name)
+void renameInFallbacks(JsonTree &points, const JsonTree &previous, const JsonTree &name)
 {
     for (JsonTree &point : points.writableElements()) {
         for (JsonTree &integration : point.at(integrationsKey).writableElements()) {
-            if (integration["settings"]["fallbackTo"] == former)
+            if (integration["settings"]["fallbackTo"] == previous)
                 integration.at("settings").set("fallbackTo", name);
         }
     }
 }
 
-/// Each value by its path, in the form that a node would give it back.
+/// Collects each value by its path, normalised the way the server returns it.
 void collectValues(QMap<QString, QString> &values, const QString &path, const JsonTree &value)
 {
     const auto below = [&path](const QString &name) { return path.isEmpty() ? name : path + u'.' + name; };
     for (const auto &[key, member] : value.members()) {
         if (key == "secureFields" || key == "secureSettings") {
-            for (const auto &[secret, isThere] : member.members()) {
-                if (isThere.truthy())
+            for (const auto &[secret, exists] : member.members()) {
+                if (exists.truthy())
                     values.insert(below(fromUtf8(secret)), u"•••"_s);
             }
         } else if (key == "object_matchers") {
@@ -67,8 +67,8 @@ void collectValues(QMap<QString, QString> &values, const QString &path, const Js
             collectValues(values, below(key == integrationsKey ? u"integrations"_s : fromUtf8(key)), member);
         }
     }
-    for (int place = 0; const JsonTree &element : value.elements()) {
-        const QString here = u"%1[%2]"_s.arg(path, QString::number(place++));
+    for (int position = 0; const JsonTree &element : value.elements()) {
+        const QString here = u"%1[%2]"_s.arg(path, QString::number(position++));
         if (element.isObject() && element.members().empty())
             values.insert(here, u"{}"_s);
         collectValues(values, here, element);
@@ -80,7 +80,7 @@ void collectValues(QMap<QString, QString> &values, const QString &path, const Js
 void collectPolicies(QStringList &users, const JsonTree &policy, RoutingKind kind, const QString &name, bool isRoot)
 {
     const auto lists = [&](std::string_view key) { return routingTexts(policy[key]).contains(name); };
-    if (kind == RoutingKind::Timing ? std::ranges::any_of(timingListsOfPolicy, lists) : routingText(policy["receiver"]) == name)
+    if (kind == RoutingKind::MuteTiming ? std::ranges::any_of(muteTimingListsOfPolicy, lists) : routingText(policy["receiver"]) == name)
         users.append(isRoot ? RoutingTexts::tr("the default policy") : RoutingTexts::tr("the policy %1").arg(policyTitle(policy, false)));
     for (const JsonTree &child : policy["routes"].elements())
         collectPolicies(users, child, kind, name, false);
@@ -137,7 +137,7 @@ JsonTree routingArray(const QStringList &texts)
     return array;
 }
 
-void setOrLeaveOut(JsonTree &object, std::string_view key, JsonTree value)
+void setOrSkip(JsonTree &object, std::string_view key, JsonTree value)
 {
     if (!value.truthy() || value == JsonTree::array() || value == JsonTree::object())
         object.remove(key);
@@ -170,7 +170,7 @@ JsonTree routingPart(const JsonTree &document, RoutingKind kind, const QString &
     if (kind == RoutingKind::Template) {
         const std::string key = name.toStdString();
         JsonTree part = JsonTree::object({{"name", key}, {"template", document[templateFilesKey][key]}});
-        setOrLeaveOut(part, "provenance", document["template_file_provenances"][key]);
+        setOrSkip(part, "provenance", document["template_file_provenances"][key]);
         return document[templateFilesKey].has(key) ? part : JsonTree();
     }
     const JsonTree::Array &all = document[routingConfigKey][listKeyOf(kind)].elements();
@@ -180,21 +180,21 @@ JsonTree routingPart(const JsonTree &document, RoutingKind kind, const QString &
 
 void applyRoutingChange(JsonTree &document, const RoutingChange &change)
 {
-    const JsonTree &former = change.before["name"], &name = change.after["name"];
+    const JsonTree &previous = change.before["name"], &name = change.after["name"];
     if (change.kind == RoutingKind::Policies) {
         document.at(routingConfigKey).set("route", change.after);
         return;
     }
     if (change.kind == RoutingKind::Template) {
-        if (former != name)
-            document.at(templateFilesKey).remove(former.text());
+        if (previous != name)
+            document.at(templateFilesKey).remove(previous.text());
         if (!change.after.isNull())
             document.at(templateFilesKey).set(name.text(), change.after["template"]);
         return;
     }
     JsonTree &config = document.at(routingConfigKey);
     JsonTree::Array &all = config.at(listKeyOf(change.kind)).writableElements();
-    const auto found = std::ranges::find(all, routingText(former), routingNameOf);
+    const auto found = std::ranges::find(all, routingText(previous), routingNameOf);
     if (found == all.end()) {
         if (!change.after.isNull())
             all.push_back(change.after);
@@ -202,31 +202,31 @@ void applyRoutingChange(JsonTree &document, const RoutingChange &change)
         all.erase(found);
     } else {
         *found = change.after;
-        renameInPolicy(config.at("route"), change.kind, former, name);
+        renameInPolicy(config.at("route"), change.kind, previous, name);
         if (change.kind == RoutingKind::ContactPoint)
-            renameInFallbacks(config.at("receivers"), former, name);
+            renameInFallbacks(config.at("receivers"), previous, name);
     }
 }
 
-QStringList routingDifferences(const JsonTree &before, const JsonTree &after)
+QStringList routingDiffs(const JsonTree &before, const JsonTree &after)
 {
-    constexpr qsizetype longest = 80;
+    constexpr qsizetype maxLength = 80;
     QMap<QString, QString> one, other;
     collectValues(one, {}, before);
     collectValues(other, {}, after);
     QMap<QString, QString> paths = one;
     paths.insert(other);
-    QStringList differences;
+    QStringList diffs;
     for (auto path = paths.keyBegin(); path != paths.keyEnd(); ++path) {
         const QString was = one.value(*path, u"–"_s), is = other.value(*path, u"–"_s);
         const qsizetype alike = std::ranges::mismatch(was, is).in1 - was.begin();
-        const auto excerpt = [alike](const QString &text) { // of a long text, where it differs
-            return (alike < longest / 2 ? text : u'…' + text.mid(alike - longest / 4)).left(longest).simplified();
+        const auto excerpt = [alike](const QString &text) { // for a long text, the part that differs
+            return (alike < maxLength / 2 ? text : u'…' + text.mid(alike - maxLength / 4)).left(maxLength).simplified();
         };
         if (was != is)
-            differences.append(u"%1: %2 → %3"_s.arg(*path, excerpt(was), excerpt(is)));
+            diffs.append(u"%1: %2 → %3"_s.arg(*path, excerpt(was), excerpt(is)));
     }
-    return differences;
+    return diffs;
 }
 
 bool bringsSecrets(const JsonTree &part)
@@ -235,7 +235,7 @@ bool bringsSecrets(const JsonTree &part)
                                [](const JsonTree &each) { return !each["secureSettings"].members().empty(); });
 }
 
-QString whyRoutingPartIsFixed(const JsonTree &part)
+QString routingReadOnlyReason(const JsonTree &part)
 {
     std::string_view provenance = part["provenance"].text();
     for (const JsonTree &integration : part[integrationsKey].elements())

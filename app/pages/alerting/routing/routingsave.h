@@ -1,13 +1,13 @@
 #pragma once
 
-#include "api/alertmanageranswers.h"
+#include "api/alertmanagerresponses.h"
 #include "client/clusterclient.h"
 #include "models/jobs.h"
 #include "pages/alerting/routing/routingparts.h"
 
 namespace mdash::console {
 
-/// The document whole, so that it can go back, and as lists read it.
+/// The routing document, both as complete JSON for writing back and parsed for display.
 struct RoutingDocument
 {
     JsonTree whole;
@@ -15,15 +15,15 @@ struct RoutingDocument
 };
 void readRouting(ClusterClient &client, QObject *context, std::function<void(const Result<RoutingDocument> &)> done);
 
-/// Somebody changed a part after it was read.
+/// Another user changed a part after it was read.
 struct RoutingConflict
 {
-    JsonTree stored; // null: it is deleted
-    QString sentence; // who changed what
+    JsonTree stored; // null if the part was deleted
+    QString message; // describes who changed what
 };
 
-/// Applies @p changes to the newest document, as one job and one new version. What others changed in other parts stays. Nothing is stored
-/// if one of the parts is no longer as in `before`: the result is then an error, and there is a conflict.
+/// Applies @p changes to the latest document, as one job and one new version. Concurrent changes to other parts are kept. If a part no
+/// longer equals its `before`, nothing is stored, and the callback gets an error and a conflict.
 using RoutingSaved = std::function<void(const Result<void> &, const std::optional<RoutingConflict> &)>;
 void saveRouting(ClusterClient &client, Jobs &jobs, QObject *context, const QString &title, std::vector<RoutingChange> changes,
                  RoutingSaved done);

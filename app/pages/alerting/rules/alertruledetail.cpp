@@ -1,6 +1,5 @@
 #include "pages/alerting/rules/alertruledetail.h"
 
-#include "client/servertext.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingwidgets.h"
 #include "pages/alerting/common/matcherfields.h"
@@ -42,8 +41,8 @@ AlertRuleDetail::AlertRuleDetail(ClusterClient &client, QWidget *parent)
     m_pane->addSection(m_cut);
     connect(m_tabs, &QTabWidget::currentChanged, this, &AlertRuleDetail::load);
     connect(reasons, &RowsView::activated, this, [this](const QModelIndex &row) {
-        if (const QString nkey = row.data(KeyedModel::ValueRole).toString(); !nkey.isEmpty())
-            Q_EMIT messageWanted(nkey);
+        if (const QString idempotencyKey = row.data(KeyedModel::ValueRole).toString(); !idempotencyKey.isEmpty())
+            Q_EMIT messageRequested(idempotencyKey);
     });
     showRule({}, {});
 }
@@ -61,9 +60,9 @@ void AlertRuleDetail::showRule(const RuleListEntry &rule, const AlertRuleFacts &
             setFreshness(*m_tabs->widget(tab), Freshness::Loading);
     }
     m_rule = rule;
-    m_quiet = facts.quiet;
-    if (m_quiet)
-        std::erase_if(*m_quiet, [&rule](const ListedAlert &alert) { return alert.ruleUid != rule.uid; });
+    m_suppressed = facts.quiet;
+    if (m_suppressed)
+        std::erase_if(*m_suppressed, [&rule](const ListedAlert &alert) { return alert.ruleUid != rule.uid; });
     m_sourceNames = facts.sourceNames;
     rule.uid.isEmpty() ? m_pane->clear() : m_pane->setDetail(rule.title, alertRuleFacts(rule, facts));
     showNote({});
@@ -72,21 +71,21 @@ void AlertRuleDetail::showRule(const RuleListEntry &rule, const AlertRuleFacts &
 
 void AlertRuleDetail::showNote(const QString &failure)
 {
-    const QString problem = failure.isEmpty() ? serverText(m_rule.lastError) : failure, fixed = whyAlertRuleIsFixed(m_rule.provenance);
+    const QString problem = failure.isEmpty() ? m_rule.lastError : failure, fixed = ruleReadOnlyReason(m_rule.provenance);
     if (problem.isEmpty() && fixed.isEmpty())
         m_note->clear();
     else
-        m_note->say(problem.isEmpty() ? State::Info : State::Warning, problem.left(1000), fixed);
+        m_note->showMessage(problem.isEmpty() ? State::Info : State::Warning, problem.left(1000), fixed);
 }
 
 template<class Type>
-void AlertRuleDetail::ask(const QString &path, std::function<void(const Type &)> take)
+void AlertRuleDetail::fetch(const QString &path, std::function<void(const Type &)> take)
 {
-    m_client.ask<Type>({.path = path}, this, [this, uid = m_rule.uid, tab = m_tabs->currentWidget(), take](const Result<Type> &answer) {
+    m_client.fetch<Type>({.path = path}, this, [this, uid = m_rule.uid, tab = m_tabs->currentWidget(), take](const Result<Type> &response) {
         if (uid != m_rule.uid)
             return;
-        showOutcome(*tab, answer);
-        answer ? take(*answer) : showNote(answer.error().detail);
+        showOutcome(*tab, response);
+        response ? take(*response) : showNote(response.error().detail);
     });
 }
 
@@ -97,17 +96,17 @@ void AlertRuleDetail::load()
     const QString uid = inAlertingPath(m_rule.uid);
     switch (m_tabs->currentIndex()) {
     case Instances:
-        return ask<ListedRuleStates>(ruleStatesPath + u"?limit_alerts=1000&rule_uid="_s + uid,
-                                     [this](const ListedRuleStates &states) { showInstances(states); });
+        return fetch<ListedRuleStates>(ruleStatesPath + u"?limit_alerts=1000&rule_uid="_s + uid,
+                                       [this](const ListedRuleStates &states) { showInstances(states); });
     case History:
-        return ask<StateChangeList>(u"/api/alerting/history?limit=%1&rule="_s.arg(AlertRuleHistory::mostChanges) + uid,
-                                    [this](const StateChangeList &changes) { m_history->showChanges(changes); });
+        return fetch<StateChangeList>(u"/api/alerting/history?limit=%1&rule="_s.arg(AlertRuleHistory::maxChanges) + uid,
+                                      [this](const StateChangeList &changes) { m_history->showChanges(changes); });
     case Reasons:
-        return ask<AlertExplanation>(u"/api/alerting/explain?rule="_s + uid,
-                                     [this](const AlertExplanation &why) { m_reasons.setRows(alertReasonRows(why)); });
+        return fetch<AlertExplanation>(u"/api/alerting/explain?rule="_s + uid,
+                                       [this](const AlertExplanation &reason) { m_reasons.setRows(alertReasonRows(reason)); });
     case Query:
-        return ask<RuleForm>(alertRulePath(m_rule.uid),
-                             [this](const RuleForm &form) { m_queries.setRows(alertQueryRows(form.rule, m_sourceNames)); });
+        return fetch<RuleForm>(alertRulePath(m_rule.uid),
+                               [this](const RuleForm &form) { m_queries.setRows(alertQueryRows(form.rule, m_sourceNames)); });
     default: return loadYaml();
     }
 }
@@ -117,23 +116,23 @@ void AlertRuleDetail::showInstances(const ListedRuleStates &states)
     const auto &groups = states.data.groups;
     const ListedRuleState state = groups.empty() || groups.front().rules.empty() ? ListedRuleState() : groups.front().rules.front();
     m_listed = state.alerts;
-    m_instances.setRows(alertInstanceRows(m_listed, m_quiet));
+    m_instances.setRows(alertInstanceRows(m_listed, m_suppressed));
     qint64 all = 0;
     for (const auto &[name, count] : state.totals)
         all += count;
-    all > std::ssize(m_listed) ? m_cut->say(State::Info, {}, tr("%1 of %2 instances are listed.").arg(m_listed.size()).arg(all))
+    all > std::ssize(m_listed) ? m_cut->showMessage(State::Info, {}, tr("%1 of %2 instances are listed.").arg(m_listed.size()).arg(all))
                                : m_cut->clear();
 }
 
 void AlertRuleDetail::loadYaml()
 {
     const QString path = u"/api/ruler/grafana/api/v1/export/rules?format=yaml&ruleUid="_s + inAlertingPath(m_rule.uid);
-    m_client.send({.path = path}, this, [this, uid = m_rule.uid](const Result<ApiAnswer> &answer) {
+    m_client.send({.path = path}, this, [this, uid = m_rule.uid](const Result<ApiResponse> &response) {
         if (uid != m_rule.uid)
             return;
-        if (!answer)
-            return showNote(answer.error().detail);
-        if (const QString text = QString::fromUtf8(answer->body); text != textAsTyped(*m_yaml))
+        if (!response)
+            return showNote(response.error().detail);
+        if (const QString text = QString::fromUtf8(response->body); text != textAsTyped(*m_yaml))
             m_yaml->setPlainText(text);
     });
 }

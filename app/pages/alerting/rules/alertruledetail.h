@@ -14,7 +14,7 @@ class AlertRuleHistory;
 class Banner;
 class RowsView;
 
-/// One rule: its instances, their history, its notifications, its queries and its YAML. Asks only for the tab that is shown.
+/// Details of one rule: its instances, state history, notifications, queries and YAML. Loads only the visible tab.
 class AlertRuleDetail final : public QWidget
 {
     Q_OBJECT
@@ -22,32 +22,32 @@ class AlertRuleDetail final : public QWidget
 public:
     AlertRuleDetail(ClusterClient &client, QWidget *parent);
 
-    /// Reloads; an empty uid shows none.
+    /// Shows @p rule and reloads its data. An empty uid clears the view.
     void showRule(const RuleListEntry &rule, const AlertRuleFacts &facts);
-    /// The rule, and the labels of the selected instance if there is one.
+    /// Returns matchers for the rule and for the labels of the selected instance, if there is one.
     [[nodiscard]] std::vector<ListedMatcher> matchers() const;
-    /// Those of the selected instance, else the rule's own.
+    /// Returns the labels of the selected instance, or the rule's labels if none is selected.
     [[nodiscard]] AlertLabels labels() const;
 
 Q_SIGNALS:
-    void messageWanted(const QString &nkey);
+    void messageRequested(const QString &idempotencyKey);
 
 private:
     enum Tab { Instances, History, Reasons, Query, Yaml };
 
-    /// Null unless one is selected, and seen.
+    /// Returns null unless one instance is selected and its tab is visible.
     [[nodiscard]] const ListedInstance *instance() const;
     void load();
     void loadYaml();
     void showInstances(const ListedRuleStates &states);
-    /// Gives @p take the answer unless another rule is shown by then.
+    /// Passes the response to the callback, unless a different rule is shown by then.
     template<class Type>
-    void ask(const QString &path, std::function<void(const Type &)> take);
+    void fetch(const QString &path, std::function<void(const Type &)> take);
     void showNote(const QString &failure);
 
     ClusterClient &m_client;
     RuleListEntry m_rule;
-    SuppressedAlerts m_quiet;
+    SuppressedAlerts m_suppressed;
     QHash<QString, QString> m_sourceNames;
     std::vector<ListedInstance> m_listed;
     KeyedModel m_instances, m_reasons, m_queries;

@@ -1,8 +1,8 @@
 #include "pages/alerting/rules/alertruleeditor.h"
 
 #include "models/dashboardtext.h"
-#include "models/orders.h"
 #include "models/texts.h"
+#include "models/writerequests.h"
 #include "pages/alerting/common/alertingnotice.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingtexts.h"
@@ -35,14 +35,14 @@ bool isSameRule(const std::string &one, const std::string &other)
 
 QString changesSince(const RuleVersionList &list, int version)
 {
-    constexpr qsizetype longest = 80;
+    constexpr qsizetype maxLength = 80;
     QStringList changes;
     for (const RuleVersion &each : list.versions) {
         for (std::size_t i = 0; each.version > version && i < each.changes.size(); ++i) {
             const RuleChange &change = each.changes[i];
             changes.append(u"%1: %2 → %3"_s.arg(QString::fromStdString(change.path),
-                                                QString::fromStdString(change.before.text).left(longest),
-                                                QString::fromStdString(change.after.text).left(longest)));
+                                                QString::fromStdString(change.before.text).left(maxLength),
+                                                QString::fromStdString(change.after.text).left(maxLength)));
         }
     }
     return firstOfAll(changes, u"; "_s);
@@ -87,17 +87,17 @@ QString AlertRuleEditor::unsavedRule() const
 
 void AlertRuleEditor::leave()
 {
-    if (m_job != 0)
+    if (m_job.ticket)
         return;
     if (m_text->document()->isModified())
-        m_notice->ask(tr("Your changes are not saved."), tr("Discard changes"), [this] { Q_EMIT closed(); });
+        m_notice->confirm(tr("Your changes are not saved."), tr("Discard changes"), [this] { Q_EMIT closed(); });
     else
         Q_EMIT closed();
 }
 
 void AlertRuleEditor::save()
 {
-    if (m_job != 0)
+    if (m_job.ticket)
         return;
     const QByteArray typed = textAsTyped(*m_text).toUtf8();
     QJsonParseError problem;
@@ -106,11 +106,12 @@ void AlertRuleEditor::save()
         cursor.setPosition(static_cast<int>(QString::fromUtf8(typed.left(std::max(0, problem.offset - 1))).size()));
         m_text->setTextCursor(cursor);
         m_text->setFocus();
-        return m_notice->tell(State::Down, tr("Line %1 is not valid JSON: %2").arg(cursor.blockNumber() + 1).arg(problem.errorString()));
+        return m_notice->showMessage(State::Down,
+                                     tr("Line %1 is not valid JSON: %2").arg(cursor.blockNumber() + 1).arg(problem.errorString()));
     }
     m_notice->hide();
-    m_text->setReadOnly(true); // what is typed now would be lost when the save succeeds
-    m_job = m_jobs.start(tr("Save rule %1").arg(m_rule.title));
+    m_text->setReadOnly(true); // input during the save would be lost if it succeeds
+    m_job = startChangeJob(m_client, m_jobs, tr("Save rule %1").arg(m_rule.title));
     send(typed.toStdString());
 }
 
@@ -118,15 +119,17 @@ void AlertRuleEditor::send(const std::string &rule)
 {
     std::string body;
     JsonWriter(body).beginObject().member("version", m_version).rawMember("rule", rule).endObject();
-    const auto isStored = [rule, base = m_version](const ApiAnswer &answer) {
-        const auto list = readAnswer<RuleVersionList>(answer.body.toStdString());
+    const auto isStored = [rule, base = m_version](const ApiResponse &response) {
+        const auto list = readResponse<RuleVersionList>(response.body.toStdString());
         return list && std::ranges::any_of(list->versions, [&](const RuleVersion &each) {
                    return each.version > base && isSameRule(each.rule.text, rule);
                });
     };
-    const Order order{.call = ApiCall::order("PUT", alertRulePath(m_rule.uid), body),
-                      .proof = OrderProof{alertRulePath(m_rule.uid) + u"/versions"_s, isStored, OrderProof::Before::Impossible}};
-    giveOnce(m_client, this, order, [this](const Result<void> &result) {
+    WriteRequest request{.call = ApiCall::submit("PUT", alertRulePath(m_rule.uid), body),
+                         .existenceCheck =
+                             ExistenceCheck{alertRulePath(m_rule.uid) + u"/versions"_s, isStored, ExistenceCheck::IfExists::Impossible}};
+    request.call.ticket = m_job.ticket;
+    sendIdempotent(m_client, this, request, [this](const Result<void> &result) {
         !result &&result.error().messageId == "alerting.versionMismatch"_L1 ? explainConflict(result.error()) : end(result);
     });
 }
@@ -134,15 +137,15 @@ void AlertRuleEditor::send(const std::string &rule)
 void AlertRuleEditor::explainConflict(const Error &conflict)
 {
     const ApiCall call{.path = alertRulePath(m_rule.uid) + u"/versions"_s};
-    m_client.ask<RuleVersionList>(call, this, [this, conflict](const Result<RuleVersionList> &list) {
+    m_client.fetch<RuleVersionList>(call, this, [this, conflict](const Result<RuleVersionList> &list) {
         end(tl::unexpected(conflict));
         if (!list || list->versions.empty())
             return;
         const RuleVersion &newest = list->versions.front();
-        const QString sentence =
+        const QString message =
             tr("%1 saved version %2 at %3. Changes: %4.")
                 .arg(newest.updatedBy, QString::number(newest.version), timeText(newest.updatedAt), changesSince(*list, m_version));
-        m_notice->ask(sentence, tr("Overwrite"), [this, version = newest.version] {
+        m_notice->confirm(message, tr("Overwrite"), [this, version = newest.version] {
             m_version = version;
             save();
         });
@@ -151,14 +154,14 @@ void AlertRuleEditor::explainConflict(const Error &conflict)
 
 void AlertRuleEditor::end(const Result<void> &result)
 {
-    const Jobs::Number job = std::exchange(m_job, 0);
+    const Jobs::Number job = std::exchange(m_job, {}).number;
     m_text->setReadOnly(false);
     if (result) {
         m_jobs.finish(job);
         Q_EMIT closed();
     } else {
         m_jobs.fail(job, result.error());
-        m_notice->tell(State::Down, result.error().detail);
+        m_notice->showMessage(State::Down, result.error().detail);
     }
 }
 

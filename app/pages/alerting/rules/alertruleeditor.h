@@ -13,8 +13,8 @@ namespace mdash::console {
 
 class AlertingNotice;
 
-/// Edits the definition of one rule as JSON. A save names the version that the edit began with, so it overwrites nobody unasked and
-/// may be sent again when its node dies.
+/// Edits one rule definition as JSON. A save includes the version that the edit started from, so it never overwrites a concurrent change
+/// without confirmation and can be retried after a node failure.
 class AlertRuleEditor final : public QWidget
 {
     Q_OBJECT
@@ -23,7 +23,7 @@ public:
     AlertRuleEditor(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
     void open(const RuleListEntry &rule, const RuleForm &form);
-    /// The title of the rule whose text was changed; empty if there is none.
+    /// Returns the rule's title if its text has unsaved changes, otherwise an empty string.
     [[nodiscard]] QString unsavedRule() const;
 
 Q_SIGNALS:
@@ -43,7 +43,7 @@ private:
     QPlainTextEdit *m_text;
     RuleListEntry m_rule;
     int m_version = 0;
-    Jobs::Number m_job = 0; // of the save under way
+    ChangeJob m_job; // the save in progress
 };
 
 } // namespace mdash::console

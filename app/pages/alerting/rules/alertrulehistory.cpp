@@ -49,7 +49,7 @@ void AlertRuleHistory::showChanges(const StateChangeList &changes)
 
 void AlertRuleHistory::draw()
 {
-    m_timeline->setChanges(m_changes, m_changes.size() >= mostChanges, QDateTime::currentMSecsSinceEpoch(),
+    m_timeline->setChanges(m_changes, m_changes.size() >= maxChanges, QDateTime::currentMSecsSinceEpoch(),
                            m_span->currentData().toLongLong());
 }
 

@@ -11,13 +11,13 @@ namespace mdash::console {
 
 class StateTimeline;
 
-/// A rule's changes of state, drawn and as a table. The selected change is marked in the drawing.
+/// A rule's state changes as a timeline and a table. The selected change is marked in the timeline.
 class AlertRuleHistory final : public QSplitter
 {
     Q_OBJECT
 
 public:
-    static constexpr std::size_t mostChanges = 500;
+    static constexpr std::size_t maxChanges = 500;
     explicit AlertRuleHistory(QWidget *parent);
 
     void showChanges(const StateChangeList &changes);

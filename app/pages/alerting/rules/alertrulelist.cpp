@@ -10,7 +10,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-/// What tells the group of @p rule from others, and its title.
+/// Returns the key and the title of the group that @p rule belongs to.
 std::pair<QString, QString> groupOfRule(const RuleListEntry &rule, const AlertRuleFacts &facts, RuleGrouping grouping)
 {
     if (grouping == RuleGrouping::Folder)

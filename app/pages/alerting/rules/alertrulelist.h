@@ -10,7 +10,7 @@ class RowsView;
 
 enum class RuleGrouping { None, Folder, State, Source };
 
-/// The table of one page of rules, flat or in groups. A rule stays selected when it comes into another group.
+/// One page of rules as a flat or grouped table. A rule stays selected when it moves to another group.
 class AlertRuleList final : public QWidget
 {
     Q_OBJECT
@@ -19,7 +19,7 @@ public:
     explicit AlertRuleList(QWidget *parent);
 
     void showRules(const std::vector<RuleListEntry> &rules, const AlertRuleFacts &facts, RuleGrouping grouping);
-    /// Its keys are uids, but for those of groups.
+    /// The row keys are rule uids, except for group rows.
     [[nodiscard]] RowsView &view() const { return *m_view; }
 
 Q_SIGNALS:

@@ -1,7 +1,7 @@
 #include "pages/alerting/rules/alertrulerows.h"
 
 #include "base/json.h"
-#include "client/servertext.h"
+#include "languages/servertexts.h"
 #include "models/alertingrows.h"
 #include "models/texts.h"
 #include "pages/alerting/common/alertingtexts.h"
@@ -25,7 +25,7 @@ struct RuleTexts
     Q_DECLARE_TR_FUNCTIONS(AlertRules)
 };
 
-Cell wholeText(const QString &text)
+Cell fullText(const QString &text)
 {
     return {text, {}, State::None, text};
 }
@@ -39,6 +39,13 @@ Cell instancesCell(const RuleListEntry &rule, const ListedRuleState &state)
             RuleTexts::tr("%1 firing, %2 pending, %3 in total").arg(rule.firing).arg(rule.pending).arg(all)};
 }
 
+Cell listedRuleStateCell(const RuleListEntry &rule)
+{
+    const Cell cell = alertStateCell(rule.state);
+    const bool isAssumed = rule.notEvaluated && (rule.state == "normal"_L1 || rule.state == "recording"_L1);
+    return isAssumed ? Cell{RuleTexts::tr("Not evaluated yet"), cell.order, State::Unknown} : cell;
+}
+
 Cell tookCell(const RuleListEntry &rule)
 {
     if (!rule.tookMs)
@@ -47,21 +54,22 @@ Cell tookCell(const RuleListEntry &rule)
             RuleTexts::tr("Duration of its queries on the connected node")};
 }
 
-/// Evaluations are whole intervals apart. The last one that is known may be some seconds behind, or have waited for its data source.
+/// Evaluations are a whole number of intervals apart. The last reported one can lag by a few seconds or be delayed by a slow data source,
+/// hence the grace period.
 Cell nextEvaluationCell(const RuleListEntry &rule, qint64 last)
 {
-    constexpr qint64 patience = 60'000;
+    constexpr qint64 timeout = 60'000;
     const qint64 now = QDateTime::currentMSecsSinceEpoch(), interval = rule.intervalSeconds * 1'000;
     const QString every = RuleTexts::tr("Every %1").arg(durationText(interval));
     if (last == 0 || interval <= 0 || rule.state == "paused"_L1)
         return {u"–"_s, std::numeric_limits<qint64>::max(), State::None, every};
-    if (now - last > interval + patience)
+    if (now - last > interval + timeout)
         return {RuleTexts::tr("Overdue"), last, State::Warning, every};
     const qint64 next = last + (std::max<qint64>(0, now - last) / interval + 1) * interval;
     return {RuleTexts::tr("in %1").arg(durationText(next - now)), next, State::None, every};
 }
 
-/// An expression as one line: the members that say what it does.
+/// Summarises an expression in one line, from the fields that define its operation.
 QString expressionText(const JsonValue &model)
 {
     QStringList words{model["type"].text(), model["reducer"].text(), model["expression"].text()};
@@ -70,7 +78,7 @@ QString expressionText(const JsonValue &model)
     return words.join(u' ').simplified();
 }
 
-/// Six significant digits; `NaN` and the like stay as they are.
+/// Formats with six significant digits. Non-finite values such as `NaN` are left unchanged.
 QString measurementText(const QString &number)
 {
     bool isNumber = false;
@@ -80,7 +88,7 @@ QString measurementText(const QString &number)
     return std::abs(value) >= 1e5 && std::abs(value) < 1e15 ? numberText(value) : QLocale().toString(value, 'g', 6);
 }
 
-/// One number if all steps before the condition agree on it, as a query and its last value do.
+/// Shows a single number if all steps before the condition have the same value, as a query and its `last` reduction do.
 Cell measuredCell(const ListedInstance &instance)
 {
     QStringList steps, numbers;
@@ -102,9 +110,9 @@ Cell silencedCountCell(const RuleListEntry &rule, const SuppressedAlerts &quiet)
 
 Cell evaluatorCell(const RuleListEntry &rule, const AlertRuleFacts &facts)
 {
-    const auto holder = std::ranges::find_if(
-        facts.holders, [&rule](const AlertGroupHolder &each) { return each.group == rule.group && each.folderUid == rule.folderUid; });
-    return {holder == facts.holders.end() || holder->node.isEmpty() ? u"–"_s : holder->node, {}};
+    const auto owner = std::ranges::find_if(
+        facts.owners, [&rule](const AlertGroupOwner &each) { return each.group == rule.group && each.folderUid == rule.folderUid; });
+    return {owner == facts.owners.end() || owner->node.isEmpty() ? u"–"_s : owner->node, {}};
 }
 
 Cell pendingPeriodCell(const ListedRuleState &state)
@@ -113,14 +121,14 @@ Cell pendingPeriodCell(const ListedRuleState &state)
     return {state.uid.isEmpty() ? u"–"_s : ms > 0 ? durationText(ms) : RuleTexts::tr("None"), ms};
 }
 
-/// Without a uid if it is unknown.
+/// The result has an empty uid if the state is unknown.
 ListedRuleState knownStateOf(const RuleListEntry &rule, const AlertRuleFacts &facts)
 {
     const auto known = facts.states.find(rule.uid);
     return known == facts.states.end() ? ListedRuleState() : known->second;
 }
 
-/// `B=9, C=1` of `[ var='B' labels={} value=9 ], [ var='C' labels={} value=1 ]`.
+/// Turns `[ var='B' labels={} value=9 ], [ var='C' labels={} value=1 ]` into `B=9, C=1`.
 Cell stepValuesCell(const std::string &values)
 {
     static const QRegularExpression step(u"var='([^']*)'.*? value=(\\S+) ]"_s);
@@ -142,7 +150,7 @@ QString sourceQueryText(const JsonValue &model)
 
 } // namespace
 
-QString whyAlertRuleIsFixed(const QString &provenance)
+QString ruleReadOnlyReason(const QString &provenance)
 {
     if (provenance == "file"_L1)
         return RuleTexts::tr("This rule is provisioned from a file. Change it in the file.");
@@ -173,22 +181,22 @@ std::vector<Row> alertRuleRows(const std::vector<RuleListEntry> &rules, const Al
     for (const RuleListEntry &rule : rules) {
         const ListedRuleState state = knownStateOf(rule, facts);
         const Cell next = nextEvaluationCell(rule, alertingTimeOf(state.lastEvaluation));
-        Cell standing = alertStateCell(rule.state);
-        standing.tip = serverText(rule.lastError);
-        if (standing.state == State::Ok && next.state == State::Warning) // what it last found says nothing about now
-            standing = {next.text, standing.order, State::Unknown, RuleTexts::tr("The rule was not evaluated on time.")};
+        Cell active = listedRuleStateCell(rule);
+        active.tip = rule.lastError;
+        if (active.state == State::Ok && next.state == State::Warning) // the last result is stale
+            active = {next.text, active.order, State::Unknown, RuleTexts::tr("The rule was not evaluated on time.")};
         rows.push_back({rule.uid,
-                        {standing,
-                         wholeText(rule.title),
+                        {active,
+                         fullText(rule.title),
                          instancesCell(rule, state),
-                         wholeText(rule.folderTitle + u" › "_s + rule.group),
+                         fullText(rule.folderTitle + u" › "_s + rule.group),
                          silencedCountCell(rule, facts.quiet),
                          alertTimeCell(alertingTimeOf(state.lastEvaluation)),
                          evaluatorCell(rule, facts),
                          tookCell(rule),
                          next,
                          pendingPeriodCell(state),
-                         {alertingOriginText(rule.provenance), {}, State::None, whyAlertRuleIsFixed(rule.provenance)}}});
+                         {alertingOriginText(rule.provenance), {}, State::None, ruleReadOnlyReason(rule.provenance)}}});
     }
     return rows;
 }
@@ -230,23 +238,24 @@ std::vector<Row> alertInstanceRows(const std::vector<ListedInstance> &instances,
     const InstanceLabels shown(instances);
     std::vector<Row> rows;
     QSet<QString> seen;
-    for (int place = -1; const ListedInstance &instance : instances) {
-        ++place;
+    for (int position = -1; const ListedInstance &instance : instances) {
+        ++position;
         const QString labels = alertLabelsText(instance.labels);
-        if (seen.contains(labels)) // they differ only in labels that the node keeps to itself
+        if (seen.contains(labels)) // the instances differ only in labels that the server does not expose
             continue;
         seen.insert(labels);
-        const qint64 since = instance.state == "Normal"_L1 ? 0 : alertingTimeOf(instance.activeAt); // the node keeps no time for those
+        // the server stores no time for Normal instances
+        const qint64 since = instance.state == "Normal"_L1 ? 0 : alertingTimeOf(instance.activeAt);
         const auto summary = instance.annotations.find("summary");
         Cell state = alertStateCell(instance.state);
-        if (reasons.contains(labels)) // also where that column has no room
+        if (reasons.contains(labels)) // stays visible when the "Suppressed by" column is hidden
             state.text = RuleTexts::tr("Suppressed");
         rows.push_back({labels,
                         {state, shown.cell(instance.labels), measuredCell(instance),
                          quiet ? Cell{reasons.value(labels), {}} : Cell{RuleTexts::tr("Unknown"), {}, State::Unknown}, alertTimeCell(since),
-                         wholeText(summary == instance.annotations.end() ? QString() : QString::fromStdString(summary->second))},
+                         fullText(summary == instance.annotations.end() ? QString() : QString::fromStdString(summary->second))},
                         {},
-                        place});
+                        position});
     }
     return rows;
 }
@@ -285,12 +294,13 @@ std::vector<Row> alertReasonRows(const AlertExplanation &explanation)
     const InstanceLabels shown(explanation.alerts);
     std::vector<Row> rows;
     for (const ExplainedAlert &alert : explanation.alerts) {
-        for (int place = 0; const ExplainedReceiver &receiver : alert.receivers) {
-            const QString why = serverText(receiver.sentence);
-            rows.push_back({QString::fromStdString(alert.fingerprint) + u'/' + QString::number(place++),
-                            {{receiver.receiver, {}}, shown.cell(alert.labels), {why, {}, receiver.isTold ? State::Ok : State::Info, why}},
-                            {},
-                            receiver.nkey.value_or(QString())});
+        for (int position = 0; const ExplainedReceiver &receiver : alert.receivers) {
+            const QString reason = serverText(receiver.message);
+            rows.push_back(
+                {QString::fromStdString(alert.fingerprint) + u'/' + QString::number(position++),
+                 {{receiver.receiver, {}}, shown.cell(alert.labels), {reason, {}, receiver.isNotified ? State::Ok : State::Info, reason}},
+                 {},
+                 receiver.idempotencyKey.value_or(QString())});
         }
     }
     return rows;

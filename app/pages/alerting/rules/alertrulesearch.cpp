@@ -18,7 +18,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-constexpr qint64 rulesOnAPage = 100;
+constexpr qint64 rulesPerPage = 100;
 
 } // namespace
 
@@ -36,7 +36,8 @@ AlertRuleSearch::AlertRuleSearch(QWidget *parent)
     for (const QString &state : {u"firing"_s, u"pending"_s, u"error"_s, u"nodata"_s, u"normal"_s, u"paused"_s, u"recording"_s})
         m_state->addItem(alertStateCell(state).text, state);
     m_grouping->setAccessibleName(tr("Grouping"));
-    m_grouping->addItems({tr("Not grouped"), tr("By folder and group"), tr("By state"), tr("By data source")}); // as RuleGrouping
+    // in the order of RuleGrouping
+    m_grouping->addItems({tr("Not grouped"), tr("By folder and group"), tr("By state"), tr("By data source")});
     m_previous->setText(tr("Previous"));
     m_next->setText(tr("Next"));
     layOut();
@@ -46,8 +47,8 @@ AlertRuleSearch::AlertRuleSearch(QWidget *parent)
     connect(&m_typing, &QTimer::timeout, this, [this] { turnTo(0); });
     connect(m_state, &QComboBox::currentIndexChanged, this, [this] { turnTo(0); });
     connect(m_grouping, &QComboBox::currentIndexChanged, this, &AlertRuleSearch::changed);
-    connect(m_previous, &QToolButton::clicked, this, [this] { turnTo(m_offset - rulesOnAPage); });
-    connect(m_next, &QToolButton::clicked, this, [this] { turnTo(m_offset + rulesOnAPage); });
+    connect(m_previous, &QToolButton::clicked, this, [this] { turnTo(m_offset - rulesPerPage); });
+    connect(m_next, &QToolButton::clicked, this, [this] { turnTo(m_offset + rulesPerPage); });
     new QShortcut(QKeySequence::Find, parent, m_words, qOverload<>(&QWidget::setFocus), Qt::WidgetWithChildrenShortcut);
     new QShortcut(Qt::Key_Escape, m_words, m_words, &QLineEdit::clear, Qt::WidgetShortcut);
 }
@@ -74,7 +75,7 @@ void AlertRuleSearch::layOut()
 QString AlertRuleSearch::query() const
 {
     static const QRegularExpression matcher(u"\\A\\w+(=|!=|!~)"_s);
-    QString text = u"?limit=%1&offset=%2&state=%3"_s.arg(rulesOnAPage).arg(m_offset).arg(m_state->currentData().toString());
+    QString text = u"?limit=%1&offset=%2&state=%3"_s.arg(rulesPerPage).arg(m_offset).arg(m_state->currentData().toString());
     QStringList words;
     for (const QString &word : m_words->text().split(u' ', Qt::SkipEmptyParts)) {
         if (word.contains(matcher))
@@ -92,12 +93,12 @@ RuleGrouping AlertRuleSearch::grouping() const
 
 void AlertRuleSearch::showCounts(const RuleListPage &page)
 {
-    if (m_offset > 0 && m_offset >= page.total) // the rules of this page are gone
-        return turnTo(std::max<qint64>(0, page.total - 1) / rulesOnAPage * rulesOnAPage);
+    if (m_offset > 0 && m_offset >= page.total) // this page no longer has any rules
+        return turnTo(std::max<qint64>(0, page.total - 1) / rulesPerPage * rulesPerPage);
     const qint64 last = m_offset + std::ssize(page.rules);
     m_place->setText(last == 0 ? QString() : tr("%1–%2 of %3").arg(m_offset + 1).arg(last).arg(page.total));
     for (QToolButton *button : {m_previous, m_next})
-        button->setVisible(page.total > rulesOnAPage);
+        button->setVisible(page.total > rulesPerPage);
     m_previous->setEnabled(m_offset > 0);
     m_next->setEnabled(last < page.total);
     for (int i = 1; i < m_state->count(); ++i) {
@@ -107,7 +108,7 @@ void AlertRuleSearch::showCounts(const RuleListPage &page)
     }
 }
 
-void AlertRuleSearch::lookFor(const QString &words, const QString &state)
+void AlertRuleSearch::searchFor(const QString &words, const QString &state)
 {
     const QSignalBlocker wordsQuiet(m_words), stateQuiet(m_state);
     m_words->setText(words);

@@ -14,7 +14,7 @@ namespace mdash::console {
 
 class ActionBar;
 
-/// Which page of which rules the node is asked for: words, labels, a state, and the place; and how they are grouped.
+/// Search controls of the rule list: text, labels, state, pagination and grouping.
 class AlertRuleSearch final : public QWidget
 {
     Q_OBJECT
@@ -22,14 +22,14 @@ class AlertRuleSearch final : public QWidget
 public:
     explicit AlertRuleSearch(QWidget *parent);
 
-    /// For GET /api/alerting/rules, with its question mark.
+    /// Returns the query string for GET /api/alerting/rules, including the leading `?`.
     [[nodiscard]] QString query() const;
     [[nodiscard]] RuleGrouping grouping() const;
-    /// For the actions on the selected rules.
+    /// Holds the actions on the selected rules.
     [[nodiscard]] ActionBar &actionBar() const { return *m_actions; }
     void showCounts(const RuleListPage &page);
-    /// From the first page; without @p state in any.
-    void lookFor(const QString &words, const QString &state = {});
+    /// Starts a search on the first page. An empty @p state matches all states.
+    void searchFor(const QString &words, const QString &state = {});
 
 Q_SIGNALS:
     void changed();

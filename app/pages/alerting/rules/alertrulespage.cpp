@@ -51,20 +51,21 @@ AlertRulesPage::AlertRulesPage(ClusterClient &client, Jobs &jobs, QWidget *paren
 {
     QSplitter *splitter = listAndDetail(m_list, detailOrForms(m_detail, {m_editor, m_newRule, m_silence}));
     splitter->setSizes({1'150, 1'000});
-    makeActs();
+    createActions();
     body().addWidget(m_search);
     body().addWidget(m_incomplete);
     body().addWidget(m_notice);
     body().addWidget(splitter, 1);
     connect(m_search, &AlertRuleSearch::changed, this, &AlertRulesPage::refresh);
-    connect(m_silence, &SilenceForm::made, this, &AlertRulesPage::refresh);
-    connect(m_newRule, &NewRuleForm::made, this, [this](const QString &uid) {
+    connect(m_silence, &SilenceForm::created, this, &AlertRulesPage::refresh);
+    connect(m_newRule, &NewRuleForm::created, this, [this](const QString &uid) {
         m_list->view().setFocus();
-        m_wanted = uid;
-        m_wasSought = false;
+        m_pendingSelection = uid;
+        m_wasSearched = false;
         refresh();
     });
-    connect(m_detail, &AlertRuleDetail::messageWanted, this, [this](const QString &nkey) { Q_EMIT pageWanted(u"alerting/ha"_s, nkey); });
+    connect(m_detail, &AlertRuleDetail::messageRequested, this,
+            [this](const QString &idempotencyKey) { Q_EMIT pageRequested(u"alerting/ha"_s, idempotencyKey); });
     connect(m_list, &AlertRuleList::selectionMoved, this, [this] {
         const auto rules = selected();
         Q_EMIT objectChanged(rules.size() == 1 ? rules.front().uid : QString(), rules.size() == 1 ? rules.front().title : QString());
@@ -75,26 +76,26 @@ AlertRulesPage::AlertRulesPage(ClusterClient &client, Jobs &jobs, QWidget *paren
         m_list->view().setFocus();
         refresh();
     });
-    enableActs();
+    enableActions();
 }
 
-void AlertRulesPage::makeActs()
+void AlertRulesPage::createActions()
 {
-    QAction *make = new QAction(icon(u"plus"_s), tr("New rule…"), this);
-    connect(make, &QAction::triggered, this, [this] {
+    QAction *create = new QAction(icon(u"plus"_s), tr("New rule…"), this);
+    connect(create, &QAction::triggered, this, [this] {
         const auto rules = selected();
         const RuleListEntry beside = rules.empty() ? RuleListEntry() : rules.front();
         m_newRule->open(beside.folderUid, beside.group);
     });
-    addPageAction(primary(needsPermission(changesCluster(make), u"alert.rules:create"_s)));
+    addPageAction(primary(needsPermission(changesCluster(create), u"alert.rules:create"_s)));
     m_makeSilence = changesCluster(
         addAction(icon(u"bell-off"_s), tr("Silence…"), this, [this] { m_silence->open(m_detail->matchers(), selected().at(0).title); }));
     m_pause = changesCluster(addAction(icon(u"pause"_s), tr("Pause"), this, [this] { setPaused(true); }));
     m_resume = changesCluster(addAction(icon(u"play"_s), tr("Resume"), this, [this] { setPaused(false); }));
     m_edit = changesCluster(addAction(icon(u"pencil"_s), tr("Edit"), this, &AlertRulesPage::edit));
-    m_delete = changesCluster(addAction(icon(u"trash-2"_s), tr("Delete…"), this, &AlertRulesPage::askToDelete));
+    m_delete = changesCluster(addAction(icon(u"trash-2"_s), tr("Delete…"), this, &AlertRulesPage::confirmDelete));
     m_dashboard = addAction(icon(u"layout-dashboard"_s), tr("Open dashboard"), this,
-                            [this] { Q_EMIT pageWanted(u"dashboards"_s, selected().at(0).dashboardUid); });
+                            [this] { Q_EMIT pageRequested(u"dashboards"_s, selected().at(0).dashboardUid); });
     m_copyLabels = addAction(icon(u"copy"_s), tr("Copy labels"), this,
                              [this] { QGuiApplication::clipboard()->setText(alertLabelsText(m_detail->labels())); });
     for (QAction *action : {m_edit, m_makeSilence, m_pause, m_resume, destructive(m_delete), m_dashboard, m_copyLabels}) {
@@ -121,7 +122,7 @@ void AlertRulesPage::refresh()
 {
     m_silence->refresh();
     const QString query = m_search->query();
-    m_client.ask<RuleListPage>({.path = u"/api/alerting/rules"_s + query}, this, [this, query](const Result<RuleListPage> &page) {
+    m_client.fetch<RuleListPage>({.path = u"/api/alerting/rules"_s + query}, this, [this, query](const Result<RuleListPage> &page) {
         if (query != m_search->query())
             return;
         if (!page)
@@ -129,18 +130,18 @@ void AlertRulesPage::refresh()
         m_rules = page->rules;
         m_search->showCounts(*page);
         showRules();
-        findWanted();
-        askFacts();
+        findRequested();
+        fetchFacts();
     });
-    askHolders();
-    if (m_search->grouping() == RuleGrouping::Source || answeredAt() == 0)
-        askSourceNames();
-    refreshBadge(); // the list's own counts are of what the search leaves
+    fetchOwners();
+    if (m_search->grouping() == RuleGrouping::Source || respondedAt() == 0)
+        fetchSourceNames();
+    refreshBadge(); // the list's own totals are filtered by the search
 }
 
 void AlertRulesPage::refreshBadge()
 {
-    m_client.ask<RuleListPage>({.path = u"/api/alerting/rules?limit=0"_s}, this, [this](const Result<RuleListPage> &page) {
+    m_client.fetch<RuleListPage>({.path = u"/api/alerting/rules?limit=0"_s}, this, [this](const Result<RuleListPage> &page) {
         const qint64 firing = page && page->totals.contains(u"firing"_s) ? page->totals.at(u"firing"_s) : 0;
         if (page)
             Q_EMIT badgeChanged(firing > 0 ? Badge{QString::number(firing), State::Firing, u"firing"_s} : Badge{});
@@ -149,59 +150,59 @@ void AlertRulesPage::refreshBadge()
 
 void AlertRulesPage::showFiltered(const QString &state)
 {
-    m_search->lookFor({}, state);
+    m_search->searchFor({}, state);
 }
 
-/// The list is worth showing without them.
-void AlertRulesPage::askFacts()
+/// Fetches optional data. The list is still shown if these requests fail.
+void AlertRulesPage::fetchFacts()
 {
     if (m_rules.empty())
         return setReady();
     QString path = ruleStatesPath + u"?limit_alerts=0"_s;
     for (const RuleListEntry &rule : m_rules)
         path += u"&rule_uid="_s + inAlertingPath(rule.uid);
-    m_client.ask<ListedRuleStates>({.path = path}, this, [this](const Result<ListedRuleStates> &states) {
+    m_client.fetch<ListedRuleStates>({.path = path}, this, [this](const Result<ListedRuleStates> &states) {
         m_facts.states.clear();
         for (const ListedRuleStates::Group &group : states ? states->data.groups : std::vector<ListedRuleStates::Group>()) {
             for (const ListedRuleState &state : group.rules)
                 m_facts.states[state.uid] = state;
         }
         using Alerts = std::vector<ListedAlert>;
-        m_client.ask<Alerts>({.path = quietAlertsPath}, this,
-                             [this, problem = states ? QString() : states.error().detail](const Result<Alerts> &quiet) {
-                                 m_facts.quiet = quiet ? SuppressedAlerts(*quiet) : std::nullopt;
-                                 const QString missing = quiet || !problem.isEmpty() ? problem : quiet.error().detail;
-                                 missing.isEmpty() ? m_incomplete->clear()
-                                                   : m_incomplete->say(State::Warning, tr("Some columns could not be loaded."), missing);
-                                 showRules();
-                                 showSelected();
-                                 setReady();
-                             });
+        m_client.fetch<Alerts>(
+            {.path = quietAlertsPath}, this, [this, problem = states ? UserText() : states.error().detail](const Result<Alerts> &quiet) {
+                m_facts.quiet = quiet ? SuppressedAlerts(*quiet) : std::nullopt;
+                const QString missing = quiet || !problem.isEmpty() ? UserText(problem) : quiet.error().detail;
+                missing.isEmpty() ? m_incomplete->clear()
+                                  : m_incomplete->showMessage(State::Warning, tr("Some columns could not be loaded."), missing);
+                showRules();
+                showSelected();
+                setReady();
+            });
     });
 }
 
-/// Only server administrators are told, and of all organisations.
-void AlertRulesPage::askHolders()
+/// Only server administrators can read the shards. The response covers all organisations.
+void AlertRulesPage::fetchOwners()
 {
-    m_client.ask<AlertShardsAnswer>({.path = u"/api/alerting/shards"_s}, this, [this](const Result<AlertShardsAnswer> &shards) {
+    m_client.fetch<AlertShardsResponse>({.path = u"/api/alerting/shards"_s}, this, [this](const Result<AlertShardsResponse> &shards) {
         if (!shards)
             return;
-        m_client.send({.path = u"/api/org"_s}, this, [this, groups = shards->groups](const Result<ApiAnswer> &answer) {
-            const auto org = answer.and_then([](const ApiAnswer &own) { return JsonDocument::parse(own.body.toStdString()); });
+        m_client.send({.path = u"/api/org"_s}, this, [this, groups = shards->groups](const Result<ApiResponse> &response) {
+            const auto org = response.and_then([](const ApiResponse &own) { return JsonDocument::parse(own.body.toStdString()); });
             if (!org)
                 return;
-            m_facts.holders = groups;
-            std::erase_if(m_facts.holders, [id = org->root()["id"].integer()](const AlertGroupHolder &each) { return each.orgId != id; });
+            m_facts.owners = groups;
+            std::erase_if(m_facts.owners, [id = org->root()["id"].integer()](const AlertGroupOwner &each) { return each.orgId != id; });
             showRules();
         });
     });
 }
 
-/// Whoever may not list data sources sees their uids.
-void AlertRulesPage::askSourceNames()
+/// Users who cannot list data sources see uids instead of names.
+void AlertRulesPage::fetchSourceNames()
 {
-    m_client.send({.path = u"/api/datasources"_s}, this, [this](const Result<ApiAnswer> &answer) {
-        const auto sources = answer.and_then([](const ApiAnswer &good) { return JsonDocument::parse(good.body.toStdString()); });
+    m_client.send({.path = u"/api/datasources"_s}, this, [this](const Result<ApiResponse> &response) {
+        const auto sources = response.and_then([](const ApiResponse &good) { return JsonDocument::parse(good.body.toStdString()); });
         for (const JsonValue &source : sources ? sources->root().elements() : std::vector<JsonValue>())
             m_facts.sourceNames.insert(source["uid"].text(), source["name"].text());
         showRules();
@@ -211,36 +212,37 @@ void AlertRulesPage::askSourceNames()
 void AlertRulesPage::showRules()
 {
     m_list->showRules(m_rules, m_facts, m_search->grouping());
-    enableActs();
+    enableActions();
 }
 
 void AlertRulesPage::showSelected()
 {
     const auto rules = selected();
     m_detail->showRule(rules.size() == 1 ? rules.front() : RuleListEntry(), m_facts);
-    enableActs();
+    enableActions();
 }
 
 void AlertRulesPage::showObject(const QString &uid)
 {
-    m_wanted = uid;
-    m_wasSought = false;
-    if (answeredAt() > 0)
-        findWanted();
+    m_pendingSelection = uid;
+    m_wasSearched = false;
+    if (respondedAt() > 0)
+        findRequested();
 }
 
-void AlertRulesPage::findWanted()
+void AlertRulesPage::findRequested()
 {
-    if (m_wanted.isEmpty() || m_list->view().selectKey(m_wanted) || m_wasSought)
-        return m_wanted.clear();
-    const QString uid = std::exchange(m_wanted, {});
-    m_client.ask<RuleForm>({.path = alertRulePath(uid)}, this, [this, uid](const Result<RuleForm> &form) {
+    if (m_pendingSelection.isEmpty() || m_list->view().selectKey(m_pendingSelection) || m_wasSearched)
+        return m_pendingSelection.clear();
+    const QString uid = std::exchange(m_pendingSelection, {});
+    m_client.fetch<RuleForm>({.path = alertRulePath(uid)}, this, [this, uid](const Result<RuleForm> &form) {
         const auto rule = form.and_then([](const RuleForm &found) { return JsonDocument::parse(found.rule.text); });
         if (!rule)
-            return m_notice->tell(State::Warning, rule.error().detail);
-        m_wanted = uid;
-        m_wasSought = true;
-        m_search->lookFor(rule->root()["title"].text().replace(u'=', u' ').replace(u'!', u' ')); // else a word might be read as a label
+            return m_notice->showMessage(State::Warning, rule.error().detail);
+        m_pendingSelection = uid;
+        m_wasSearched = true;
+        // otherwise a word could be parsed as a label matcher
+        m_search->searchFor(rule->root()["title"].text().replace(u'=', u' ').replace(u'!', u' '));
     });
 }
 
@@ -252,7 +254,7 @@ std::vector<RuleListEntry> AlertRulesPage::selected() const
     return rules;
 }
 
-void AlertRulesPage::enableActs()
+void AlertRulesPage::enableActions()
 {
     const auto rules = selected();
     const bool isOne = rules.size() == 1;
@@ -268,13 +270,13 @@ void AlertRulesPage::enableActs()
     m_dashboard->setEnabled(isOne && !rules.front().dashboardUid.isEmpty());
 }
 
-void AlertRulesPage::order(const QString &title, std::vector<Order> orders, const std::function<void(const OrderResults &)> &then)
+void AlertRulesPage::submit(const QString &title, std::vector<WriteRequest> requests, const std::function<void(const BatchResults &)> &then)
 {
     m_notice->hide();
-    runOrders(m_client, m_jobs, this, title, std::move(orders), [this, then](const OrderResults &results) {
+    runBatch(m_client, m_jobs, this, title, std::move(requests), [this, then](const BatchResults &results) {
         if (then)
             then(results);
-        m_notice->tellFailure(results);
+        m_notice->showFailure(results);
         refresh();
     });
 }
@@ -288,28 +290,29 @@ void AlertRulesPage::setPaused(bool isPaused)
     for (const RuleListEntry &rule : rules)
         json.value(rule.uid);
     json.endArray().endObject();
-    order((isPaused ? tr("Pause %1") : tr("Resume %1")).arg(titlesOf(rules)),
-          {{.about = titlesOf(rules),
-            .call = ApiCall::order("POST", u"/api/alerting/bulk-edit"_s, change),
-            .twice = Order::Twice::Harmless}});
+    submit((isPaused ? tr("Pause %1") : tr("Resume %1")).arg(titlesOf(rules)),
+           {{.subject = titlesOf(rules),
+             .call = ApiCall::submit("POST", u"/api/alerting/bulk-edit"_s, change),
+             .idempotency = WriteRequest::Idempotency::Idempotent}});
 }
 
 void AlertRulesPage::edit()
 {
     const RuleListEntry rule = selected().at(0);
-    m_client.ask<RuleForm>({.path = alertRulePath(rule.uid)}, this, [this, rule](const Result<RuleForm> &form) {
+    m_client.fetch<RuleForm>({.path = alertRulePath(rule.uid)}, this, [this, rule](const Result<RuleForm> &form) {
         if (!form || !form->canEdit)
-            return m_notice->tell(State::Warning,
-                                  form ? tr("You may not edit the rules of the folder %1.").arg(rule.folderTitle) : form.error().detail);
-        if (!m_editor->isHidden()) // asked for twice
+            return m_notice->showMessage(
+                State::Warning, form ? UserText(tr("You do not have permission to edit the rules in the folder %1.").arg(rule.folderTitle))
+                                     : form.error().detail);
+        if (!m_editor->isHidden()) // the action was triggered twice
             return;
         m_editor->show();
         m_editor->open(rule, *form);
-        enableActs();
+        enableActions();
     });
 }
 
-void AlertRulesPage::askToDelete()
+void AlertRulesPage::confirmDelete()
 {
     const auto rules = selected();
     qint64 firing = 0;
@@ -318,30 +321,33 @@ void AlertRulesPage::askToDelete()
     QStringList impact{tr("Deleted rules are not evaluated. You can restore them for 30 days.")};
     if (firing > 0)
         impact.append(tr("Firing alerts that will be resolved: %1.").arg(firing));
-    m_notice->askToDestroy(tr("Delete %1?").arg(titlesOf(rules)), impact.join(u' '), tr("Delete"), nameToConfirm(ruleTitles(rules)),
-                           [this, rules] { remove(rules); });
+    m_notice->confirmDestructive(tr("Delete %1?").arg(titlesOf(rules)), impact.join(u' '), tr("Delete"), nameToConfirm(ruleTitles(rules)),
+                                 [this, rules] { remove(rules); });
 }
 
 void AlertRulesPage::remove(const std::vector<RuleListEntry> &rules)
 {
-    std::vector<Order> orders;
+    std::vector<WriteRequest> requests;
     for (const RuleListEntry &rule : rules)
-        orders.push_back(
-            {.about = rule.title, .call = ApiCall::order("DELETE", alertRulePath(rule.uid), {}), .twice = Order::Twice::FindsNothing});
-    order(tr("Delete %1").arg(titlesOf(rules)), orders, [this, rules](const OrderResults &results) {
-        std::vector<Order> back;
-        QStringList gone; // fewer if the job was cancelled
+        requests.push_back({.subject = rule.title,
+                            .call = ApiCall::submit("DELETE", alertRulePath(rule.uid), {}),
+                            .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});
+    submit(tr("Delete %1").arg(titlesOf(rules)), requests, [this, rules](const BatchResults &results) {
+        std::vector<WriteRequest> back;
+        QStringList gone; // incomplete if the job was cancelled
         for (std::size_t i = 0; i < results.size(); ++i) {
             if (!results[i])
                 continue;
             const QString path = u"/api/alerting/bin/"_s + inAlertingPath(rules[i].uid) + u"/restore"_s;
-            back.push_back({.about = rules[i].title, .call = ApiCall::order("POST", path), .twice = Order::Twice::FindsNothing});
+            back.push_back({.subject = rules[i].title,
+                            .call = ApiCall::submit("POST", path),
+                            .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});
             gone.append(rules[i].title);
         }
         if (gone.isEmpty())
             return;
-        m_notice->tell(State::Info, tr("Deleted: %1.").arg(firstOfAll(gone)), tr("Undo"),
-                       [this, gone, back] { order(tr("Restore %1").arg(firstOfAll(gone)), back); });
+        m_notice->showMessage(State::Info, tr("Deleted: %1.").arg(firstOfAll(gone)), tr("Undo"),
+                              [this, gone, back] { submit(tr("Restore %1").arg(firstOfAll(gone)), back); });
     });
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/orders.h"
+#include "models/writerequests.h"
 #include "pages/alerting/rules/alertrulerows.h"
 #include "widgets/page.h"
 
@@ -14,7 +14,7 @@ class AlertRuleSearch;
 class NewRuleForm;
 class SilenceForm;
 
-/// The alert rules, a page at a time, and what is done with them. Its objects are their uids.
+/// A paginated list of alert rules with their actions. The page's objects are rule uids.
 class AlertRulesPage final : public Page
 {
     Q_OBJECT
@@ -29,21 +29,21 @@ public:
     [[nodiscard]] QStringList unsavedChanges() const override;
 
 private:
-    void makeActs();
-    void askFacts();
-    void askHolders();
-    void askSourceNames();
+    void createActions();
+    void fetchFacts();
+    void fetchOwners();
+    void fetchSourceNames();
     void showRules();
     void showSelected();
-    void findWanted();
-    void enableActs();
+    void findRequested();
+    void enableActions();
     [[nodiscard]] std::vector<RuleListEntry> selected() const;
     void setPaused(bool isPaused);
     void edit();
-    void askToDelete();
+    void confirmDelete();
     void remove(const std::vector<RuleListEntry> &rules);
-    /// Says in place what failed.
-    void order(const QString &title, std::vector<Order> orders, const std::function<void(const OrderResults &)> &then = {});
+    /// Sends the requests as a job and shows any failure inline.
+    void submit(const QString &title, std::vector<WriteRequest> requests, const std::function<void(const BatchResults &)> &then = {});
 
     ClusterClient &m_client;
     Jobs &m_jobs;
@@ -59,8 +59,8 @@ private:
             *m_dashboard = nullptr, *m_copyLabels = nullptr;
     std::vector<RuleListEntry> m_rules;
     AlertRuleFacts m_facts;
-    QString m_wanted; // uid to select once it is listed
-    bool m_wasSought = false; // the search is set to find it
+    QString m_pendingSelection; // uid to select once it is listed
+    bool m_wasSearched = false; // the search was already set to find m_pendingSelection
 };
 
 } // namespace mdash::console

@@ -1,7 +1,7 @@
 #include "pages/alerting/rules/newruleform.h"
 
-#include "models/orders.h"
 #include "models/sourcekinds.h"
+#include "models/writerequests.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/matcherfields.h"
 #include "widgets/folderchoice.h"
@@ -24,7 +24,7 @@ JsonTree ruleStep(const char *refId, const std::string &sourceUid, const JsonTre
     return JsonTree::object({{"refId", refId}, {"datasourceUid", sourceUid}, {"relativeTimeRange", tenMinutes}, {"model", model}});
 }
 
-/// With a point, or with the decimal sign of the language. Separators of thousands are refused: `1,000` would have two meanings.
+/// Accepts a point or the locale's decimal separator. Group separators are rejected, because `1,000` would be ambiguous.
 std::optional<double> typedThreshold(const QString &text)
 {
     for (QLocale locale : {QLocale::c(), QLocale()}) {
@@ -72,27 +72,27 @@ void NewRuleForm::open(const QString &folderUid, const QString &group)
         m_group->setText(group);
     present();
     m_title->setFocus();
-    askChoices(folderUid);
+    fetchChoices(folderUid);
 }
 
-void NewRuleForm::askChoices(const QString &folderUid)
+void NewRuleForm::fetchChoices(const QString &folderUid)
 {
     using Hits = std::vector<ContentHit>;
     using Sources = std::vector<ListedSource>;
-    m_client.ask<Hits>({.path = u"/api/search?type=dash-folder&limit=5000"_s}, this, [this, folderUid](const Result<Hits> &folders) {
+    m_client.fetch<Hits>({.path = u"/api/search?type=dash-folder&limit=5000"_s}, this, [this, folderUid](const Result<Hits> &folders) {
         if (!folders)
-            return refuse(folders.error().detail, m_folder);
-        offerFolders(*m_folder, *folders);
-        m_folder->removeItem(0); // no rule stands at the top level
+            return reject(folders.error().detail, m_folder);
+        fillFolderChoices(*m_folder, *folders);
+        m_folder->removeItem(0); // rules cannot be in the root folder
         if (const int proposed = m_folder->findData(folderUid); proposed >= 0)
             m_folder->setCurrentIndex(proposed);
     });
-    m_client.ask<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
-        sources ? offerSources(*sources) : refuse(sources.error().detail, m_source);
+    m_client.fetch<Sources>({.path = u"/api/datasources"_s}, this, [this](const Result<Sources> &sources) {
+        sources ? fillSources(*sources) : reject(sources.error().detail, m_source);
     });
 }
 
-void NewRuleForm::offerSources(const std::vector<ListedSource> &sources)
+void NewRuleForm::fillSources(const std::vector<ListedSource> &sources)
 {
     const QString chosen = m_source->currentText();
     m_sources = sources;
@@ -132,28 +132,28 @@ void NewRuleForm::submit()
 {
     for (QLineEdit *field : {m_title, m_group, m_query}) {
         if (field->text().trimmed().isEmpty())
-            return refuse(tr("%1 is empty.").arg(field->accessibleName()), field);
+            return reject(tr("%1 is empty.").arg(field->accessibleName()), field);
     }
     if (m_folder->currentIndex() < 0 || m_source->currentIndex() < 0)
-        return refuse(tr("A rule needs a folder and a data source. Create them on their pages first."), m_folder);
+        return reject(tr("A rule needs a folder and a data source. Create them on their pages first."), m_folder);
     const auto threshold = typedThreshold(m_threshold->text());
     if (!threshold)
-        return refuse(tr("The threshold is “%1”, expected a number such as 90 or 0.5.").arg(m_threshold->text()), m_threshold);
+        return reject(tr("The threshold is “%1”, expected a number such as 90 or 0.5.").arg(m_threshold->text()), m_threshold);
     if (const QString problem = m_labels->problem(); !problem.isEmpty())
-        return refuse(problem, m_labels);
+        return reject(problem, m_labels);
     if (std::exchange(m_isSending, true))
         return;
     present();
-    const Order order{.about = m_title->text(),
-                      .call = ApiCall::order("POST", u"/api/alerting/rules"_s, definition(*threshold)),
-                      .proof = OrderProof{alertRulePath(m_uid), [](const ApiAnswer &) { return true; }}};
-    runOrders(m_client, m_jobs, this, tr("Create rule %1").arg(m_title->text()), {order}, [this](const OrderResults &results) {
+    const WriteRequest request{.subject = m_title->text(),
+                               .call = ApiCall::submit("POST", u"/api/alerting/rules"_s, definition(*threshold)),
+                               .existenceCheck = ExistenceCheck{alertRulePath(m_uid), [](const ApiResponse &) { return true; }}};
+    runBatch(m_client, m_jobs, this, tr("Create rule %1").arg(m_title->text()), {request}, [this](const BatchResults &results) {
         m_isSending = false;
         if (results.empty() || !results.front())
-            return refuse(results.empty() ? tr("Cancelled") : results.front().error().detail, submitButton());
+            return reject(results.empty() ? UserText(tr("Cancelled")) : results.front().error().detail, submitButton());
         m_title->clear();
         hide();
-        Q_EMIT made(m_uid);
+        Q_EMIT created(m_uid);
     });
 }
 

@@ -12,7 +12,7 @@ namespace mdash::console {
 
 class MatcherFields;
 
-/// Makes a rule of one query and a threshold. What was typed stays until the cluster has taken it.
+/// Creates a rule from one query and a threshold. The input is kept until the rule is saved.
 class NewRuleForm final : public SideForm
 {
     Q_OBJECT
@@ -20,16 +20,16 @@ class NewRuleForm final : public SideForm
 public:
     NewRuleForm(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// Proposes @p folderUid and @p group, unless they are empty.
+    /// Preselects @p folderUid and @p group unless they are empty.
     void open(const QString &folderUid, const QString &group);
     [[nodiscard]] bool hasDraft() const;
 
 Q_SIGNALS:
-    void made(const QString &uid);
+    void created(const QString &uid);
 
 private:
-    void askChoices(const QString &folderUid);
-    void offerSources(const std::vector<ListedSource> &sources);
+    void fetchChoices(const QString &folderUid);
+    void fillSources(const std::vector<ListedSource> &sources);
     void submit() override;
     [[nodiscard]] std::string definition(double threshold) const;
 
@@ -38,8 +38,8 @@ private:
     QLineEdit *m_title, *m_group, *m_query, *m_threshold, *m_pending;
     QComboBox *m_folder, *m_source, *m_comparison;
     MatcherFields *m_labels;
-    std::vector<ListedSource> m_sources; // as m_source lists them
-    QString m_uid; // the same for each try, so that a lost answer makes no second rule
+    std::vector<ListedSource> m_sources; // in the order of m_source's items
+    QString m_uid; // reused for retries, so that a lost response cannot create a duplicate rule
     bool m_isSending = false;
 };
 

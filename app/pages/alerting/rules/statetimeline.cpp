@@ -16,16 +16,16 @@ namespace mdash::console {
 
 StateTimeline::StateTimeline(QWidget *parent) : QWidget(parent)
 {
-    setAccessibleName(tr("Timeline of states"));
+    setAccessibleName(tr("State timeline"));
     setBackgroundRole(QPalette::Base);
 }
 
 void StateTimeline::setChanges(const std::vector<StateChange> &changes, bool isCut, qint64 now, qint64 spanMs)
 {
-    constexpr qint64 shortest = 60'000;
+    constexpr qint64 minimum = 60'000;
     const qint64 oldest = changes.empty() ? now : changes.back().at;
-    m_to = changes.empty() ? now : std::max(now, changes.front().at + 1'000); // this clock may be behind
-    m_from = m_to - (spanMs > 0 ? spanMs : std::max(shortest, (m_to - oldest) * 11 / 10));
+    m_to = changes.empty() ? now : std::max(now, changes.front().at + 1'000); // the local clock may be behind the server's
+    m_from = m_to - (spanMs > 0 ? spanMs : std::max(minimum, (m_to - oldest) * 11 / 10));
     std::map<std::string, Lane> lanes;
     for (const StateChange &change : changes) {
         Lane &lane = lanes[change.fingerprint];
@@ -39,13 +39,12 @@ void StateTimeline::setChanges(const std::vector<StateChange> &changes, bool isC
     for (auto &[fingerprint, lane] : lanes)
         m_lanes.push_back(std::move(lane));
     nameLanes();
-    setAccessibleDescription(
-        tr("Instances: %1. Changes of state: %2. The table History lists them.").arg(m_lanes.size()).arg(changes.size()));
+    setAccessibleDescription(tr("Instances: %1. State changes: %2. The History table lists them.").arg(m_lanes.size()).arg(changes.size()));
     setMinimumHeight(laneRect(m_lanes.size()).top() + 4);
     update();
 }
 
-/// By the labels that tell them apart.
+/// Names each lane by the labels that distinguish it.
 void StateTimeline::nameLanes()
 {
     const InstanceLabels shown(m_lanes);
@@ -67,7 +66,7 @@ int StateTimeline::laneHeight() const
     return fontMetrics().height() + 10;
 }
 
-/// Without its name; the axis stands above the first one.
+/// Excludes the lane's name. The axis is above the first lane.
 QRect StateTimeline::laneRect(std::size_t lane) const
 {
     const int left = width() / 3;
@@ -80,7 +79,7 @@ int StateTimeline::xOf(qint64 epochMs) const
     return lane.left() + static_cast<int>((std::clamp(epochMs, m_from, m_to) - m_from) * lane.width() / (m_to - m_from));
 }
 
-/// Empty if it is not in the span; else wide enough to be seen.
+/// Returns an empty rectangle if the band is outside the time range. Otherwise it is at least 3 px wide.
 QRect StateTimeline::bandRect(std::size_t lane, const Band &band) const
 {
     if (band.to <= m_from || band.to <= band.from)
@@ -90,14 +89,14 @@ QRect StateTimeline::bandRect(std::size_t lane, const Band &band) const
 
 void StateTimeline::drawAxis(QPainter &painter) const
 {
-    const int room = fontMetrics().horizontalAdvance(u"Wed 00:00"_s) + 16;
-    for (const drawing::Tick &tick : drawing::timeTicks(m_from, m_to, std::clamp(laneRect(0).width() / room, 1, 8))) {
+    const int remaining = fontMetrics().horizontalAdvance(u"Wed 00:00"_s) + 16;
+    for (const drawing::Tick &tick : drawing::timeTicks(m_from, m_to, std::clamp(laneRect(0).width() / remaining, 1, 8))) {
         const auto at = static_cast<qint64>(tick.at);
         painter.setPen(colour(palette(), u"border"_s));
         painter.drawLine(xOf(at), 4, xOf(at), laneRect(m_lanes.size()).top());
         painter.setPen(colour(palette(), u"text2"_s));
         if (xOf(at) + 4 + fontMetrics().horizontalAdvance(tick.text) <= width())
-            painter.drawText(QRect(xOf(at) + 4, 0, room, laneHeight()), Qt::AlignVCenter, tick.text);
+            painter.drawText(QRect(xOf(at) + 4, 0, remaining, laneHeight()), Qt::AlignVCenter, tick.text);
     }
 }
 
@@ -106,7 +105,7 @@ void StateTimeline::drawBand(QPainter &painter, const QRect &place, const Cell &
     constexpr int glyph = 12, gap = 5;
     const StateColours colours = stateColours(palette(), state.state);
     const bool hasGlyph = place.width() >= glyph + 2 * gap;
-    painter.fillRect(place, hasGlyph ? colours.ground : colours.text);
+    painter.fillRect(place, hasGlyph ? colours.background : colours.text);
     painter.fillRect(place.adjusted(0, place.height() - 3, 0, 0), colours.text);
     if (hasGlyph)
         drawState(painter, QRectF(place.left() + gap, place.center().y() - glyph / 2.0, glyph, glyph), state.state, palette());
@@ -128,7 +127,7 @@ void StateTimeline::paintEvent(QPaintEvent *event)
             continue;
         painter.setPen(palette().color(QPalette::Text));
         painter.drawText(name, Qt::AlignVCenter, fontMetrics().elidedText(m_lanes[lane].name.simplified(), Qt::ElideRight, name.width()));
-        for (const Band &band : m_lanes[lane].bands) { // an older one last, so that a short one is not covered
+        for (const Band &band : m_lanes[lane].bands) { // older bands are drawn last, so that short ones stay visible
             if (const QRect area = bandRect(lane, band); !area.isEmpty())
                 drawBand(painter, area, band.state);
         }

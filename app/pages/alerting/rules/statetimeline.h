@@ -6,7 +6,8 @@
 
 namespace mdash::console {
 
-/// The states of a rule's instances over time: a lane for each, a band for each state. The table beside it has the same as text.
+/// The states of a rule's instances over time, with one lane per instance and one band per state. The table beside it shows the same data
+/// as text.
 class StateTimeline final : public QWidget
 {
     Q_OBJECT
@@ -14,9 +15,10 @@ class StateTimeline final : public QWidget
 public:
     explicit StateTimeline(QWidget *parent);
 
-    /// @p changes: newest first; @p isCut: there were older ones. It ends at @p now, and is @p spanMs long; 0: as long as the changes.
+    /// @p changes is sorted newest first. @p isCut means that older changes were omitted. The timeline ends at @p now and covers @p spanMs,
+    /// or all changes if that is 0.
     void setChanges(const std::vector<StateChange> &changes, bool isCut, qint64 now, qint64 spanMs);
-    /// Draws a line there; 0: none.
+    /// Draws a marker line at @p epochMs. 0 removes it.
     void mark(qint64 epochMs);
 
 protected:

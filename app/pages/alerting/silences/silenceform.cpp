@@ -2,8 +2,8 @@
 
 #include "base/duration.h"
 #include "base/timestamp.h"
-#include "models/orders.h"
 #include "models/texts.h"
+#include "models/writerequests.h"
 #include "pages/alerting/common/alertingpaths.h"
 #include "pages/alerting/common/alertingtexts.h"
 #include "pages/alerting/common/matcherfields.h"
@@ -20,15 +20,15 @@ using namespace Qt::Literals::StringLiterals;
 namespace mdash::console {
 namespace {
 
-OrderProof proofOfSilence(const ListedSilence &silence)
+ExistenceCheck silenceExistenceCheck(const ListedSilence &silence)
 {
-    const auto isThere = [silence](const ApiAnswer &answer) {
-        const auto all = readAnswer<std::vector<ListedSilence>>(answer.body.toStdString());
+    const auto exists = [silence](const ApiResponse &response) {
+        const auto all = readResponse<std::vector<ListedSilence>>(response.body.toStdString());
         return all && std::ranges::any_of(*all, [&silence](const ListedSilence &each) {
                    return each.comment == silence.comment && alertingTimeOf(each.endsAt) / 1'000 == alertingTimeOf(silence.endsAt) / 1'000;
                });
     };
-    return {alertmanagerPath + u"/silences"_s, isThere, OrderProof::Before::Impossible};
+    return {alertmanagerPath + u"/silences"_s, exists, ExistenceCheck::IfExists::Impossible};
 }
 
 } // namespace
@@ -80,7 +80,7 @@ void SilenceForm::open(const std::vector<ListedMatcher> &matchers, const QString
     m_startTime->setDateTime(QDateTime(soon.date(), QTime(soon.time().hour(), 0)));
     if (!comment.isEmpty())
         m_comment->setText(comment);
-    m_count->say(State::Unknown, {}, tr("Counting…"));
+    m_count->showMessage(State::Unknown, {}, tr("Counting…"));
     present();
     (matchers.empty() ? static_cast<QWidget *>(m_matchers) : m_comment)->setFocus();
     refresh();
@@ -104,32 +104,32 @@ void SilenceForm::refresh()
     using Alerts = std::vector<ListedAlert>;
     if (isHidden())
         return;
-    const int question = ++m_question;
+    const int requestId = ++m_requestId;
     QString filter;
     for (const ListedMatcher &matcher : matchers())
         filter += (filter.isEmpty() ? u"?filter="_s : u"&filter="_s) + inAlertingPath(listedMatcherText(matcher));
     if (filter.isEmpty())
-        return m_count->say(State::Info, {}, tr("Enter at least one label."));
+        return m_count->showMessage(State::Info, {}, tr("Enter at least one label."));
     const QString path = alertmanagerPath + u"/alerts"_s;
-    m_client.ask<Alerts>({.path = path + filter}, this, [this, question, path](const Result<Alerts> &matching) {
-        if (question != m_question)
+    m_client.fetch<Alerts>({.path = path + filter}, this, [this, requestId, path](const Result<Alerts> &matching) {
+        if (requestId != m_requestId)
             return;
         if (!matching)
-            return m_count->say(State::Warning, {}, matching.error().detail);
-        m_client.ask<Alerts>({.path = path}, this, [this, question, count = matching->size()](const Result<Alerts> &all) {
-            if (question == m_question)
+            return m_count->showMessage(State::Warning, {}, matching.error().detail);
+        m_client.fetch<Alerts>({.path = path}, this, [this, requestId, count = matching->size()](const Result<Alerts> &all) {
+            if (requestId == m_requestId)
                 showCount(count, all ? all->size() : 0);
         });
     });
 }
 
-/// The only alert that fires may well be meant, if it is named.
+/// Warns if the silence matches all firing alerts, unless there is only one and an exact matcher selects it.
 void SilenceForm::showCount(std::size_t matching, std::size_t all)
 {
     const auto isExact = [](const ListedMatcher &each) { return each.isEqual && !each.isRegex && !each.value.isEmpty(); };
     const bool isEverything = matching > 0 && matching == all && (all > 1 || std::ranges::none_of(matchers(), isExact));
-    m_count->say(isEverything ? State::Warning : State::Info, isEverything ? tr("This silences all firing alerts.") : QString(),
-                 matching == 1 ? tr("Matches one alert now.") : tr("Matches %1 alerts now.").arg(matching));
+    m_count->showMessage(isEverything ? State::Warning : State::Info, isEverything ? tr("This silences all firing alerts.") : QString(),
+                         matching == 1 ? tr("Matches one alert now.") : tr("Matches %1 alerts now.").arg(matching));
 }
 
 void SilenceForm::submit()
@@ -141,16 +141,16 @@ void SilenceForm::submit()
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const qint64 start = m_start->currentIndex() == 0 ? now : m_startTime->dateTime().toMSecsSinceEpoch();
     if (const QString problem = m_matchers->problem(); !problem.isEmpty())
-        return refuse(problem, m_matchers);
+        return reject(problem, m_matchers);
     if (silence.matchers.empty())
-        return refuse(tr("Enter at least one label."), m_matchers);
+        return reject(tr("Enter at least one label."), m_matchers);
     if (start < now)
-        return refuse(tr("The start time %1 is in the past. Choose a later one, or “Now”.").arg(m_startTime->text()), m_startTime);
+        return reject(tr("The start time %1 is in the past. Choose a later one, or “Now”.").arg(m_startTime->text()), m_startTime);
     if (duration <= Millis(0) || duration > Millis(3650 * day))
-        return refuse(tr("The duration is \"%1\", expected one such as 90m, 2h or 3d, of at most ten years.").arg(typed), m_duration);
+        return reject(tr("The duration is \"%1\", expected one such as 90m, 2h or 3d, of at most ten years.").arg(typed), m_duration);
     if (silence.comment.isEmpty())
-        return refuse(tr("A silence needs a comment."), m_comment);
-    // The node replaces a past start by its own time, also if this clock is ahead.
+        return reject(tr("A silence needs a comment."), m_comment);
+    // To start now, send a past time. The server replaces it with its own time, which also works if the local clock is ahead.
     silence.startsAt = QString::fromStdString(formatTimestamp(start == now ? now - day : start));
     silence.endsAt = QString::fromStdString(formatTimestamp(start + duration.count()));
     send(silence, tr("Silence for %1: %2").arg(typed, silence.comment));
@@ -161,22 +161,22 @@ void SilenceForm::send(const ListedSilence &silence, const QString &title)
     if (std::exchange(m_isSending, true))
         return;
     const auto id = std::make_shared<QString>();
-    const auto readId = [id](const ApiAnswer &answer) {
-        return JsonDocument::parse(answer.body.toStdString()).map([&id](const JsonDocument &body) {
+    const auto readId = [id](const ApiResponse &response) {
+        return JsonDocument::parse(response.body.toStdString()).map([&id](const JsonDocument &body) {
             *id = body.root()["silenceID"].text();
         });
     };
-    const Order order{.about = silence.comment,
-                      .call = ApiCall::order("POST", alertmanagerPath + u"/silences"_s, jsonOf(silence)),
-                      .take = readId,
-                      .proof = proofOfSilence(silence)};
-    runOrders(m_client, m_jobs, this, title, {order}, [this, id](const OrderResults &results) {
+    const WriteRequest request{.subject = silence.comment,
+                               .call = ApiCall::submit("POST", alertmanagerPath + u"/silences"_s, jsonOf(silence)),
+                               .onResponse = readId,
+                               .existenceCheck = silenceExistenceCheck(silence)};
+    runBatch(m_client, m_jobs, this, title, {request}, [this, id](const BatchResults &results) {
         m_isSending = false;
         if (results.empty() || !results.front())
-            return refuse(results.empty() ? tr("Cancelled") : results.front().error().detail, m_comment);
+            return reject(results.empty() ? UserText(tr("Cancelled")) : results.front().error().detail, m_comment);
         m_comment->clear();
         hide();
-        Q_EMIT made(*id);
+        Q_EMIT created(*id);
     });
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/alertmanageranswers.h"
+#include "api/alertmanagerresponses.h"
 #include "client/clusterclient.h"
 #include "models/jobs.h"
 #include "pages/alerting/common/sideform.h"
@@ -14,7 +14,7 @@ namespace mdash::console {
 
 class MatcherFields;
 
-/// Makes a silence, and says while one types how many alerts it would hold. What was typed stays until the cluster has taken it.
+/// Creates a silence and shows, as the user types, how many alerts it would match. The input is kept until the silence is saved.
 class SilenceForm final : public SideForm
 {
     Q_OBJECT
@@ -22,15 +22,15 @@ class SilenceForm final : public SideForm
 public:
     SilenceForm(ClusterClient &client, Jobs &jobs, QWidget *parent);
 
-    /// @p ruleTitle is shown in place of a matcher that names one rule. An empty @p comment leaves the one that was typed.
+    /// @p ruleTitle is shown instead of a matcher that selects one rule. An empty @p comment keeps the current comment.
     void open(const std::vector<ListedMatcher> &matchers, const QString &ruleTitle = {}, const QString &comment = {});
     /// For Page::unsavedChanges().
     [[nodiscard]] QStringList unsavedDraft() const;
-    /// Counts anew, if it is open.
+    /// Recounts the matching alerts if the form is open.
     void refresh();
 
 Q_SIGNALS:
-    void made(const QString &id);
+    void created(const QString &id);
 
 private:
     void showCount(std::size_t matching, std::size_t all);
@@ -49,7 +49,7 @@ private:
     QLineEdit *m_comment;
     Banner *m_count;
     QTimer m_typing;
-    int m_question = 0; // the newest; answers to others are dropped
+    int m_requestId = 0; // id of the latest request; older responses are ignored
     bool m_isSending = false;
 };
 

@@ -48,7 +48,7 @@ SilencesPage::SilencesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
       m_detail(new DetailPane(tr("Select a silence to see the alerts that it suppresses."), this))
 {
     auto *bar = new FilterBar(*m_view, tr("Filter, such as state:active team"), this);
-    makeActs(*bar);
+    createActions(*bar);
     m_detail->addSection(tr("Silenced alerts"), m_heldView, 1);
     body().addWidget(bar);
     body().addWidget(m_notice);
@@ -59,22 +59,23 @@ SilencesPage::SilencesPage(ClusterClient &client, Jobs &jobs, QWidget *parent)
         Q_EMIT objectChanged(isOne ? silences.front().id : QString(), isOne ? matchersCell(silences.front()).text : QString());
         showSelected();
     });
-    connect(m_form, &SilenceForm::made, this, [this](const QString &id) {
+    connect(m_form, &SilenceForm::created, this, [this](const QString &id) {
         showObject(id);
         refresh();
     });
     connect(m_heldView, &RowsView::activated, this, [this](const QModelIndex &row) {
-        if (const QString uid = row.data(KeyedModel::ValueRole).toString(); !uid.startsWith(u'(')) // those are alerts without a rule
-            Q_EMIT pageWanted(u"alerting/rules"_s, uid);
+        // a uid in parentheses means the alert has no rule
+        if (const QString uid = row.data(KeyedModel::ValueRole).toString(); !uid.startsWith(u'('))
+            Q_EMIT pageRequested(u"alerting/rules"_s, uid);
     });
     showSelected();
 }
 
-void SilencesPage::makeActs(FilterBar &bar)
+void SilencesPage::createActions(FilterBar &bar)
 {
-    QAction *make = new QAction(icon(u"plus"_s), tr("New silence…"), this);
-    connect(make, &QAction::triggered, this, [this] { m_form->open({}); });
-    addPageAction(primary(needsPermission(changesCluster(make), u"alert.instances:write"_s)));
+    QAction *create = new QAction(icon(u"plus"_s), tr("New silence…"), this);
+    connect(create, &QAction::triggered, this, [this] { m_form->open({}); });
+    addPageAction(primary(needsPermission(changesCluster(create), u"alert.instances:write"_s)));
     m_again = addAction(icon(u"copy"_s), tr("Duplicate…"), this, [this] {
         const ListedSilence silence = selected().at(0);
         m_form->open(silence.matchers, ruleTitleOf(silence), silence.comment);
@@ -87,7 +88,7 @@ void SilencesPage::makeActs(FilterBar &bar)
         spans->addAction(
             changesCluster(addAction(choice.second, this, [this, hours = choice.first] { extend(std::chrono::hours(hours)); })));
     m_extend->setMenu(spans);
-    m_expire = addAction(icon(u"x"_s), tr("Expire…"), this, &SilencesPage::askToExpire);
+    m_expire = addAction(icon(u"x"_s), tr("Expire…"), this, &SilencesPage::confirmExpire);
     for (QAction *action : {m_again, m_extend, destructive(m_expire)})
         bar.add(changesCluster(action));
     m_view->setDefaultAction(m_again);
@@ -102,36 +103,36 @@ void SilencesPage::refresh()
 {
     using Silences = std::vector<ListedSilence>;
     m_form->refresh();
-    m_client.ask<std::vector<ListedAlert>>({.path = quietAlertsPath}, this, [this](const Result<std::vector<ListedAlert>> &quiet) {
+    m_client.fetch<std::vector<ListedAlert>>({.path = quietAlertsPath}, this, [this](const Result<std::vector<ListedAlert>> &quiet) {
         m_isQuietKnown = quiet.has_value();
-        m_quiet = quiet ? *quiet : std::vector<ListedAlert>();
+        m_suppressed = quiet ? *quiet : std::vector<ListedAlert>();
         showOutcome(*m_heldView, quiet);
-        m_client.ask<Silences>({.path = alertmanagerPath + u"/silences"_s}, this, [this](const Result<Silences> &silences) {
+        m_client.fetch<Silences>({.path = alertmanagerPath + u"/silences"_s}, this, [this](const Result<Silences> &silences) {
             if (!silences)
                 return setFailed(silences.error());
             m_silences = *silences;
-            askForRuleTitles();
+            fetchRuleTitles();
         });
     });
 }
 
-/// Of many rules, those without a title yet come first.
-void SilencesPage::askForRuleTitles()
+/// The number of rules per request is limited, so rules whose title is still unknown go first.
+void SilencesPage::fetchRuleTitles()
 {
-    constexpr qsizetype mostInARequest = 100;
+    constexpr qsizetype maxPerRequest = 100;
     QStringList uids;
     for (const ListedSilence &silence : m_silences) {
         if (const auto rule = std::ranges::find_if(silence.matchers, namesOneRule); rule != silence.matchers.end())
             m_ruleTitles.contains(rule->value) ? uids.append(rule->value) : uids.prepend(rule->value);
     }
     uids.removeDuplicates();
-    uids = uids.mid(0, mostInARequest);
+    uids = uids.mid(0, maxPerRequest);
     if (uids.isEmpty())
         return showSilences();
     QString path = ruleStatesPath + u"?limit_alerts=0"_s;
     for (const QString &uid : std::as_const(uids))
         path += u"&rule_uid="_s + inAlertingPath(uid);
-    m_client.ask<ListedRuleStates>({.path = path}, this, [this, uids](const Result<ListedRuleStates> &states) {
+    m_client.fetch<ListedRuleStates>({.path = path}, this, [this, uids](const Result<ListedRuleStates> &states) {
         if (!states)
             return showSilences();
         for (const QString &uid : uids)
@@ -166,13 +167,13 @@ Cell SilencesPage::matchersCell(const ListedSilence &silence) const
 
 void SilencesPage::showObject(const QString &id)
 {
-    m_wanted = m_view->selectKey(id) ? QString() : id;
+    m_pendingSelection = m_view->selectKey(id) ? QString() : id;
 }
 
 void SilencesPage::showSilences()
 {
     QHash<QString, qint64> counts;
-    for (const ListedAlert &alert : m_quiet) {
+    for (const ListedAlert &alert : m_suppressed) {
         for (const QString &id : alert.status.silencedBy)
             ++counts[id];
     }
@@ -189,8 +190,8 @@ void SilencesPage::showSilences()
                          {silence.createdBy, {}}}});
     }
     m_rows.setRows(rows);
-    if (!m_wanted.isEmpty())
-        showObject(m_wanted);
+    if (!m_pendingSelection.isEmpty())
+        showObject(m_pendingSelection);
     showSelected();
     setReady();
 }
@@ -206,7 +207,7 @@ std::vector<ListedSilence> SilencesPage::selected() const
 void SilencesPage::showDetail(const std::vector<ListedSilence> &silences)
 {
     std::vector<ListedAlert> held;
-    std::ranges::copy_if(m_quiet, std::back_inserter(held), [&silences](const ListedAlert &alert) {
+    std::ranges::copy_if(m_suppressed, std::back_inserter(held), [&silences](const ListedAlert &alert) {
         return std::ranges::any_of(silences, [&alert](const ListedSilence &each) { return alert.status.silencedBy.contains(each.id); });
     });
     const InstanceLabels shown(held);
@@ -239,42 +240,42 @@ void SilencesPage::showSelected()
         span->setEnabled(m_extend->isEnabled());
 }
 
-void SilencesPage::order(const QString &title, std::vector<Order> orders)
+void SilencesPage::submit(const QString &title, std::vector<WriteRequest> requests)
 {
     m_notice->hide();
-    runOrders(m_client, m_jobs, this, title, std::move(orders), [this](const OrderResults &results) {
-        m_notice->tellFailure(results);
+    runBatch(m_client, m_jobs, this, title, std::move(requests), [this](const BatchResults &results) {
+        m_notice->showFailure(results);
         refresh();
     });
 }
 
 void SilencesPage::extend(std::chrono::hours by)
 {
-    std::vector<Order> orders;
+    std::vector<WriteRequest> requests;
     for (ListedSilence silence : selected()) {
         silence.endsAt = QString::fromStdString(formatTimestamp(alertingTimeOf(silence.endsAt) + std::chrono::milliseconds(by).count()));
-        orders.push_back({matchersCell(silence).text, ApiCall::order("POST", alertmanagerPath + u"/silences"_s, jsonOf(silence))});
-        orders.back().twice = Order::Twice::Harmless;
+        requests.push_back({matchersCell(silence).text, ApiCall::submit("POST", alertmanagerPath + u"/silences"_s, jsonOf(silence))});
+        requests.back().idempotency = WriteRequest::Idempotency::Idempotent;
     }
-    order(tr("Extend silences"), orders);
+    submit(tr("Extend silences"), requests);
 }
 
-void SilencesPage::askToExpire()
+void SilencesPage::confirmExpire()
 {
-    std::vector<Order> orders;
+    std::vector<WriteRequest> requests;
     QStringList names;
     for (const ListedSilence &silence : selected()) {
         names.append(u"“%1”"_s.arg(matchersCell(silence).text.left(120)));
-        orders.push_back({.about = matchersCell(silence).text,
-                          .call = ApiCall::order("DELETE", alertmanagerPath + u"/silence/"_s + inAlertingPath(silence.id), {}),
-                          .twice = Order::Twice::FindsNothing});
+        requests.push_back({.subject = matchersCell(silence).text,
+                            .call = ApiCall::submit("DELETE", alertmanagerPath + u"/silence/"_s + inAlertingPath(silence.id), {}),
+                            .idempotency = WriteRequest::Idempotency::NotFoundOnRepeat});
     }
     const QString impact =
         m_isQuietKnown ? tr("Firing alerts whose notifications resume, unless something else suppresses them: %1.").arg(m_held.rowCount())
                        : tr("Notifications for matching alerts resume. It is unknown how many are firing.");
-    m_notice->askToDestroy(tr("Expire the silence of %1?").arg(firstOfAll(names)), impact, tr("Expire now"),
-                           QString::number(names.size()), // a silence has no name
-                           [this, orders] { order(tr("Expire silences"), orders); });
+    m_notice->confirmDestructive(tr("Expire the silence of %1?").arg(firstOfAll(names)), impact, tr("Expire now"),
+                                 QString::number(names.size()), // silences have no name, so the user types the count
+                                 [this, requests] { submit(tr("Expire silences"), requests); });
 }
 
 } // namespace mdash::console

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "api/alertmanageranswers.h"
-#include "models/orders.h"
+#include "api/alertmanagerresponses.h"
+#include "models/writerequests.h"
 #include "widgets/page.h"
 
 namespace mdash::console {
@@ -12,7 +12,7 @@ class FilterBar;
 class RowsView;
 class SilenceForm;
 
-/// Silences with the alerts that they hold. Its objects are their ids.
+/// Silences and the alerts that they suppress. The page's objects are silence ids.
 class SilencesPage final : public Page
 {
     Q_OBJECT
@@ -25,9 +25,9 @@ public:
     [[nodiscard]] QStringList unsavedChanges() const override;
 
 private:
-    void makeActs(FilterBar &bar);
-    void askForRuleTitles();
-    /// Empty unless @p silence names one rule whose title is known.
+    void createActions(FilterBar &bar);
+    void fetchRuleTitles();
+    /// Returns an empty string unless @p silence selects one rule whose title is known.
     [[nodiscard]] QString ruleTitleOf(const ListedSilence &silence) const;
     [[nodiscard]] Cell matchersCell(const ListedSilence &silence) const;
     void showSilences();
@@ -35,8 +35,8 @@ private:
     void showSelected();
     [[nodiscard]] std::vector<ListedSilence> selected() const;
     void extend(std::chrono::hours by);
-    void askToExpire();
-    void order(const QString &title, std::vector<Order> orders);
+    void confirmExpire();
+    void submit(const QString &title, std::vector<WriteRequest> requests);
 
     ClusterClient &m_client;
     Jobs &m_jobs;
@@ -47,10 +47,10 @@ private:
     DetailPane *m_detail;
     QAction *m_again = nullptr, *m_extend = nullptr, *m_expire = nullptr;
     std::vector<ListedSilence> m_silences;
-    std::vector<ListedAlert> m_quiet;
+    std::vector<ListedAlert> m_suppressed;
     bool m_isQuietKnown = false;
-    QHash<QString, QString> m_ruleTitles; // by uid; empty for a rule that the node does not list
-    QString m_wanted; // id to select once it is listed
+    QHash<QString, QString> m_ruleTitles; // by uid; empty for a rule that the server does not list
+    QString m_pendingSelection; // id to select once it is listed
 };
 
 } // namespace mdash::console
