@@ -10,21 +10,21 @@ usage() {
     cat <<EOT
 Usage: sh resources/demo-cluster.sh [options]
 
-Builds Metrics Dashboard on Debian 12 and starts PostgreSQL, three nodes and HAProxy on this machine. Asked again, it only
-starts what does not run, and after an update renews the nodes one by one while the cluster serves. It creates an issuer key
-and installs an evaluation licence of 90 days for its host name.
+Builds Metrics Dashboard on Debian 12 and starts PostgreSQL, three nodes and HAProxy on this machine. If you run it again, it only
+starts what is not running, and after an update it does a rolling restart of the nodes. It creates an issuer key
+and installs a 90-day evaluation licence for its host name.
 
-  --console      also set up the alert of --alert, build the desktop console and open it on the cluster
-  --alert        add a rule that fires each other minute, and a receiver that shows its messages
+  --console      like --alert, and also build the desktop console and open it on the cluster
+  --alert        add a rule that fires every other minute, and a receiver that shows its notifications
   --fill         also add demo data: 300 users, 100 dashboards, 60 alert rules and a receiver that is down
-  --port N       port of https://localhost:N (default 8443); the six ports above it are taken, too
-  --data FOLDER  where everything goes (default: $DATA)
-  --build FOLDER run the programs of this build instead of making one, such as build/dev, whose nodes accept test licences
-  --kill-one     kills a node while somebody uses the cluster, shows what he noticed, and starts it again; with an alert, the
-                 node that told its last change
-  --status       what runs
-  --stop         stops everything; the data stays
-  --help         this text
+  --port N       port of https://localhost:N (default 8443); the next six ports are also used
+  --data DIR     directory for all data and logs (default: $DATA)
+  --build DIR    use an existing build instead of building, such as build/dev, whose nodes accept test licences
+  --kill-one     kill one node under load, report the failed requests, and restart the node; with an alert, kill the
+                 node that sent the last notification
+  --status       show which processes are running
+  --stop         stop everything and keep the data
+  --help         show this help
 EOT
 }
 
@@ -53,19 +53,19 @@ while [ $# -gt 0 ]; do
     [ $# -eq 0 ] || shift
 done
 STEP=arguments
-[ -n "$DATA" ] || die "--data: expected a folder."
+[ -n "$DATA" ] || die "--data: expected a directory."
 case $DATA in /*) ;; *) DATA=$FROM/$DATA ;; esac
 [ "$DATA" = "$DEFAULT_DATA" ] || SELF="$SELF --data '$DATA'"
 if [ -n "$BUILT" ]; then
     NODE=$BUILT/server/metrics-dashboard-server CONSOLE=$BUILT/app/metrics-dashboard-console
     ISSUER=$BUILT/server/issuer/metrics-dashboard-licence
     for program in "$NODE" "$ISSUER"; do
-        [ -x "$program" ] || die "--build $BUILT: there is no $PWD/$program. Expected a build folder below this one, such as build/dev."
+        [ -x "$program" ] || die "--build $BUILT: there is no $PWD/$program. Expected a build directory inside the source tree, such as build/dev."
     done
 fi
 KNOWN_PORT=$(cat "$DATA/port" 2>/dev/null)
 [ -z "$PORT" ] || [ -z "$KNOWN_PORT" ] || [ "$PORT" = "$KNOWN_PORT" ] ||
-    die "--port $PORT: the cluster in $DATA has port $KNOWN_PORT. Give another --data for another cluster."
+    die "--port $PORT: the cluster in $DATA uses port $KNOWN_PORT. For a second cluster, pass a different --data."
 PORT=${PORT:-${KNOWN_PORT:-8443}}
 { is_port "$PORT" && [ "$PORT" -ge 1024 ] && [ "$PORT" -le 65529 ]; } || die "--port $PORT: expected a number from 1024 to 65529."
 URL=https://localhost:$PORT
@@ -119,7 +119,7 @@ wait_for() {
         tries=$((tries - 1))
         if [ $tries -le 0 ] || ! kill -0 "$(cat "$folder/pid")" 2>/dev/null; then
             tail -n 5 "$folder/log" >&2
-            die "it did not start. The last lines above say why; the whole log: $folder/log"
+            die "the process did not start. See the log lines above, or the full log: $folder/log"
         fi
         sleep 0.2
     done
@@ -169,7 +169,7 @@ setting() {
 # make_licence: once. The nodes install the file; a licence that was removed or replaced does not come back.
 make_licence() {
     [ ! -f "$DATA/license.jwt" ] || return 0
-    [ -f "$DATA/issuer-key.pem" ] || "$ISSUER" make-key "$DATA/issuer-key.pem" >/dev/null || die "the issuer key could not be created."
+    [ -f "$DATA/issuer-key.pem" ] || "$ISSUER" create-key "$DATA/issuer-key.pem" >/dev/null || die "the issuer key could not be created."
     if ! grep -q '^license_public_keys' "$DATA/cluster.ini"; then
         printf '\n[enterprise]\nlicense_public_keys = %s\nlicense_path = %s\n' \
             "$("$ISSUER" public-key "$DATA/issuer-key.pem")" "$DATA/license.jwt" >>"$DATA/cluster.ini"
@@ -187,14 +187,14 @@ make_certificate() {
         -addext "subjectAltName=DNS:localhost,IP:127.0.0.1" -keyout "$DATA/balancer/key.pem" \
         -out "$DATA/balancer/certificate.pem" 2>/dev/null &&
         cat "$DATA/balancer/certificate.pem" "$DATA/balancer/key.pem" >"$DATA/balancer/both.pem") ||
-        die "openssl could not make a certificate."
+        die "openssl could not create a certificate."
 }
 
 start_database() {
     if [ ! -d "$DATA/database/files" ]; then
         mkdir -p "$DATA/database"
         [ "$(id -u)" -ne 0 ] || chown postgres: "$DATA/database"
-        as_postgres test -w "$DATA/database" || die "the user postgres cannot reach $DATA. Choose another folder with --data."
+        as_postgres test -w "$DATA/database" || die "the user postgres cannot access $DATA. Choose another directory with --data."
         (umask 077; random_word | as_postgres tee "$DATA/database/password" >/dev/null)
         as_postgres "$(postgres_bin)/initdb" -D "$DATA/database/files" -U postgres -A scram-sha-256 \
             --pwfile "$DATA/database/password" -E UTF8 --locale=C.UTF-8 >"$DATA/initdb.log" 2>&1 ||
@@ -208,7 +208,7 @@ start_database() {
     fi
     [ -n "$(ask_database -c "SELECT 1 FROM pg_database WHERE datname = 'metrics_dashboard'")" ] ||
         sed "s/change-me/$(setting password)/" resources/databases/postgresql.sql | ask_database -f - >/dev/null ||
-        die "the database could not be made."
+        die "the database could not be created."
 }
 
 # ask_database OPTION …: psql as the administrator.
@@ -246,7 +246,7 @@ start() {
     step "3 of 3: start"
     # shellcheck disable=SC2046
     install_packages $(packages_of resources/packages.demo)
-    mkdir -p "$DATA" || die "the folder $DATA cannot be made. Choose another with --data."
+    mkdir -p "$DATA" || die "the directory $DATA cannot be created. Choose another with --data."
     make_secrets
     make_licence
     make_certificate
@@ -299,7 +299,7 @@ start_nodes() {
 # renew_node NUMBER: if it runs a program that was built anew since.
 renew_node() {
     is_outdated "$(node_pid "$1")" || return 0
-    echo "node-$1: runs an older build, starts again …"
+    echo "node-$1: runs an older build; restarting …"
     end_and_wait "$(node_pid "$1")"
     start_node "$1"
     wait_for "node-$1" 60 is_ready "$1"
@@ -308,22 +308,22 @@ renew_node() {
 sign_in() {
     cat <<EOT
 
-Metrics Dashboard:  $URL   (the browser warns: this machine made the certificate)
+Metrics Dashboard:  $URL   (the certificate is self-signed, so your browser will warn you)
 Sign in as:         admin
-Password:           $(setting admin_password)   (of the first start)
-Or at once:         $URL/login?code=$(administer admin sign-in-code)   (works once, within 90 seconds)
+Password:           $(setting admin_password)   (initial password)
+Sign-in link:       $URL/login?code=$(administer admin sign-in-code)   (works once, within 90 seconds)
 
 Nodes:              $(for number in $NODES; do printf 'http://localhost:%s ' "$(node_port "$number")"; done)
 Logs and data:      $DATA
-Licence:            $DATA/license.jwt   (signed with issuer-key.pem beside it)
-What runs:          $SELF --status
+Licence:            $DATA/license.jwt   (signed with issuer-key.pem in the same directory)
+Status:             $SELF --status
 Kill a node:        $SELF --kill-one
 Stop:               $SELF --stop
 EOT
     ! receiver_pid >/dev/null || cat <<EOT
 
-Alert:              $URL/alerting   (fires for a minute, then is well for a minute)
-Its messages:       http://localhost:$RECEIVER_PORT
+Alert:              $URL/alerting   (fires for a minute, then resolves for a minute)
+Notifications:      http://localhost:$RECEIVER_PORT
 EOT
 }
 
@@ -356,7 +356,7 @@ end_and_wait() {
 stop() {
     # shellcheck disable=SC2046 # no word for one that does not run
     end_and_wait $(balancer_pid) $(receiver_pid)
-    echo "HAProxy stopped. The nodes stop when their last requests have ended …"
+    echo "HAProxy stopped. Waiting for the nodes to finish their requests …"
     end_and_wait $(for number in $NODES; do node_pid "$number"; done)
     ! database_runs || as_postgres "$(postgres_bin)/pg_ctl" -D "$DATA/database/files" -m fast -w stop >/dev/null
     echo "Stopped. The data is in $DATA."
@@ -372,13 +372,13 @@ browse() {
 }
 
 kill_one() {
-    balancer_pid >/dev/null && database_runs || die "the cluster does not run. Start it first: $SELF"
+    balancer_pid >/dev/null && database_runs || die "the cluster is not running. Start it first: $SELF"
     start_nodes # one may be missing since somebody broke this off
     number=$(for number in $NODES; do node_pid "$number" >/dev/null && echo "$number"; done | shuf -n 1)
     told=
     if receiver_pid >/dev/null && told=$(alert "$number" last); then
         number=$(echo "$told" | cut -d' ' -f2 | tr -dc 0-9)
-        echo "The last change of the alert was told by node-$number."
+        echo "The last notification was sent by node-$number."
     fi
     notes=$(mktemp -d) reader=
     answers=$notes/answers
@@ -387,8 +387,8 @@ kill_one() {
     ask -o /dev/null -c "$notes/cookies" -H 'Content-Type: application/json' \
         -d "{\"user\":\"admin\",\"password\":\"$(setting admin_password)\"}" "$URL/login"
     [ "$(ask -b "$notes/cookies" -o /dev/null -w '%{http_code}' "$URL/api/user")" = 200 ] ||
-        die "could not sign in with the password of the first start; put the present one into $DATA/cluster.ini."
-    echo "Somebody is signed in and asks again and again."
+        die "could not sign in with the initial password; put the current one in $DATA/cluster.ini."
+    echo "Sending requests as a signed-in user."
     browse 9 "$answers" &
     reader=$!
     sleep 3
@@ -396,23 +396,23 @@ kill_one() {
     echo "node-$number: killed with SIGKILL."
     sleep 3
     before=$(wc -l <"$answers")
-    echo "Three seconds later: $before requests so far, $(grep -vc '^200 ' "$answers") of them failed; the last came from $(tail -n 1 "$answers" | cut -d' ' -f2)."
+    echo "Three seconds later: $before requests so far, $(grep -vc '^200 ' "$answers") of them failed; the last was served by $(tail -n 1 "$answers" | cut -d' ' -f2)."
     [ -z "$told" ] || next_change
     start_node "$number"
     wait_for "node-$number" 60 is_ready "$number"
-    echo "node-$number: started again and ready."
+    echo "node-$number: restarted and ready."
     wait $reader
-    echo "In all: $(wc -l <"$answers") requests, $(grep -vc '^200 ' "$answers") failed; by node:"
+    echo "Total: $(wc -l <"$answers") requests, $(grep -vc '^200 ' "$answers") failed; by node:"
     cut -d' ' -f2 "$answers" | sort | uniq -c
 }
 
 # next_change: while node $number is dead, says who tells the change after the one in $told.
 next_change() {
-    echo "The alert changes within a minute …"
-    told=$(alert "$(((number % 3) + 1))" next --after "$(echo "$told" | cut -d' ' -f1)") || die "nobody told a change of the alert; see $URL/alerting."
+    echo "Waiting up to a minute for the next notification …"
+    told=$(alert "$(((number % 3) + 1))" next --after "$(echo "$told" | cut -d' ' -f1)") || die "no notification was sent; see $URL/alerting."
     # shellcheck disable=SC2086
     set -- $told
-    echo "$2 told it ($3, tries: $4). What the receiver got: http://localhost:$RECEIVER_PORT"
+    echo "$2 sent it ($3, attempts: $4). Received notifications: http://localhost:$RECEIVER_PORT"
 }
 
 case $MODE in

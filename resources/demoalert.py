@@ -16,11 +16,11 @@ import urllib.parse
 import urllib.request
 
 FOLDER, GROUP, SOURCE, CONTACT_POINT = "demo", "pulse", "demo-testdata", "demo-receiver"
-HALF_PERIOD, STEP = 60, 5  # s: it fires for a minute, then is well for a minute
+HALF_PERIOD, STEP = 60, 5  # seconds; the alert fires for a minute, then is normal for a minute
 
 
 class Api:
-    """Requests to one node, signed in by a one-time code or by user and password. What is `provisioned` is read-only in the UI."""
+    """API client for one node. Signs in with a one-time code or a password. With `provisioned`, what it writes is read-only in the UI."""
 
     def __init__(self, node, credentials, provisioned=True):
         self._provisioned = provisioned
@@ -55,13 +55,13 @@ def rule():
     wave = {"scenarioId": "predictable_pulse", "pulseWave": {"timeStep": STEP, "onCount": count, "offCount": count, "onValue": 1, "offValue": 0}}
     return {"uid": "demo-pulse", "orgID": 1, "folderUID": FOLDER, "ruleGroup": GROUP, "title": "Demo pulse", "condition": "C", "for": "0s",
             "noDataState": "OK", "execErrState": "Error", "isPaused": False, "labels": {"severity": "demo"},
-            "annotations": {"summary": "The wave is at {{ $values.B.Value }}. It changes each minute."},
+            "annotations": {"summary": "The wave is at {{ $values.B.Value }}. It changes every minute."},
             "data": [step("A", SOURCE, wave), step("B", "__expr__", {"type": "reduce", "expression": "A", "reducer": "last"}),
                      step("C", "__expr__", {"type": "math", "expression": "$B > 0"})]}
 
 
 def set_up(api, receiver):
-    """May be repeated."""
+    """Safe to run more than once."""
     known = (409, 412)
     api.ask("POST", "/api/datasources", {"name": "Demo wave", "uid": SOURCE, "type": "testdata", "access": "proxy"}, known)
     api.ask("POST", "/api/folders", {"uid": FOLDER, "title": "Demo"}, known)
@@ -76,7 +76,7 @@ def set_up(api, receiver):
 
 
 def last(api, after=0):
-    """The newest message that was sent, if it was decided after that instant (ms)."""
+    """Returns the newest sent notification, if it was created later than `after` (epoch ms)."""
     for entry in api.ask("GET", "/api/alerting/notifications")["notifications"]:
         if entry["state"] == "sent" and entry["decidedAt"] > after:
             details = api.ask("GET", "/api/alerting/notifications/" + urllib.parse.quote(entry["nkey"], safe=""))
@@ -86,13 +86,13 @@ def last(api, after=0):
 
 
 def main():
-    parser = argparse.ArgumentParser(description="Sets up the alert of the demo cluster, and says who told its changes.")
-    parser.add_argument("--node", required=True, help="address of a node")
-    parser.add_argument("--code", required=True, help="one-time code of the server program")
+    parser = argparse.ArgumentParser(description="Sets up the demo cluster's alert and reports which node sent its notifications.")
+    parser.add_argument("--node", required=True, help="URL of a node")
+    parser.add_argument("--code", required=True, help="one-time code from `metrics-dashboard-server admin sign-in-code`")
     commands = parser.add_subparsers(dest="command", required=True)
-    commands.add_parser("set-up").add_argument("--receiver", required=True, help="address that takes the messages")
+    commands.add_parser("set-up").add_argument("--receiver", required=True, help="URL of the webhook receiver")
     commands.add_parser("last")
-    commands.add_parser("next").add_argument("--after", type=int, required=True, help="instant in ms")
+    commands.add_parser("next").add_argument("--after", type=int, required=True, help="Unix time in milliseconds")
     arguments = parser.parse_args()
     api = Api(arguments.node, {"code": arguments.code})
     if arguments.command == "set-up":

@@ -46,6 +46,7 @@ def panels(uses_prometheus: bool) -> list[Json]:
             "spread": most / 25, "labels": "instance=node-$seriesIndex"}
         source = {"type": "prometheus", "uid": PROMETHEUS} if uses_prometheus else {"type": "testdata", "uid": TESTDATA}
         defaults = {"unit": unit, "custom": custom} | ({"min": 0, "max": 100} if unit == "percent" else {})
+        defaults["thresholds"] = {"mode": "absolute", "steps": [{"color": "green", "value": None}, {"color": "red", "value": most * 0.8}]}
         return {"title": title, "type": kind, "gridPos": dict(zip("xywh", place)), "datasource": source, "targets": [{"refId": "A", **target}],
                 "fieldConfig": {"defaults": defaults, "overrides": []}}
 
@@ -60,7 +61,7 @@ def panels(uses_prometheus: bool) -> list[Json]:
 
 
 def dashboards(has_prometheus: bool) -> Iterator[tuple[str, Json]]:
-    """With the uid of their folder. The overviews use Prometheus if there is one."""
+    """Yields each dashboard with the uid of its folder. The overviews use Prometheus if it is available."""
     for path, team, system in AREAS:
         for view, tag in VIEWS.items():
             yield folder_uid(path), {
@@ -69,7 +70,7 @@ def dashboards(has_prometheus: bool) -> Iterator[tuple[str, Json]]:
 
 
 def rule(number: int, team: str, system: str, check: tuple[str, int, str, str]) -> Json:
-    """Has four instances. Of every fifth rule two are above the threshold; a few are pending or paused."""
+    """A rule with four instances. In every fifth rule, two are above the threshold. A few rules are pending or paused."""
     def step(name: str, source: str, **model: object) -> Json:
         return {"refId": name, "datasourceUid": source, "relativeTimeRange": {"from": 300, "to": 0}, "model": {"refId": name, **model}}
 
@@ -89,6 +90,6 @@ def rule(number: int, team: str, system: str, check: tuple[str, int, str, str]) 
 
 
 def rule_groups() -> Iterator[tuple[str, str, list[Json]]]:
-    """The uid of the folder, the name of the group and its rules."""
+    """Yields the folder uid, the group name and the rules of each group."""
     for area, (path, team, system) in enumerate(AREAS):
         yield folder_uid(path), system, [rule(area * len(CHECKS) + place, team, system, check) for place, check in enumerate(CHECKS, 1)]

@@ -32,7 +32,7 @@ SERVICE_ACCOUNTS = {"terraform-production": "Admin", "ci-dashboard-deploy": "Edi
 
 
 def add_users(api: Api, count: int, password: str) -> list[int]:
-    """Returns their ids. Every 7th is an Editor, every 50th an Admin and every 40th disabled."""
+    """Returns the user ids. Every 7th user is an Editor, every 50th is an Admin and every 40th is disabled."""
     wanted = [(login, login.replace("-", " ").capitalize(), role) for login, role in NAMED_USERS.items()]
     for number in range(1, count - len(wanted) + 1):
         job = list(JOBS)[number % len(JOBS)]
@@ -60,7 +60,7 @@ def add_teams(api: Api, users: list[int]) -> dict[str, int]:
 
 
 def add_service_accounts(api: Api) -> None:
-    """The tokens are thrown away: nobody can use them."""
+    """The tokens are discarded, so nobody can use them."""
     known = {account["name"] for account in api.ask("GET", "/api/serviceaccounts/search?perpage=1000")["serviceAccounts"]}
     for place, (name, role) in enumerate(SERVICE_ACCOUNTS.items()):
         if name not in known:
@@ -125,7 +125,7 @@ def add_routing(api: Api, receiver: str, dead_receiver: str) -> None:
     tree["routes"] = [route("Operations chat", "origin", "demo", group_by=["alertname"], group_wait="5s", routes=[
         route("Legacy pager", "team", "databases", repeat_interval="1h"), route("Payments on call", "team", "payments"),
         route("Operations chat", "severity", "info", mute_time_intervals=["Weekends"])])]
-    # A tree that was provisioned can only be replaced as provisioned.
+    # A provisioned tree can be replaced only by another provisioned tree.
     api.ask("PUT", f"{PROVISIONING}/policies", tree, provisioned=bool(tree.pop("provenance", "")))
 
 
@@ -157,12 +157,12 @@ def first_line(path: str) -> str:
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--node", required=True, metavar="URL", help="address of a node")
+    parser.add_argument("--node", required=True, metavar="URL", help="URL of a node")
     parser.add_argument("--user", default="admin", help="a server administrator (default: admin)")
     sign_in = parser.add_mutually_exclusive_group(required=True)
     sign_in.add_argument("--password-file", dest="password", type=first_line, metavar="FILE", help="file with that user's password")
     sign_in.add_argument("--code", help="one-time code from `metrics-dashboard-server admin sign-in-code`")
-    parser.add_argument("--receiver", required=True, metavar="URL", help="address of a running resources/receiver.py")
+    parser.add_argument("--receiver", required=True, metavar="URL", help="URL of a running resources/receiver.py")
     parser.add_argument("--dead-receiver", metavar="URL", help="webhook that fails (default: the path /unavailable of --receiver)")
     parser.add_argument("--prometheus", metavar="URL", help="a Prometheus for some of the dashboards (default: TestData only)")
     parser.add_argument("--dashboards", type=pathlib.Path, metavar="DIRECTORY", help="also import the JSON files below this directory")

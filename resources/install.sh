@@ -23,18 +23,18 @@ install_packages() {
     for package in "$@"; do
         dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null | grep -qx installed || missing="$missing $package"
     done
-    [ -n "$missing" ] || { echo "All packages are there."; return 0; }
-    command -v apt-get >/dev/null || die "apt-get is not here; this script knows Debian 12. Install by hand:$missing"
+    [ -n "$missing" ] || { echo "All packages are installed."; return 0; }
+    command -v apt-get >/dev/null || die "apt-get was not found; this script supports Debian 12. Install these packages manually:$missing"
     as_root=
     if [ "$(id -u)" -ne 0 ]; then
         command -v sudo >/dev/null || die "installing packages needs root. As root: apt-get install$missing"
         as_root=sudo
     fi
     echo "Installing:$missing"
-    $as_root apt-get update -q || die "apt-get update failed. Check the network and /etc/apt/sources.list, then start again."
+    $as_root apt-get update -q || die "apt-get update failed. Check the network and /etc/apt/sources.list, then try again."
     # shellcheck disable=SC2086
     DEBIAN_FRONTEND=noninteractive $as_root apt-get install -q -y --no-install-recommends $missing ||
-        die "apt-get could not install:$missing. Read its message above, mend it, then start again."
+        die "apt-get could not install:$missing. Fix the error shown above, then try again."
 }
 
 # npm of the machine if there is one (any age: it only fetches), else Debian's.
@@ -44,7 +44,7 @@ npm_package() {
 
 configure_preset() {
     cmake --preset "$1" >"$LOGS/configure-$1.log" 2>&1 ||
-        { tail -n 30 "$LOGS/configure-$1.log"; die "cmake --preset $1 failed. The whole output: $LOGS/configure-$1.log"; }
+        { tail -n 30 "$LOGS/configure-$1.log"; die "cmake --preset $1 failed. Full output: $LOGS/configure-$1.log"; }
 }
 
 # build_preset PRESET [TARGET …]: configures and builds with all processors, after whatever else wants them.
@@ -55,7 +55,7 @@ build_preset() {
     # In a directory that another compiler has built, CMake deletes its cache, and with it the settings of the preset.
     if grep -q 'cache to be deleted' "$LOGS/configure-$preset.log"; then configure_preset "$preset"; fi
     if [ $# -gt 0 ]; then set -- --target "$@"; fi
-    nice -n 19 cmake --build --preset "$preset" "$@" || die "the build failed. Read the first error above; cmake --build --preset $preset repeats it."
+    nice -n 19 cmake --build --preset "$preset" "$@" || die "the build failed. See the first error above. To repeat the build: cmake --build --preset $preset"
 }
 
 NODE=build/release/server/metrics-dashboard-server
@@ -75,7 +75,7 @@ needs_build() {
 build_node() {
     needs_build || return 0
     LOGS=build/logs
-    mkdir -p "$LOGS" || die "$PWD cannot be written. Use a copy of the source that belongs to you."
+    mkdir -p "$LOGS" || die "$PWD is not writable. Use a copy of the source that you own."
     step "1 of 3: packages (about 300 MB on a bare machine)"
     # shellcheck disable=SC2046
     install_packages $(packages_of resources/packages.build) $(npm_package)
@@ -87,7 +87,7 @@ build_node() {
 # build_console: the desktop console beside the node.
 build_console() {
     LOGS=build/logs
-    mkdir -p "$LOGS" || die "$PWD cannot be written. Use a copy of the source that belongs to you."
+    mkdir -p "$LOGS" || die "$PWD is not writable. Use a copy of the source that you own."
     step "the desktop console: packages and build"
     # shellcheck disable=SC2046
     install_packages $(packages_of resources/packages.build resources/packages.console)
@@ -98,20 +98,20 @@ build_console() {
 # must_have_screen: for a window; says so before anything is built.
 must_have_screen() {
     [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}${QT_QPA_PLATFORM:-}" ] ||
-        die "--console opens a window, and there is no screen here. On a desktop it works; over ssh use ssh -X."
+        die "--console needs a display, and none was found. Run it on a desktop, or connect with ssh -X."
 }
 
 # open_console URL PAGE ADMIN-COMMAND …: signed in by a one-time code that the command prints; returns at once.
 open_console() {
     url=$1 page=$2
     shift 2
-    code=$("$@" admin sign-in-code) || die "no sign-in code could be made."
+    code=$("$@" admin sign-in-code) || die "could not create a sign-in code."
     echo "Opening the console …"
     notes=$(mktemp)
     printf '%s\n' "$code" | setsid nohup "$PWD/$CONSOLE" --connect "$url" --code - --page "$page" >"$notes" 2>&1 &
     window=$!
     sleep 2
-    kill -0 "$window" 2>/dev/null || { cat "$notes" >&2; rm -f "$notes"; die "the console ended at once."; }
+    kill -0 "$window" 2>/dev/null || { cat "$notes" >&2; rm -f "$notes"; die "the console exited immediately."; }
     rm -f "$notes"
 }
 

@@ -13,11 +13,11 @@ Usage: sh resources/quickstart.sh [options]
 Builds Metrics Dashboard on Debian 12 and starts a node on http://localhost:3000.
 
   --port N       port to listen on (default 3000)
-  --data FOLDER  where database, log and keys go (default: data in this folder)
+  --data DIR     directory for the database, log and keys (default: data in the source tree)
   --console      also build the desktop console and open it on the node
-  --foreground   stay in the terminal; Ctrl+C stops the node
-  --stop         stop the node that runs on this data folder
-  --help         this text
+  --foreground   run in the foreground; Ctrl+C stops the node
+  --stop         stop the node that uses this data directory
+  --help         show this help
 EOF
 }
 
@@ -42,7 +42,7 @@ while [ $# -gt 0 ]; do
 done
 STEP=arguments
 is_port "$PORT" || die "--port $PORT: expected a number from 1 to 65535."
-[ -n "$DATA" ] || die "--data: expected a folder."
+[ -n "$DATA" ] || die "--data: expected a directory."
 case $DATA in /*) ;; *) DATA=$FROM/$DATA ;; esac
 [ "$DATA" = "$DEFAULT_DATA" ] || SELF="$SELF --data '$DATA'"
 
@@ -50,9 +50,9 @@ PID_FILE=$DATA/node.pid
 LOG=$DATA/node.log
 
 stop_node() {
-    pid=$(running_pid "$PID_FILE" "$PWD/$NODE") || { echo "No node runs on $DATA."; return 0; }
+    pid=$(running_pid "$PID_FILE" "$PWD/$NODE") || { echo "No node is running on $DATA."; return 0; }
     kill -TERM "$pid"
-    echo "Stopping; requests in flight may end first …"
+    echo "Stopping; waiting for requests in flight …"
     while kill -0 "$pid" 2>/dev/null; do sleep 0.2; done
     echo "Stopped."
 }
@@ -76,7 +76,7 @@ wait_until_ready() {
 [ "$MODE" = stop ] && { stop_node; exit 0; }
 if [ -n "$WINDOW" ]; then
     must_have_screen
-    [ "$MODE" = background ] || die "--console and --foreground: expected one of them."
+    [ "$MODE" = background ] || die "--console and --foreground cannot be combined."
 fi
 
 # window URL: the console on the node that runs, if it was asked for.
@@ -88,12 +88,12 @@ window() {
 
 build_node
 step "3 of 3: start"
-mkdir -p "$DATA" || die "the data folder $DATA cannot be made. Choose another with --data."
+mkdir -p "$DATA" || die "the data directory $DATA cannot be created. Choose another with --data."
 if pid=$(running_pid "$PID_FILE" "$PWD/$NODE") && is_outdated "$pid"; then
-    echo "The node that runs is of an older build."
+    echo "The running node is from an older build."
     stop_node
 elif [ -n "$pid" ]; then
-    echo "A node already runs on $DATA (process $pid)."
+    echo "A node is already running on $DATA (process $pid)."
     url=$(grep -o 'http://[^ ]*' "$LOG" | tail -n 1)
     echo "$url"
     echo "Stop it with: $SELF --stop"
@@ -121,7 +121,7 @@ sign_in() {
         echo "Sign in as:        ${MD_SECURITY_ADMIN_USER:-${GF_SECURITY_ADMIN_USER:-admin}}"
         echo "Password:          ${MD_SECURITY_ADMIN_PASSWORD:-${GF_SECURITY_ADMIN_PASSWORD:-}}   (shown once; change it under your profile)"
     else
-        echo "Sign in with the password of the first start. Forgotten?"
+        echo "Sign in with your existing password. To reset it:"
         echo "  MD_PATHS_DATA=$DATA $PWD/$NODE admin reset-password"
     fi
 }
@@ -137,7 +137,7 @@ pid=$!
 echo "$pid" >"$PID_FILE"
 if ! wait_until_ready "$pid"; then
     tail -n 5 "$LOG" >&2
-    die "the node did not become ready. The last lines above say why; the whole log: $LOG"
+    die "the node did not become ready. See the log lines above, or the full log: $LOG"
 fi
 sign_in
 echo "Log:               $LOG"

@@ -21,14 +21,14 @@ table {{ border-collapse: collapse; width: 100% }} th, td {{ text-align: start; 
 
 
 class Inbox:
-    """The last messages. Thread-safe."""
+    """The most recent notifications. Thread-safe."""
 
     def __init__(self):
         self._lock = threading.Lock()
         self._messages = collections.deque(maxlen=MOST_MESSAGES)
 
     def take(self, headers, body):
-        """Notes a message; one that comes with a known key is the same one again."""
+        """Records a notification. One with a known idempotency key is a duplicate."""
         content = json.loads(body)
         if not isinstance(content, dict):
             raise ValueError("expected an object")
@@ -53,7 +53,7 @@ def page_of(messages):
     rows = "".join(f'<tr><td>{html.escape(each["at"][11:19])}<td class="{"firing" if each["status"] == "firing" else ""}">{html.escape(each["status"])}'
                    f'<td>{html.escape(", ".join(each["alerts"]))}<td>{"once" if each["times"] == 1 else str(each["times"]) + " times"}</tr>' for each in messages)
     again = sum(each["times"] > 1 for each in messages)
-    return PAGE.format(rows=rows, summary=f"{len(messages)} messages, {again} of them more than once." if messages else "Nothing yet.")
+    return PAGE.format(rows=rows, summary=f"{len(messages)} notifications, {again} of them received more than once." if messages else "No notifications yet.")
 
 
 def handler_for(inbox):
@@ -81,7 +81,7 @@ def handler_for(inbox):
             length = self.headers.get("Content-Length", "")
             if not length.isdigit() or int(length) > MOST_BYTES:
                 self.close_connection = True
-                return self.answer(413, f"expected a body of at most {MOST_BYTES} bytes with its length\n")
+                return self.answer(413, f"expected a Content-Length of at most {MOST_BYTES} bytes\n")
             if self.path == "/unavailable":
                 self.rfile.read(int(length))
                 return self.answer(503, "this receiver is down\n")
@@ -89,24 +89,24 @@ def handler_for(inbox):
                 message = inbox.take(self.headers, self.rfile.read(int(length)))
             except (ValueError, AttributeError) as problem:
                 return self.answer(400, f"no notification: {problem}\n")
-            print(message["at"], message["status"], ", ".join(message["alerts"]), "" if message["times"] == 1 else f"(time {message['times']})", flush=True)
+            print(message["at"], message["status"], ", ".join(message["alerts"]), "" if message["times"] == 1 else f"(received {message['times']} times)", flush=True)
             return self.answer(200, "thank you\n")
 
         def log_message(self, *_):
-            """Only messages are worth a line."""
+            """Disables the request log. Only notifications are logged."""
 
     return Handler
 
 
 def main():
-    parser = argparse.ArgumentParser(description="Takes notifications by webhook on this machine and shows them.")
+    parser = argparse.ArgumentParser(description="A local webhook receiver that shows the notifications it receives.")
     parser.add_argument("--port", type=int, default=8449, help="port of 127.0.0.1 (default: 8449)")
     port = parser.parse_args().port
     try:
         server = http.server.ThreadingHTTPServer(("127.0.0.1", port), handler_for(Inbox()))
     except (OSError, OverflowError) as problem:
         sys.exit(f"receiver.py: port {port}: {problem}")
-    print(f"shows what it receives: http://127.0.0.1:{server.server_port}/", flush=True)
+    print(f"received notifications: http://127.0.0.1:{server.server_port}/", flush=True)
     try:
         server.serve_forever()
     except KeyboardInterrupt:

@@ -1,91 +1,96 @@
 #!/usr/bin/env python3
-"""Lists for lupdate what the sources say without marking it: the sentences of a node, and the names of units.
+"""Lists the texts that lupdate cannot find by itself: those of the server's userText() calls, and the names of units.
 
-    findtexts.py           writes foundsentences.h and foundunits.h
-    findtexts.py --check   fails, and says what differs, if they are not up to date
+    findtexts.py           writes foundservertexts.h and foundunits.h
+    findtexts.py --check   fails, and prints the differences, if they are not up to date
 """
 import difflib
-import itertools
 import json
 import re
 import sys
+from collections.abc import Iterator
 from pathlib import Path
-
-from cppwordings import SENTENCE, VALUE, wordings_in
 
 HERE = Path(__file__).absolute().parent
 ROOT = HERE.parent
 FOLDERS = ("server/features", "server/platform", "server/renderer", "server/runtime", "shared")
-PLACE = f"[{VALUE}{SENTENCE}]"
-WORDS = re.compile(rf"(?<![\w.=-])[A-Za-z][a-z']*,? [A-Za-z]+|[a-z]{{2}} \"?{PLACE}|{PLACE}\"? [a-z]{{2}}|[a-z]{{3}} \d")
-CODE = re.compile(r"\b(SELECT|INSERT|UPDATE|DELETE|FROM|WHERE|AND|OR|JOIN|BY|VALUES|SET|TABLE|TRIGGER|DBNOW|PRAGMA|AS|IN|NOT|LIMIT)\b|"
-                  r"\n|</|<[a-z]+[ >]|= \?|\b[a-z]\.[a-z_]+, |"
-                  r"^\{\"|^\{\{ \w+ [\"(]|^\"\w+\":|^[\w-]+(, [\w-]+)+$|^\w+([!*]+|:\w+) | ~\w|MMM|HH:mm")
-FIELD = re.compile(rf"^[\w.\[\]{VALUE}{SENTENCE}-]+: ")
+DEFINITION = ROOT / "shared/base/usertext.h"
+
+LITERAL = r'R"(?P<delimiter>\w*)\((?P<raw>.*?)\)(?P=delimiter)"|"(?P<escaped>(?:[^"\\\n]|\\.)*)"'
+# Comments and literals are matched only to skip them.
+CALL_START = re.compile(rf"//[^\n]*|/\*.*?\*/|'(?:[^'\\\n]|\\.)'|{LITERAL}|(?P<call>\buserText\()", re.S)
+ID_ARGUMENT = re.compile(r'\s*"([^"\n]*)",(?:\s*QStringLiteral\()?')
+PATTERN_PIECE = re.compile(rf"\s*u?(?:{LITERAL})(?:_s)?", re.S)
+ARGUMENT_END = re.compile(r"\s*[,)]")
+VALID_ID = re.compile(r"[a-z][A-Za-z0-9]*(\.[a-z][A-Za-z0-9]*)+")
 
 
-def lines_of(name):
-    return [line for line in (HERE / name).read_text().splitlines() if line and not line.startswith("# ")]
+def id_and_pattern(code: str, start: int) -> tuple[str, str]:
+    """Reads the first two arguments of the call whose argument list begins at `start`."""
+    first = ID_ARGUMENT.match(code, start)
+    if not first or not VALID_ID.fullmatch(first[1]) or first[1] == "text.join":
+        raise ValueError('expected a literal id of the form "area.camelCaseMeaning"')
+    pattern, end = "", first.end()
+    while piece := PATTERN_PIECE.match(code, end):
+        pattern += piece["raw"] if piece["raw"] is not None else json.loads('"' + piece["escaped"].replace("\\'", "'") + '"')
+        end = piece.end()
+    if not pattern or not ARGUMENT_END.match(code, end):
+        raise ValueError(f"expected a literal English text after the id {first[1]}")
+    return first[1], pattern
 
 
-def as_sentence(wording):
-    """What is added to another text, or has one added, gets a place for that. The field in `field: reason` is no part of it."""
-    wording = re.sub(r"^(?=[,;]? )|(?<= )$", SENTENCE, wording)
-    wording = re.sub(f"{PLACE}{{2,}}", lambda places: max(places[0]), wording)
-    wording = re.sub(f"(?<=[\"']){SENTENCE}(?=[\"'])", VALUE, wording)
-    return FIELD.sub("", wording) if not wording[:1].isupper() or wording.startswith("Content-Type") else wording
+def source_files() -> Iterator[Path]:
+    for folder in FOLDERS:
+        yield from sorted(file for file in (ROOT / folder).rglob("*") if file.suffix in (".cpp", ".h") and file != DEFINITION)
 
 
-def numbered(wording):
-    number = itertools.count(1)
-    return re.sub(PLACE, lambda place: f"%{'L' * (place[0] == SENTENCE)}{next(number)}", wording)
+def server_texts() -> dict[str, str]:
+    """The English pattern of each id. Exits with a list of the calls that are invalid."""
+    patterns: dict[str, str] = {}
+    problems = []
+    for file in source_files():
+        code = file.read_text(encoding="utf-8")
+        for call in CALL_START.finditer(code) if "userText(" in code else ():
+            if not call["call"]:
+                continue
+            try:
+                text_id, pattern = id_and_pattern(code, call.end())
+                if patterns.setdefault(text_id, pattern) != pattern:
+                    raise ValueError(f"the id {text_id} already has another English text: {patterns[text_id]}")
+            except ValueError as problem:
+                line = code.count("\n", 0, call.start()) + 1
+                problems.append(f"{file.relative_to(ROOT)}:{line}: {problem}")
+    if problems:
+        sys.exit("\n".join(problems))
+    return patterns
 
 
-def shape_of(sentence):
-    return re.sub(r"%L?\d", "%", sentence)
+def quoted(text: str) -> str:
+    return json.dumps(text, ensure_ascii=False)
 
 
-def sentences_by_folder():
-    left_out = lines_of("staysenglish.txt")
-    paths = tuple(line for line in left_out if line.startswith(("server/", "shared/")))
-    listed = [json.loads(text) for text in re.findall(r'"Server", (".*")\),', (HERE / "serversentences.h").read_text())]
-    known = set(map(shape_of, left_out + listed))
-    found = {}
-    for file in sorted(file for folder in FOLDERS for file in (ROOT / folder).rglob("*") if file.suffix in (".cpp", ".h")):
-        path = file.relative_to(ROOT)
-        if str(path).startswith(paths):
-            continue
-        for wording in map(as_sentence, wordings_in(file.read_text())):
-            sentence = numbered(wording)
-            if WORDS.search(wording) and not CODE.search(wording) and shape_of(sentence) not in known:
-                known.add(shape_of(sentence))
-                found.setdefault(str(path.parent), []).append(sentence)
-    return found
+def server_text_lines() -> list[str]:
+    return [f'QT_TRANSLATE_NOOP3("Server", {quoted(pattern)}, "{text_id}"),' for text_id, pattern in sorted(server_texts().items())]
 
 
-def unit_names():
-    units = json.loads((ROOT / "resources/units.json").read_text())["units"]
-    return {"resources/units.json": list(dict.fromkeys(unit[part] for unit in units for part in ("group", "name")))}
+def unit_lines() -> list[str]:
+    units = json.loads((ROOT / "resources/units.json").read_text(encoding="utf-8"))["units"]
+    names = dict.fromkeys(unit[part] for unit in units for part in ("group", "name"))
+    return [f'QT_TRANSLATE_NOOP("Unit", {quoted(name)}),' for name in names]
 
 
-def header(context, texts_by_origin):
-    lines = ["// Made by findtexts.py, which update.sh runs."]
-    for origin, texts in texts_by_origin.items():
-        lines += ["", f"// {origin}", *(f'QT_TRANSLATE_NOOP("{context}", {json.dumps(text, ensure_ascii=False)}),' for text in texts)]
-    return "\n".join(lines) + "\n"
-
-
-def main(arguments):
+def main(arguments: list[str]) -> str | int | None:
     if arguments not in ([], ["--check"]):
         return __doc__
-    changes = []
-    for name, wanted in (("foundsentences.h", header("Server", sentences_by_folder())), ("foundunits.h", header("Unit", unit_names()))):
+    changes: list[str] = []
+    for name, lines in (("foundservertexts.h", server_text_lines()), ("foundunits.h", unit_lines())):
         file = HERE / name
-        present = file.read_text() if file.exists() else ""
+        wanted = ["// Generated by findtexts.py, which update.sh runs.", "", *lines]
+        present = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
         if arguments:
-            changes += difflib.unified_diff(present.splitlines(), wanted.splitlines(), name, "the sources", n=0, lineterm="")
+            changes += difflib.unified_diff(present, wanted, name, "the sources", n=0, lineterm="")
         elif present != wanted:
-            file.write_text(wanted)
+            file.write_text("\n".join(wanted) + "\n", encoding="utf-8")
     return "\n".join([*changes, "Run sh translations/update.sh, and translate what is new."]) if changes else 0
 
 

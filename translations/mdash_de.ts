@@ -13,8 +13,8 @@
         <translation>%1 – Metrics Dashboard</translation>
     </message>
     <message id="app.needsScript">
-        <source>This page needs JavaScript. Allow it for this address and load the page again.</source>
-        <translation>Diese Seite braucht JavaScript. Erlauben Sie es für diese Adresse und laden Sie die Seite neu.</translation>
+        <source>This page needs JavaScript. Enable it for this site and reload the page.</source>
+        <translation>Diese Seite braucht JavaScript. Aktivieren Sie es für diese Website und laden Sie die Seite neu.</translation>
     </message>
     <message id="app.pageReady">
         <source>%1 ready</source>
@@ -82,16 +82,16 @@
         <translation>Design: %1</translation>
     </message>
     <message id="notFound.title">
-        <source>No such page</source>
-        <translation>Diese Seite gibt es nicht</translation>
+        <source>Page not found</source>
+        <translation>Seite nicht gefunden</translation>
     </message>
     <message id="notFound.sentence">
-        <source>Nothing is at %1. It may have been moved or deleted.</source>
+        <source>There is no page at %1. It may have been moved or deleted.</source>
         <extracomment>%1: path of the address</extracomment>
         <translation>Unter %1 ist nichts zu finden. Vielleicht wurde es verschoben oder gelöscht.</translation>
     </message>
     <message id="notFound.home">
-        <source>Go home</source>
+        <source>Go to home page</source>
         <translation>Zur Startseite</translation>
     </message>
     <message id="nav.menu">
@@ -131,16 +131,16 @@
         <translation>Abmelden</translation>
     </message>
     <message id="connection.word">
-        <source>No answer.</source>
-        <translation>Keine Antwort.</translation>
+        <source>Connection lost.</source>
+        <translation>Verbindung verloren.</translation>
     </message>
     <message id="connection.sentence">
-        <source>The node has gone away or the network is cut. What you see stays, and the page goes on by itself.</source>
-        <translation>Der Knoten ist weg oder das Netz ist unterbrochen. Was Sie sehen, bleibt stehen, und die Seite macht von selbst weiter.</translation>
+        <source>The node is down or the network is unavailable. The data shown may be outdated. The page reconnects automatically.</source>
+        <translation>Der Knoten ist ausgefallen oder das Netzwerk ist nicht verfügbar. Die angezeigten Daten können veraltet sein. Die Seite verbindet sich automatisch neu.</translation>
     </message>
     <message id="connection.busyWord">
-        <source>Waiting.</source>
-        <translation>Warten.</translation>
+        <source>Reconnecting.</source>
+        <translation>Verbindung wird wiederhergestellt.</translation>
     </message>
     <message id="connection.busy">
         <source>The database is unavailable. The data shown may be outdated. The page reconnects automatically.</source>
@@ -148,22 +148,22 @@
         <translation>Die Datenbank ist nicht verfügbar. Die angezeigten Daten können veraltet sein. Die Seite verbindet sich automatisch neu.</translation>
     </message>
     <message id="connection.try">
-        <source>Try now</source>
-        <translation>Jetzt versuchen</translation>
+        <source>Retry now</source>
+        <translation>Jetzt erneut versuchen</translation>
     </message>
     <message id="connection.oldWord">
-        <source>Old data.</source>
+        <source>Outdated data.</source>
         <extracomment>first word of a banner</extracomment>
-        <translation>Alte Daten.</translation>
+        <translation>Veraltete Daten.</translation>
     </message>
     <message id="connection.old">
-        <source>The database does not answer. Dashboards are shown as they were at %1; saving waits until it is back.</source>
+        <source>The database is unavailable. Dashboards are shown as they were at %1. You cannot save until it is back.</source>
         <extracomment>%1: a date with its time of the day</extracomment>
-        <translation>Die Datenbank antwortet nicht. Dashboards zeigen den Stand vom %1; das Speichern wartet, bis sie wieder da ist.</translation>
+        <translation>Die Datenbank ist nicht verfügbar. Dashboards zeigen den Stand vom %1. Bis sie wieder verfügbar ist, können Sie nicht speichern.</translation>
     </message>
     <message id="connection.back">
-        <source>%1 answers again</source>
-        <translation>%1 antwortet wieder</translation>
+        <source>Reconnected to %1</source>
+        <translation>Wieder mit %1 verbunden</translation>
     </message>
     <message id="state.up">
         <source>Up</source>
@@ -194,8 +194,8 @@
         <translation>%1 von %2 Knoten in Betrieb</translation>
     </message>
     <message id="cluster.youAreHere">
-        <source>Answering node</source>
-        <translation>Antwortender Knoten</translation>
+        <source>Connected node</source>
+        <translation>Verbundener Knoten</translation>
     </message>
     <message id="cluster.sources">
         <source>Data sources</source>
@@ -261,11 +261,11 @@
         <translation>Design: %1</translation>
     </message>
     <message id="palette.compact">
-        <source>Make lists compact</source>
+        <source>Use compact lists</source>
         <translation>Listen kompakt darstellen</translation>
     </message>
     <message id="palette.comfortable">
-        <source>Make lists comfortable</source>
+        <source>Use comfortable lists</source>
         <translation>Listen luftig darstellen</translation>
     </message>
     <message id="help.title">
@@ -273,19 +273,19 @@
         <translation>Tastatur</translation>
     </message>
     <message id="help.open">
-        <source>Show the keys</source>
+        <source>Show keyboard shortcuts</source>
         <translation>Tastenkürzel anzeigen</translation>
     </message>
     <message id="help.everywhere">
-        <source>Everywhere</source>
-        <translation>Überall</translation>
+        <source>Global</source>
+        <translation>Global</translation>
     </message>
     <message id="help.acts">
         <source>Search actions</source>
         <translation>Aktionen suchen</translation>
     </message>
     <message id="help.goHome">
-        <source>Go home</source>
+        <source>Go to home page</source>
         <translation>Zur Startseite</translation>
     </message>
     <message id="help.goDashboards">
@@ -293,7 +293,7 @@
         <translation>Zu den Dashboards</translation>
     </message>
     <message id="help.goExplore">
-        <source>Go to explore</source>
+        <source>Go to Explore</source>
         <translation>Zu Explore</translation>
     </message>
     <message id="help.goAlerting">
@@ -305,11 +305,11 @@
         <translation>Zu den Einstellungen</translation>
     </message>
     <message id="help.theme">
-        <source>Change between light and dark</source>
+        <source>Toggle light and dark theme</source>
         <translation>Zwischen Hell und Dunkel wechseln</translation>
     </message>
     <message id="help.singleKeys">
-        <source>Use keys without Ctrl or Alt</source>
+        <source>Enable shortcuts without Ctrl or Alt</source>
         <translation>Tastenkürzel ohne Strg oder Alt verwenden</translation>
     </message>
     <message id="choice.search">
@@ -317,21 +317,21 @@
         <translation>Zum Suchen tippen</translation>
     </message>
     <message id="choice.only">
-        <source>Only this</source>
+        <source>Select only this</source>
         <translation>Nur dies</translation>
     </message>
     <message id="choice.nothing">
-        <source>Nothing has these letters.</source>
-        <translation>Nichts enthält diese Zeichen.</translation>
+        <source>No options found.</source>
+        <translation>Keine Optionen gefunden.</translation>
     </message>
     <message id="choice.more" numerus="yes">
-        <source>%n more, type to narrow</source>
+        <source>%n more, type to filter</source>
         <translation>
             <numerusform>%n weiterer, zum Eingrenzen tippen</numerusform>
             <numerusform>%n weitere, zum Eingrenzen tippen</numerusform>
         </translation>
-        <extra-one>%n more, type to narrow</extra-one>
-        <extra-other>%n more, type to narrow</extra-other>
+        <extra-one>%n more, type to filter</extra-one>
+        <extra-other>%n more, type to filter</extra-other>
     </message>
     <message id="choice.count" numerus="yes">
         <source>%n selected</source>
@@ -355,8 +355,8 @@
         <translation>Abbrechen</translation>
     </message>
     <message id="dialog.typeFirst">
-        <source>Type “%1” to go on</source>
-        <translation>Geben Sie „%1“ ein, um fortzufahren</translation>
+        <source>Type “%1” to confirm</source>
+        <translation>Geben Sie zur Bestätigung „%1“ ein</translation>
     </message>
     <message id="toast.close">
         <source>Close message</source>
@@ -371,8 +371,8 @@
         <translation>Passwort verbergen</translation>
     </message>
     <message id="field.missing">
-        <source>Something is expected here.</source>
-        <translation>Hier wird eine Eingabe erwartet.</translation>
+        <source>This field is required.</source>
+        <translation>Dies ist ein Pflichtfeld.</translation>
     </message>
     <message id="states.loading">
         <source>Loading</source>
@@ -432,36 +432,36 @@
         <translation>%1 zu den Favoriten hinzufügen</translation>
     </message>
     <message id="star.remove">
-        <source>Remove the star of %1</source>
+        <source>Unstar %1</source>
         <translation>%1 aus den Favoriten entfernen</translation>
     </message>
     <message id="error.unreachable">
-        <source>No node answers</source>
+        <source>No node is responding</source>
         <translation>Kein Knoten antwortet</translation>
     </message>
     <message id="error.unreachableDo">
-        <source>The node has gone away or the network is cut. Retry in a moment.</source>
-        <translation>Der Knoten ist weg oder das Netz ist unterbrochen. Versuchen Sie es gleich noch einmal.</translation>
+        <source>The node is down or the network is unavailable. Retry in a moment.</source>
+        <translation>Der Knoten ist ausgefallen oder das Netzwerk ist nicht verfügbar. Versuchen Sie es gleich noch einmal.</translation>
     </message>
     <message id="error.busy">
-        <source>The node cannot serve this now</source>
-        <translation>Der Knoten kann das gerade nicht liefern</translation>
+        <source>Service unavailable</source>
+        <translation>Dienst nicht verfügbar</translation>
     </message>
     <message id="error.busyDo">
-        <source>Its database or a server behind it does not answer. Retry in a moment.</source>
-        <translation>Seine Datenbank oder ein Server dahinter antwortet nicht. Versuchen Sie es gleich noch einmal.</translation>
+        <source>The database or an upstream server is not responding. Retry in a moment.</source>
+        <translation>Die Datenbank oder ein nachgelagerter Server antwortet nicht. Versuchen Sie es gleich noch einmal.</translation>
     </message>
     <message id="error.signedOut">
         <source>You are signed out</source>
         <translation>Sie sind abgemeldet</translation>
     </message>
     <message id="error.signedOutDo">
-        <source>Sign in again to go on.</source>
+        <source>Sign in again to continue.</source>
         <translation>Melden Sie sich erneut an, um fortzufahren.</translation>
     </message>
     <message id="error.forbidden">
-        <source>You may not see this</source>
-        <translation>Sie dürfen das nicht sehen</translation>
+        <source>Permission denied</source>
+        <translation>Zugriff verweigert</translation>
     </message>
     <message id="error.forbiddenDo">
         <source>You do not have permission for this. An administrator can grant it.</source>
@@ -469,15 +469,15 @@
         <translation>Ihnen fehlt die Berechtigung dafür. Ein Administrator kann sie erteilen.</translation>
     </message>
     <message id="error.missing">
-        <source>This does not exist</source>
-        <translation>Das gibt es nicht</translation>
+        <source>Not found</source>
+        <translation>Nicht gefunden</translation>
     </message>
     <message id="error.missingDo">
         <source>It may have been moved or deleted.</source>
         <translation>Vielleicht wurde es verschoben oder gelöscht.</translation>
     </message>
     <message id="error.conflict">
-        <source>Somebody else changed this</source>
+        <source>Someone else changed this</source>
         <translation>Jemand anderes hat das geändert</translation>
     </message>
     <message id="error.throttled">
@@ -493,12 +493,12 @@
         <translation>Warten Sie einen Moment und versuchen Sie es dann erneut.</translation>
     </message>
     <message id="error.refused">
-        <source>The node refused this</source>
-        <translation>Der Knoten hat das abgelehnt</translation>
+        <source>Request rejected</source>
+        <translation>Anfrage abgelehnt</translation>
     </message>
     <message id="error.otherAddress">
-        <source>It takes changes only from its own address, not from %1. Open the address of [server] root_url, or name this one in [security] csrf_trusted_origins.</source>
-        <translation>Er nimmt Änderungen nur von seiner eigenen Adresse an, nicht von %1. Öffnen Sie die Adresse aus [server] root_url oder tragen Sie diese in [security] csrf_trusted_origins ein.</translation>
+        <source>The origin %1 is not allowed to make changes. Open the URL in [server] root_url, or add this origin to [security] csrf_trusted_origins.</source>
+        <translation>Der Origin %1 darf keine Änderungen vornehmen. Öffnen Sie die URL aus [server] root_url oder tragen Sie diesen Origin in [security] csrf_trusted_origins ein.</translation>
     </message>
     <message id="error.malformed">
         <source>Unexpected response</source>
@@ -506,16 +506,16 @@
         <translation>Unerwartete Antwort</translation>
     </message>
     <message id="error.malformedDo">
-        <source>The node may be of another release than this page. Load the page again.</source>
-        <translation>Der Knoten hat vielleicht ein anderes Release als diese Seite. Laden Sie die Seite neu.</translation>
+        <source>The node may run a different version than this page. Reload the page.</source>
+        <translation>Der Knoten hat vielleicht eine andere Version als diese Seite. Laden Sie die Seite neu.</translation>
     </message>
     <message id="error.broken">
-        <source>Something failed in the node</source>
-        <translation>Im Knoten ist etwas fehlgeschlagen</translation>
+        <source>Internal server error</source>
+        <translation>Interner Serverfehler</translation>
     </message>
     <message id="error.brokenDo">
-        <source>Retry. If it stays, give the request number below to an administrator.</source>
-        <translation>Versuchen Sie es erneut. Bleibt der Fehler, nennen Sie einem Administrator die Nummer der Anfrage unten.</translation>
+        <source>Retry. If the error persists, give the request ID below to an administrator.</source>
+        <translation>Versuchen Sie es erneut. Bleibt der Fehler, nennen Sie einem Administrator die Anfrage-ID unten.</translation>
     </message>
     <message id="connection.label">
         <source>Connection</source>
@@ -531,11 +531,11 @@
         <translation>Datenbank nicht verfügbar</translation>
     </message>
     <message id="import.notPermitted">
-        <source>Importing needs the role Editor. An administrator can grant it.</source>
+        <source>You need the Editor role to import dashboards. An administrator can grant it.</source>
         <translation>Zum Importieren ist die Rolle Bearbeiter nötig. Ein Administrator kann sie vergeben.</translation>
     </message>
     <message id="datasources.notPermitted">
-        <source>Adding data sources needs the role Admin. An administrator can grant it.</source>
+        <source>You need the Admin role to add data sources. An administrator can grant it.</source>
         <translation>Zum Hinzufügen von Datenquellen ist die Rolle Admin nötig. Ein Administrator kann sie vergeben.</translation>
     </message>
     <message id="account.switchOrganisation">
@@ -637,8 +637,8 @@
         <translation>Entfernen</translation>
     </message>
     <message id="admin.notChosen">
-        <source>%1: nothing is chosen.</source>
-        <translation>%1: Nichts ist ausgewählt.</translation>
+        <source>%1 is required.</source>
+        <translation>%1 ist erforderlich.</translation>
     </message>
     <message id="permission.edit">
         <source>Edit</source>
@@ -671,11 +671,11 @@
         <translation>Berechtigung</translation>
     </message>
     <message id="permission.for">
-        <source>For</source>
-        <translation>Für</translation>
+        <source>Granted to</source>
+        <translation>Vergeben an</translation>
     </message>
     <message id="admin.linkEnds">
-        <source>Its link stops working, for everybody who has it.</source>
+        <source>The link stops working for everyone.</source>
         <translation>Ihr Link funktioniert dann für niemanden mehr.</translation>
     </message>
     <message id="admin.mailed">
@@ -700,7 +700,7 @@
         <translation>Einladung an %1 gesendet</translation>
     </message>
     <message id="admin.invited">
-        <source>Invited %1. Copy the link and pass it on.</source>
+        <source>Invited %1. Copy the link and send it to them.</source>
         <translation>%1 ist eingeladen. Kopieren Sie den Link und geben Sie ihn weiter.</translation>
     </message>
     <message id="admin.inviteTitle">
@@ -708,7 +708,7 @@
         <translation>In diese Organisation einladen</translation>
     </message>
     <message id="admin.joined">
-        <source>%1 has an account and is a member now</source>
+        <source>%1 already has an account and is now a member</source>
         <translation>%1 hat ein Konto und ist jetzt Mitglied</translation>
     </message>
     <message id="admin.emailOrLogin">
@@ -725,8 +725,8 @@
         <translation>Link per E-Mail senden</translation>
     </message>
     <message id="admin.noMail">
-        <source>This server sends no e-mail: you get a link to pass on.</source>
-        <translation>Dieser Server sendet keine E-Mails: Sie erhalten einen Link zum Weitergeben.</translation>
+        <source>E-mail is not configured on this server. You get a link to share instead.</source>
+        <translation>Auf diesem Server ist E-Mail nicht eingerichtet. Sie erhalten stattdessen einen Link zum Weitergeben.</translation>
     </message>
     <message id="admin.access">
         <source>Access</source>
@@ -741,8 +741,8 @@
         <translation>Benutzer</translation>
     </message>
     <message id="why.of">
-        <source>What may %1 do, and why?</source>
-        <translation>Was darf %1, und warum?</translation>
+        <source>Effective permissions of %1</source>
+        <translation>Effektive Berechtigungen von %1</translation>
     </message>
     <message id="admin.ownRoleTitle">
         <source>Change your own role?</source>
@@ -783,9 +783,9 @@
         <translation>Sie hat eigene Dashboards, Datenquellen und Alarme, die keine andere sieht. Sie werden ihr Admin.</translation>
     </message>
     <message id="admin.deleteOrganisationEffect">
-        <source>Everything in it is deleted, for everybody. User accounts are kept.</source>
+        <source>Everything in the organisation is deleted. User accounts are kept.</source>
         <oldsource>Everything in it is deleted, for everybody. The accounts of people stay.</oldsource>
-        <translation>Alles darin wird gelöscht, für alle. Die Konten der Personen bleiben.</translation>
+        <translation>Der gesamte Inhalt der Organisation wird gelöscht. Die Benutzerkonten bleiben erhalten.</translation>
     </message>
     <message id="admin.leaveFirst">
         <source>Switch to another organisation first.</source>
@@ -824,8 +824,8 @@
         <translation>Der stärkste Eintrag zählt. Was ein Ordner erlaubt, gilt für alles darin. Änderungen gelten sofort.</translation>
     </message>
     <message id="why.title">
-        <source>Who may do what, and why</source>
-        <translation>Wer was darf, und warum</translation>
+        <source>Effective permissions</source>
+        <translation>Effektive Berechtigungen</translation>
     </message>
     <message id="admin.members">
         <source>Members</source>
@@ -908,11 +908,11 @@
         <translation>Öffentliche Dashboards</translation>
     </message>
     <message id="admin.accountsAbout">
-        <source>A program signs in with a token of a service account, not with the password of a person.</source>
+        <source>Programs authenticate with a service account token instead of a user’s password.</source>
         <translation>Ein Programm meldet sich mit dem Token eines Dienstkontos an, nicht mit dem Passwort einer Person.</translation>
     </message>
     <message id="admin.deleteAccountEffect">
-        <source>Programs that use its tokens are refused from now on.</source>
+        <source>Programs that use its tokens lose access immediately.</source>
         <translation>Programme, die seine Tokens verwenden, werden ab jetzt abgewiesen.</translation>
     </message>
     <message id="admin.account">
@@ -920,12 +920,12 @@
         <translation>Dienstkonto</translation>
     </message>
     <message id="admin.accountDisabled">
-        <source>Disabled: its tokens are refused</source>
+        <source>Disabled: its tokens are rejected</source>
         <translation>Deaktiviert: Seine Tokens werden abgewiesen</translation>
     </message>
     <message id="admin.teamsAbout">
-        <source>A team gets permissions on folders and dashboards for all its members at once.</source>
-        <translation>Ein Team erhält Berechtigungen für Ordner und Dashboards für alle Mitglieder auf einmal.</translation>
+        <source>Permissions that you grant to a team apply to all its members.</source>
+        <translation>Berechtigungen, die Sie einem Team geben, gelten für alle seine Mitglieder.</translation>
     </message>
     <message id="admin.deleteTeamEffect">
         <source>Its members lose the team’s permissions. Their accounts are kept.</source>
@@ -937,11 +937,11 @@
         <translation>Team</translation>
     </message>
     <message id="admin.tokenUsed">
-        <source>It was last used %1. Programs that have it are refused from now on.</source>
+        <source>The token was last used %1. Programs that use it lose access immediately.</source>
         <translation>Es wurde zuletzt %1 verwendet. Programme, die es haben, werden ab jetzt abgewiesen.</translation>
     </message>
     <message id="admin.tokenUnused">
-        <source>It was never used.</source>
+        <source>The token was never used.</source>
         <translation>Es wurde nie verwendet.</translation>
     </message>
     <message id="admin.revoked">
@@ -965,7 +965,7 @@
         <translation>Neues Token</translation>
     </message>
     <message id="admin.days">
-        <source>Days until it expires</source>
+        <source>Expires in (days)</source>
         <translation>Tage bis zum Ablauf</translation>
     </message>
     <message id="admin.daysHelp">
@@ -1001,7 +1001,7 @@
         <translation>Serveradministratoren verwalten alle Benutzer und Organisationen sowie den Cluster.</translation>
     </message>
     <message id="admin.disableEffect">
-        <source>All sessions end, and nobody can sign in with this account. Its roles and permissions stay.</source>
+        <source>The user is signed out everywhere and cannot sign in. Their roles and permissions are kept.</source>
         <translation>Alle Sitzungen enden, und niemand kann sich mit diesem Konto anmelden. Seine Rollen und Berechtigungen bleiben.</translation>
     </message>
     <message id="admin.disable">
@@ -1057,19 +1057,19 @@
         <translation>Ordner oder Dashboard</translation>
     </message>
     <message id="why.admin">
-        <source>%1 may view, edit and delete it, and give permissions on it.</source>
+        <source>%1 can view, edit and delete it, and manage its permissions.</source>
         <translation>%1 darf es ansehen, bearbeiten, löschen und Berechtigungen dafür vergeben.</translation>
     </message>
     <message id="why.edit">
-        <source>%1 may view, edit and delete it.</source>
+        <source>%1 can view, edit and delete it.</source>
         <translation>%1 darf es ansehen, bearbeiten und löschen.</translation>
     </message>
     <message id="why.view">
-        <source>%1 may view it.</source>
+        <source>%1 can view it.</source>
         <translation>%1 darf es ansehen.</translation>
     </message>
     <message id="why.none">
-        <source>%1 cannot see it.</source>
+        <source>%1 cannot view it.</source>
         <translation>%1 kann es nicht sehen.</translation>
     </message>
     <message id="why.team">
@@ -1077,23 +1077,23 @@
         <translation>%1, als Mitglied des Teams „%2“</translation>
     </message>
     <message id="why.personal">
-        <source>%1, given to this account</source>
+        <source>%1, granted to this account</source>
         <translation>%1, an dieses Konto vergeben</translation>
     </message>
     <message id="why.roleAdmin">
-        <source>%1, as every admin of the organisation</source>
+        <source>%1, as an organisation admin</source>
         <translation>%1, wie jeder Admin der Organisation</translation>
     </message>
     <message id="why.lowerRole">
-        <source>%1, by the role %2, which the role %3 includes</source>
+        <source>%1, from the role %2, which the role %3 includes</source>
         <translation>%1, durch die Rolle %2, die in der Rolle %3 enthalten ist</translation>
     </message>
     <message id="why.default">
-        <source>%1, by the default of the role %2</source>
+        <source>%1, by default for the role %2</source>
         <translation>%1, durch den Standard der Rolle %2</translation>
     </message>
     <message id="why.role">
-        <source>%1, given to the role %2</source>
+        <source>%1, granted to the role %2</source>
         <translation>%1, an die Rolle %2 vergeben</translation>
     </message>
     <message id="why.disabled">
@@ -1111,11 +1111,11 @@
         <translation>für den Ordner „%1“</translation>
     </message>
     <message id="why.serverAdmin">
-        <source>A server administrator can take any role.</source>
+        <source>A server administrator can assign themselves any role.</source>
         <translation>Ein Serveradministrator kann jede Rolle annehmen.</translation>
     </message>
     <message id="why.queries">
-        <source>Apart from that, this account may send queries of its own to every data source.</source>
+        <source>This account can also send its own queries to every data source.</source>
         <translation>Davon abgesehen darf dieses Konto eigene Abfragen an jede Datenquelle senden.</translation>
     </message>
     <message id="collections.openFolder">
@@ -1128,7 +1128,7 @@
         <translation>Der gesamte Inhalt des Ordners wird mitgelöscht. Sie können ihn 30 Tage lang unter „Kürzlich gelöscht“ wiederherstellen.</translation>
     </message>
     <message id="source.hostExpected">
-        <source>Expected a host and a port, like localhost:5432.</source>
+        <source>Expected a host and a port, such as localhost:5432.</source>
         <translation>Erwartet werden Host und Port, etwa localhost:5432.</translation>
     </message>
     <message id="source.countExpected">
@@ -1167,13 +1167,13 @@
         <translation>Höchstzahl der Verbindungen eines Knotens</translation>
     </message>
     <message id="source.allowWrites">
-        <source>Let queries change data</source>
+        <source>Allow queries to change data</source>
         <translation>Abfragen dürfen Daten ändern</translation>
     </message>
     <message id="source.allowWritesHelp">
         <source>When off, each query runs read-only. Give the database user only the permissions that everyone who can query should have.</source>
         <oldsource>Off: each query runs read-only. Give the database user no more rights than everybody who may query should have.</oldsource>
-        <translation>Aus: Jede Abfrage läuft nur lesend. Geben Sie dem Datenbankbenutzer nicht mehr Rechte, als alle haben sollen, die abfragen dürfen.</translation>
+        <translation>Aus: Jede Abfrage läuft nur lesend. Geben Sie dem Datenbankbenutzer nur die Berechtigungen, die alle haben sollen, die abfragen dürfen.</translation>
     </message>
     <message id="source.sslmode">
         <source>TLS mode</source>
@@ -1194,7 +1194,7 @@
         <translation>Index</translation>
     </message>
     <message id="source.indexHelp">
-        <source>A name such as logs-*, or, with an index pattern, such as [logs-]YYYY.MM.DD.</source>
+        <source>An index name such as logs-*, or [logs-]YYYY.MM.DD if you select an index pattern.</source>
         <oldsource>A name such as logs-*, or with a period below such as [logs-]YYYY.MM.DD.</oldsource>
         <translation>Ein Name wie logs-* oder, mit einer Periode unten, wie [logs-]YYYY.MM.DD.</translation>
     </message>
@@ -1218,11 +1218,11 @@
         <translation>Feld für das Level einer Logzeile</translation>
     </message>
     <message id="source.sql">
-        <source>Tables and series by SQL</source>
+        <source>Tables and time series with SQL</source>
         <translation>Tabellen und Serien per SQL</translation>
     </message>
     <message id="source.graphite">
-        <source>Series by paths and functions</source>
+        <source>Time series with metric paths and functions</source>
         <translation>Serien per Pfad und Funktion</translation>
     </message>
     <message id="source.search">
@@ -1249,17 +1249,17 @@
         <translation>Knoten</translation>
     </message>
     <message id="source.fromNodes">
-        <source>From each node</source>
-        <translation>Von jedem Knoten aus</translation>
+        <source>Status per node</source>
+        <translation>Status je Knoten</translation>
     </message>
     <message id="collections.hidden" numerus="yes">
-        <source>%n dashboards that you may not see</source>
+        <source>%n dashboards that you cannot view</source>
         <translation>
             <numerusform>%n Dashboard, das Sie nicht sehen dürfen</numerusform>
             <numerusform>%n Dashboards, die Sie nicht sehen dürfen</numerusform>
         </translation>
-        <extra-one>%n dashboard that you may not see</extra-one>
-        <extra-other>%n dashboards that you may not see</extra-other>
+        <extra-one>%n dashboard that you cannot view</extra-one>
+        <extra-other>%n dashboards that you cannot view</extra-other>
     </message>
     <message id="collections.panel">
         <source>Library panel</source>
@@ -1296,7 +1296,7 @@
         <extra-other>%n dashboards</extra-other>
     </message>
     <message id="collections.libraryAbout">
-        <source>A library panel is kept once and shown in many dashboards.</source>
+        <source>A library panel is a reusable panel that you can add to many dashboards.</source>
         <translation>Ein Bibliothekspanel wird einmal gespeichert und in vielen Dashboards angezeigt.</translation>
     </message>
     <message id="collections.inUse">
@@ -1304,8 +1304,8 @@
         <translation>„%1“ wird verwendet</translation>
     </message>
     <message id="collections.inUseDo">
-        <source>It can be deleted when no dashboard shows it any more.</source>
-        <translation>Es lässt sich löschen, sobald kein Dashboard es mehr anzeigt.</translation>
+        <source>Remove it from all dashboards before you delete it.</source>
+        <translation>Entfernen Sie es vor dem Löschen aus allen Dashboards.</translation>
     </message>
     <message id="collections.noItems">
         <source>A playlist needs a dashboard or a tag.</source>
@@ -1320,15 +1320,15 @@
         <translation>Alle Dashboards mit einem Tag hinzufügen</translation>
     </message>
     <message id="collections.tagged">
-        <source>All with the tag “%1”</source>
+        <source>All dashboards tagged “%1”</source>
         <translation>Alle mit dem Tag „%1“</translation>
     </message>
     <message id="collections.numbered">
-        <source>Dashboard number %1</source>
-        <translation>Dashboard Nummer %1</translation>
+        <source>Dashboard with ID %1</source>
+        <translation>Dashboard mit der ID %1</translation>
     </message>
     <message id="collections.gone">
-        <source>%1 (deleted, or not for you to see)</source>
+        <source>%1 (deleted, or you cannot view it)</source>
         <translation>%1 (gelöscht oder für Sie nicht sichtbar)</translation>
     </message>
     <message id="collections.up">
@@ -1348,15 +1348,15 @@
         <translation>Kiosk</translation>
     </message>
     <message id="collections.deletePlaylistEffect">
-        <source>Screens can no longer play it. Its dashboards stay.</source>
+        <source>The playlist can no longer be played. Its dashboards are kept.</source>
         <translation>Bildschirme können sie nicht mehr abspielen. Ihre Dashboards bleiben.</translation>
     </message>
     <message id="collections.interval">
-        <source>Time for each dashboard</source>
+        <source>Time per dashboard</source>
         <translation>Zeit je Dashboard</translation>
     </message>
     <message id="collections.playlistsAbout">
-        <source>A playlist shows dashboards in turn, as on a screen at the wall.</source>
+        <source>A playlist cycles through dashboards, for example on a wall display.</source>
         <translation>Eine Playlist zeigt Dashboards der Reihe nach, etwa auf einem Wandbildschirm.</translation>
     </message>
     <message id="account.switch">
@@ -1372,23 +1372,23 @@
         <translation>Profil</translation>
     </message>
     <message id="account.changeProfile">
-        <source>Change profile</source>
-        <translation>Profil ändern</translation>
+        <source>Edit profile</source>
+        <translation>Profil bearbeiten</translation>
     </message>
     <message id="sessions.endAll">
         <source>Sign out everywhere…</source>
         <translation>Überall abmelden…</translation>
     </message>
     <message id="sessions.none">
-        <source>Signed in nowhere.</source>
-        <translation>Nirgends angemeldet.</translation>
+        <source>No active sessions.</source>
+        <translation>Keine aktiven Sitzungen.</translation>
     </message>
     <message id="collections.snapshotsAbout">
-        <source>A snapshot keeps what a dashboard showed, for everybody who has its link. Make one with Share on a dashboard.</source>
+        <source>A snapshot shares a dashboard’s data at one point in time with anyone who has the link. To create one, choose Share on a dashboard.</source>
         <translation>Ein Snapshot hält fest, was ein Dashboard gezeigt hat, für alle, die seinen Link haben. Sie erstellen ihn auf einem Dashboard mit „Teilen“.</translation>
     </message>
     <message id="collections.revokeEffect">
-        <source>Its public link stops working for good. The dashboard stays.</source>
+        <source>The public link stops working permanently. The dashboard is kept.</source>
         <translation>Sein öffentlicher Link wird endgültig ungültig. Das Dashboard bleibt.</translation>
     </message>
     <message id="collections.dashboard">
@@ -1404,15 +1404,15 @@
         <translation>Dashboard veröffentlichen</translation>
     </message>
     <message id="collections.publicAbout">
-        <source>Everybody who has the link of a public dashboard sees its live data, without signing in.</source>
+        <source>Anyone with the link to a public dashboard can view its live data without signing in.</source>
         <translation>Wer den Link eines öffentlichen Dashboards hat, sieht dessen Live-Daten, ohne sich anzumelden.</translation>
     </message>
     <message id="collections.enabled">
-        <source>The link works</source>
+        <source>Link enabled</source>
         <translation>Der Link ist aktiv</translation>
     </message>
     <message id="collections.timeSelection">
-        <source>Visitors choose the time range</source>
+        <source>Visitors can change the time range</source>
         <translation>Besucher wählen den Zeitraum</translation>
     </message>
     <message id="collections.annotations">
@@ -1460,8 +1460,8 @@
         <translation>Andere</translation>
     </message>
     <message id="uses.unsearched">
-        <source>there may be more than could be listed</source>
-        <translation>vielleicht gibt es mehr, als sich auflisten ließ</translation>
+        <source>the list may be incomplete</source>
+        <translation>die Liste ist möglicherweise unvollständig</translation>
     </message>
     <message id="alerting.rules">
         <source>Alert rules</source>
@@ -1816,7 +1816,7 @@
         <translation>Abgelehnt</translation>
     </message>
     <message id="alerting.noAnswer">
-        <source>No clear response</source>
+        <source>Ambiguous response</source>
         <oldsource>No answer</oldsource>
         <translation>Keine klare Antwort</translation>
     </message>
@@ -1865,9 +1865,9 @@
         <translation>%1 ausgelöst, %2 behoben</translation>
     </message>
     <message id="alerting.key">
-        <source>Key</source>
+        <source>Idempotency key</source>
         <extracomment>name of a message that stays the same when it is repeated</extracomment>
-        <translation>Schlüssel</translation>
+        <translation>Idempotenzschlüssel</translation>
     </message>
     <message id="alerting.payload">
         <source>Payload</source>
@@ -1926,11 +1926,11 @@
         <translation>Bearbeiten</translation>
     </message>
     <message id="alerting.end">
-        <source>End</source>
+        <source>Expire</source>
         <translation>Beenden</translation>
     </message>
     <message id="alerting.endTitle">
-        <source>End the silence?</source>
+        <source>Expire the silence?</source>
         <translation>Stummschaltung beenden?</translation>
     </message>
     <message id="alerting.endEffect">
@@ -1940,7 +1940,7 @@
         <translation>Alarme mit %1 werden ab der nächsten Prüfung ihrer Gruppen wieder gemeldet.</translation>
     </message>
     <message id="alerting.endDone">
-        <source>Silence ended</source>
+        <source>Silence expired</source>
         <oldsource>The silence has ended</oldsource>
         <translation>Die Stummschaltung ist beendet</translation>
     </message>
@@ -2127,7 +2127,7 @@
         <translation>%1 hat diese Regel inzwischen gespeichert.</translation>
     </message>
     <message id="alerting.somebody">
-        <source>Somebody</source>
+        <source>Someone</source>
         <translation>Jemand</translation>
     </message>
     <message id="alerting.overwrite">
@@ -2238,8 +2238,8 @@
         <translation>Panel</translation>
     </message>
     <message id="alerting.nobody">
-        <source>Nobody</source>
-        <translation>Niemand</translation>
+        <source>No contact point</source>
+        <translation>Kein Kontaktpunkt</translation>
     </message>
     <message id="alerting.preview">
         <source>Preview</source>
@@ -2273,8 +2273,8 @@
         <translation>Zufallspfad</translation>
     </message>
     <message id="alerting.givenValues">
-        <source>Given values</source>
-        <translation>Vorgegebene Werte</translation>
+        <source>CSV metric values</source>
+        <translation>CSV-Metrikwerte</translation>
     </message>
     <message id="alerting.asksFor">
         <source>Query type</source>
@@ -2309,7 +2309,7 @@
         <translation>Weitere Einstellungen</translation>
     </message>
     <message id="alerting.alertName">
-        <source>Its alerts are called %1, as in the file that it came from (alert_name in YAML).</source>
+        <source>Its alerts keep the name %1 from the imported file (alert_name in YAML).</source>
         <translation>Ihre Alarme heißen %1, wie in der Datei, aus der sie stammt (alert_name in YAML).</translation>
     </message>
     <message id="alerting.addPoint">
@@ -2619,7 +2619,7 @@
         <translation>Erwartet wird eine Dauer wie 30s, 5m oder 1h</translation>
     </message>
     <message id="alerting.labelsExpected">
-        <source>Expected labels like team=core, with commas between them</source>
+        <source>Expected comma-separated labels, such as team=core</source>
         <translation>Erwartet werden Labels wie team=core, durch Kommas getrennt</translation>
     </message>
     <message id="alerting.jsonExpected">
@@ -2649,7 +2649,7 @@
         <translation>Label hinzufügen</translation>
     </message>
     <message id="alerting.nameTaken">
-        <source>This name is taken</source>
+        <source>This name is already in use</source>
         <translation>Dieser Name ist schon vergeben</translation>
     </message>
     <message id="alerting.remove">
@@ -2717,11 +2717,11 @@
         <translation>Schattenmodus</translation>
     </message>
     <message id="alerting.byFile">
-        <source>Provisioned by a file</source>
+        <source>Provisioned from a file</source>
         <translation>Per Datei provisioniert</translation>
     </message>
     <message id="alerting.byApi">
-        <source>Provisioned by the API</source>
+        <source>Provisioned through the API</source>
         <translation>Per API provisioniert</translation>
     </message>
     <message id="alerting.byDashboard">
@@ -2883,9 +2883,9 @@
         <translation>Gruppieren nach</translation>
     </message>
     <message id="alerting.groupByHelp">
-        <source>Alerts with the same values for these labels share a notification. Three dots mean all labels.</source>
+        <source>Alerts with the same values for these labels share a notification. Use ... to group by all labels.</source>
         <oldsource>Alerts that agree in these labels share a message. Three dots stand for all labels.</oldsource>
-        <translation>Alarme, die in diesen Labels übereinstimmen, teilen sich eine Nachricht. Drei Punkte stehen für alle Labels.</translation>
+        <translation>Alarme, die in diesen Labels übereinstimmen, teilen sich eine Benachrichtigung. Mit ... gruppieren Sie nach allen Labels.</translation>
     </message>
     <message id="alerting.groupWait">
         <source>Group wait</source>
@@ -2936,15 +2936,15 @@
         <translation>Die eigenen Einstellungen der Regel</translation>
     </message>
     <message id="alerting.inhibitions">
-        <source>Inhibit rules</source>
+        <source>Inhibition rules</source>
         <translation>Unterdrückungsregeln</translation>
     </message>
     <message id="alerting.newInhibition">
-        <source>New inhibit rule</source>
+        <source>New inhibition rule</source>
         <translation>Neue Unterdrückungsregel</translation>
     </message>
     <message id="alerting.noInhibitions">
-        <source>An inhibit rule suppresses notifications for some alerts while another alert is firing.</source>
+        <source>An inhibition rule suppresses notifications for some alerts while another alert is firing.</source>
         <oldsource>An inhibit rule holds back some alerts while another one fires.</oldsource>
         <translation>Eine Unterdrückungsregel hält manche Alarme zurück, solange ein anderer ausgelöst ist.</translation>
     </message>
@@ -2969,7 +2969,7 @@
         <translation>Nennen Sie ein Label des Alarms, der die anderen zurückhält.</translation>
     </message>
     <message id="alerting.inhibition">
-        <source>Inhibit rule</source>
+        <source>Inhibition rule</source>
         <translation>Unterdrückungsregel</translation>
     </message>
     <message id="alerting.integrations">
@@ -3081,8 +3081,8 @@
         <translation>Alle Alarme</translation>
     </message>
     <message id="alerting.continues">
-        <source>Continues</source>
-        <translation>Fährt fort</translation>
+        <source>Continue matching</source>
+        <translation>Weiter abgleichen</translation>
     </message>
     <message id="alerting.takesIt">
         <source>Matches</source>
@@ -3090,7 +3090,7 @@
         <translation>Trifft zu</translation>
     </message>
     <message id="alerting.templatesAbout">
-        <source>To use a template in a contact point, call the name after “define”, not the name of its group.</source>
+        <source>To use a template in a contact point, refer to it by the name after “define”, not by the name of its group.</source>
         <oldsource>A contact point uses what is defined here as {{ template &quot;name&quot; . }}.</oldsource>
         <translation>Rufen Sie eine Vorlage im Kontaktpunkt mit dem Namen nach „define“ auf, nicht mit dem Namen ihrer Gruppe.</translation>
     </message>
@@ -3103,9 +3103,9 @@
         <translation>Keine Vorlagen</translation>
     </message>
     <message id="alerting.noTemplatesDo">
-        <source>Notifications use the built-in text.</source>
+        <source>Notifications use the default template.</source>
         <oldsource>Messages have the built-in text.</oldsource>
-        <translation>Nachrichten haben den eingebauten Text.</translation>
+        <translation>Benachrichtigungen verwenden die Standardvorlage.</translation>
     </message>
     <message id="alerting.template">
         <source>Template</source>
@@ -3135,8 +3135,8 @@
         <translation>Ein Zeitplan nennt Zeiten, etwa Wochenenden, in denen eine Richtlinie stumm oder aktiv ist.</translation>
     </message>
     <message id="alerting.when">
-        <source>When</source>
-        <translation>Wann</translation>
+        <source>Time intervals</source>
+        <translation>Zeitintervalle</translation>
     </message>
     <message id="alerting.periods">
         <source>Time intervals (an empty field matches any time)</source>
@@ -3247,7 +3247,7 @@
         <translation>Bearbeiten…</translation>
     </message>
     <message id="alerting.selectNone">
-        <source>Select none</source>
+        <source>Clear selection</source>
         <translation>Auswahl aufheben</translation>
     </message>
     <message id="alerting.editRules" numerus="yes">
@@ -3276,8 +3276,8 @@
         <translation>Beliebig</translation>
     </message>
     <message id="alerting.replaceWith">
-        <source>With</source>
-        <translation>Durch</translation>
+        <source>Replace with</source>
+        <translation>Ersetzen durch</translation>
     </message>
     <message id="alerting.unchanged">
         <source>Keep unchanged</source>
@@ -3434,7 +3434,7 @@
         <translation>Versionen</translation>
     </message>
     <message id="alerting.noVersions">
-        <source>No earlier version is kept.</source>
+        <source>There are no earlier versions.</source>
         <translation>Es gibt keine frühere Version.</translation>
     </message>
     <message id="alerting.version">
@@ -3519,7 +3519,7 @@
         <translation>Vollständig</translation>
     </message>
     <message id="alerting.trialTitle">
-        <source>Run in shadow mode beside your old system</source>
+        <source>Run in shadow mode alongside your old system</source>
         <oldsource>Try it beside your old system</oldsource>
         <translation>Im Schattenmodus neben dem alten System ausführen</translation>
     </message>
@@ -3549,8 +3549,8 @@
         <translation>Warten auf ihr Gegenstück</translation>
     </message>
     <message id="alerting.onlyOurs">
-        <source>Only here</source>
-        <translation>Nur hier</translation>
+        <source>Only in this system</source>
+        <translation>Nur in diesem System</translation>
     </message>
     <message id="alerting.onlyTheirs">
         <source>Only in the old system</source>
@@ -3592,9 +3592,9 @@
         <translation>Der Schattenmodus ist aktiv.</translation>
     </message>
     <message id="alerting.real">
-        <source>Notifications are sent from here.</source>
+        <source>This system now sends the notifications.</source>
         <oldsource>Messages are sent from here.</oldsource>
-        <translation>Nachrichten werden von hier gesendet.</translation>
+        <translation>Dieses System sendet jetzt die Benachrichtigungen.</translation>
     </message>
     <message id="alerting.running">
         <source>Notifications are logged but not sent.</source>
@@ -3663,9 +3663,9 @@
         <translation>Benachrichtigungen an %1 wurden nicht zugestellt.</translation>
     </message>
     <message id="alerting.whoWasTold">
-        <source>Who was notified, and why</source>
+        <source>Notifications</source>
         <oldsource>Who was told, and why</oldsource>
-        <translation>Wer benachrichtigt wurde, und warum</translation>
+        <translation>Benachrichtigungen</translation>
     </message>
     <message id="alerting.allMessages">
         <source>All notifications of this rule</source>
@@ -3741,20 +3741,20 @@
         <translation>OpenAPI herunterladen</translation>
     </message>
     <message id="apidocs.credentials">
-        <source>Programs send the token of a service account in the header Authorization: Bearer TOKEN.</source>
+        <source>Authenticate with a service account token in the header Authorization: Bearer TOKEN.</source>
         <translation>Programme senden das Token eines Dienstkontos im Header Authorization: Bearer TOKEN.</translation>
     </message>
     <message id="apidocs.search">
-        <source>Find a route</source>
-        <translation>Route suchen</translation>
+        <source>Search endpoints</source>
+        <translation>Endpunkte suchen</translation>
     </message>
     <message id="apidocs.none">
-        <source>No route has these words.</source>
-        <translation>Keine Route enthält diese Wörter.</translation>
+        <source>No endpoint matches the search.</source>
+        <translation>Kein Endpunkt passt zur Suche.</translation>
     </message>
     <message id="apidocs.who">
-        <source>Who may ask</source>
-        <translation>Wer anfragen darf</translation>
+        <source>Required access</source>
+        <translation>Erforderlicher Zugriff</translation>
     </message>
     <message id="apidocs.query">
         <source>Query parameters</source>
@@ -3765,12 +3765,12 @@
         <translation>Body der Anfrage</translation>
     </message>
     <message id="apidocs.answer">
-        <source>Answer %1</source>
+        <source>Response %1</source>
         <extracomment>%1: an HTTP status</extracomment>
         <translation>Antwort %1</translation>
     </message>
     <message id="apidocs.otherwise">
-        <source>Other answers</source>
+        <source>Other responses</source>
         <translation>Andere Antworten</translation>
     </message>
     <message id="apidocs.noBody">
@@ -3804,9 +3804,9 @@
         <translation>pausiert, %1 s alt</translation>
     </message>
     <message id="cluster.oldWord">
-        <source>Old data.</source>
+        <source>Outdated data.</source>
         <extracomment>first word of a banner</extracomment>
-        <translation>Alte Daten.</translation>
+        <translation>Veraltete Daten.</translation>
     </message>
     <message id="cluster.old">
         <source>%1. The data below is outdated. The page retries automatically.</source>
@@ -3902,8 +3902,8 @@
         <translation>Alle</translation>
     </message>
     <message id="cluster.fewEvents">
-        <source>Fewer</source>
-        <translation>Weniger</translation>
+        <source>Show fewer</source>
+        <translation>Weniger anzeigen</translation>
     </message>
     <message id="cluster.noEvents">
         <source>Cluster events will appear here.</source>
@@ -4051,8 +4051,8 @@
         <translation>Er beendet seine laufende Arbeit, übergibt seine Leases an andere Knoten und nimmt keine neuen Anfragen an. Er läuft weiter, bis er fortgesetzt oder beendet wird.</translation>
     </message>
     <message id="node.drainLast">
-        <source>It is the last node that serves: nobody can use the cluster until a node is resumed or started.</source>
-        <translation>Er ist der letzte Knoten in Betrieb: Niemand kann den Cluster nutzen, bis ein Knoten fortgesetzt oder gestartet wird.</translation>
+        <source>This is the last ready node. The cluster will be unavailable until you resume or start a node.</source>
+        <translation>Dies ist der letzte bereite Knoten. Der Cluster ist nicht verfügbar, bis Sie einen Knoten fortsetzen oder starten.</translation>
     </message>
     <message id="node.drain">
         <source>Drain</source>
@@ -4072,7 +4072,7 @@
         <translation>%1 fortsetzen</translation>
     </message>
     <message id="node.resumeEffect">
-        <source>It takes requests and leases again.</source>
+        <source>The node accepts requests and acquires leases again.</source>
         <translation>Er nimmt wieder Anfragen und Leases an.</translation>
     </message>
     <message id="node.resume">
@@ -4110,7 +4110,7 @@
         <translation>Weicht ab</translation>
     </message>
     <message id="setting.same">
-        <source>the same</source>
+        <source>same</source>
         <translation>gleich</translation>
     </message>
     <message id="setting.search">
@@ -4118,7 +4118,7 @@
         <translation>Einstellungen suchen</translation>
     </message>
     <message id="setting.onlyDiffering">
-        <source>Only what differs from other nodes</source>
+        <source>Only settings that differ between nodes</source>
         <translation>Nur Abweichungen von anderen Knoten</translation>
     </message>
     <message id="setting.allSame">
@@ -4183,7 +4183,7 @@
         <translation>%1 wurde gestartet</translation>
     </message>
     <message id="job.runsAlready">
-        <source>%1 is running already.</source>
+        <source>%1 is already running.</source>
         <translation>%1 läuft bereits.</translation>
     </message>
     <message id="dash.ready">
@@ -4256,7 +4256,7 @@
         <translation>Bearbeiten Sie das Dashboard, um ein Panel hinzuzufügen.</translation>
     </message>
     <message id="dash.noPanel">
-        <source>This dashboard has no such panel</source>
+        <source>Panel not found in this dashboard</source>
         <translation>Dieses Dashboard hat kein solches Panel</translation>
     </message>
     <message id="dash.toList">
@@ -4264,9 +4264,9 @@
         <translation>Alle Dashboards</translation>
     </message>
     <message id="dash.asSaved">
-        <source>Open it as it was saved</source>
+        <source>Open with saved defaults</source>
         <extracomment>opens a dashboard without the range and the values that its address asked for</extracomment>
-        <translation>So öffnen, wie es gespeichert wurde</translation>
+        <translation>Mit gespeicherten Standardwerten öffnen</translation>
     </message>
     <message id="row.untitled">
         <source>Row</source>
@@ -4310,7 +4310,7 @@
         <translation>Die Datenbank ist nicht verfügbar. Das Dashboard wird im Stand von %1 angezeigt.</translation>
     </message>
     <message id="notice.somebody">
-        <source>somebody</source>
+        <source>someone</source>
         <extracomment>who saved or deleted the dashboard, where no name is known</extracomment>
         <translation>jemandem</translation>
     </message>
@@ -4392,13 +4392,13 @@
         <translation>Keine Annotationen in diesem Zeitraum</translation>
     </message>
     <message id="panel.unsupported">
-        <source>panels cannot be drawn here.</source>
+        <source>panels are not supported.</source>
         <extracomment>follows the name of a panel type</extracomment>
-        <translation>kann hier nicht gezeichnet werden.</translation>
+        <translation>wird nicht unterstützt.</translation>
     </message>
     <message id="panel.notDrawn">
-        <source>Not drawn</source>
-        <translation>Nicht gezeichnet</translation>
+        <source>Not supported</source>
+        <translation>Nicht unterstützt</translation>
     </message>
     <message id="menu.of">
         <source>Menu of %1</source>
@@ -4501,8 +4501,8 @@
         <translation>Knotengraph</translation>
     </message>
     <message id="panelType.geomap">
-        <source>Map</source>
-        <translation>Karte</translation>
+        <source>Geomap</source>
+        <translation>Geomap</translation>
     </message>
     <message id="panelType.canvas">
         <source>Canvas</source>
@@ -4517,7 +4517,7 @@
         <translation>Alarmliste</translation>
     </message>
     <message id="panelType.annolist">
-        <source>Annotation list</source>
+        <source>Annotations list</source>
         <translation>Annotationsliste</translation>
     </message>
     <message id="panelType.news">
@@ -4609,7 +4609,7 @@
         <translation>Name</translation>
     </message>
     <message id="legend.off">
-        <source>switched off</source>
+        <source>hidden</source>
         <extracomment>a series that has been switched off</extracomment>
         <translation>ausgeblendet</translation>
     </message>
@@ -4876,11 +4876,11 @@
         <translation>Aktualisieren</translation>
     </message>
     <message id="refresh.every">
-        <source>Refresh period</source>
+        <source>Refresh interval</source>
         <translation>Aktualisierungsintervall</translation>
     </message>
     <message id="refresh.everyNow">
-        <source>Refresh period: %1</source>
+        <source>Refresh interval: %1</source>
         <extracomment>%1: period, such as 10s, or Off</extracomment>
         <translation>Aktualisierungsintervall: %1</translation>
     </message>
@@ -4911,9 +4911,9 @@
         <translation>Filter hinzufügen</translation>
     </message>
     <message id="filter.change">
-        <source>Change filter %1</source>
+        <source>Edit filter %1</source>
         <extracomment>%1: the filter, such as job = api</extracomment>
-        <translation>Filter %1 ändern</translation>
+        <translation>Filter %1 bearbeiten</translation>
     </message>
     <message id="filter.remove">
         <source>Remove filter %1</source>
@@ -4926,16 +4926,16 @@
         <translation>Label</translation>
     </message>
     <message id="filter.comparison">
-        <source>Comparison</source>
+        <source>Operator</source>
         <extracomment>how a label is compared with a value</extracomment>
-        <translation>Vergleich</translation>
+        <translation>Operator</translation>
     </message>
     <message id="filter.equals">
         <source>equals</source>
         <translation>ist gleich</translation>
     </message>
     <message id="filter.differs">
-        <source>differs from</source>
+        <source>does not equal</source>
         <translation>ist ungleich</translation>
     </message>
     <message id="filter.matches">
@@ -4953,7 +4953,7 @@
         <translation>Wert</translation>
     </message>
     <message id="filter.expectedLabel">
-        <source>Expected the name of a label, such as job</source>
+        <source>Expected a label name, such as job</source>
         <translation>Erwartet wird der Name eines Labels, etwa job</translation>
     </message>
     <message id="filter.noList">
@@ -5005,11 +5005,11 @@
         <translation>Link kopiert.</translation>
     </message>
     <message id="share.notCopied">
-        <source>The browser does not let this page write to the clipboard. Copy this:</source>
+        <source>The browser blocked access to the clipboard. Copy this manually:</source>
         <translation>Der Browser lässt diese Seite nicht in die Zwischenablage schreiben. Kopieren Sie dies:</translation>
     </message>
     <message id="share.pasteHere">
-        <source>The browser does not let this page read the clipboard. Paste here:</source>
+        <source>The browser blocked access to the clipboard. Paste here:</source>
         <translation>Der Browser lässt diese Seite die Zwischenablage nicht lesen. Fügen Sie hier ein:</translation>
     </message>
     <message id="dash.export">
@@ -5044,7 +5044,7 @@
         <translation>Dashboard</translation>
     </message>
     <message id="keys.panel">
-        <source>Panel with the focus or under the pointer</source>
+        <source>Focused or hovered panel</source>
         <translation>Panel mit dem Fokus oder unter dem Mauszeiger</translation>
     </message>
     <message id="keys.zoomIn">
@@ -5052,36 +5052,36 @@
         <translation>Hineinzoomen</translation>
     </message>
     <message id="keys.earlier">
-        <source>Earlier</source>
-        <translation>Früher</translation>
+        <source>Move time range back</source>
+        <translation>Zeitraum zurück verschieben</translation>
     </message>
     <message id="keys.later">
-        <source>Later</source>
-        <translation>Später</translation>
+        <source>Move time range forward</source>
+        <translation>Zeitraum vorwärts verschieben</translation>
     </message>
     <message id="keys.absolute">
-        <source>Make the range absolute</source>
+        <source>Make the time range absolute</source>
         <translation>Zeitraum absolut machen</translation>
     </message>
     <message id="keys.leave">
-        <source>Leave the full view or kiosk mode</source>
+        <source>Exit panel view or kiosk mode</source>
         <translation>Vollansicht oder Kioskmodus verlassen</translation>
     </message>
     <message id="keys.noPanel">
-        <source>Point at a panel first, or move the focus into one.</source>
+        <source>Hover over a panel or focus it first.</source>
         <translation>Zeigen Sie zuerst auf ein Panel oder setzen Sie den Fokus hinein.</translation>
     </message>
     <message id="keys.sharing">
-        <source>Crosshair: alone, shared, with tooltips</source>
+        <source>Cycle shared crosshair and tooltip</source>
         <translation>Fadenkreuz: einzeln, gemeinsam, mit Tooltips</translation>
     </message>
     <message id="keys.openRows">
-        <source>Open all rows</source>
-        <translation>Alle Zeilen aufklappen</translation>
+        <source>Expand all rows</source>
+        <translation>Alle Zeilen ausklappen</translation>
     </message>
     <message id="keys.closeRows">
-        <source>Close all rows</source>
-        <translation>Alle Zeilen zuklappen</translation>
+        <source>Collapse all rows</source>
+        <translation>Alle Zeilen einklappen</translation>
     </message>
     <message id="keys.sharingOff">
         <source>Crosshair not shared</source>
@@ -5096,20 +5096,20 @@
         <translation>Gemeinsame Tooltips</translation>
     </message>
     <message id="sources.word">
-        <source>Other data sources.</source>
-        <translation>Andere Datenquellen.</translation>
+        <source>Data source not found.</source>
+        <translation>Datenquelle nicht gefunden.</translation>
     </message>
     <message id="sources.shownFrom">
-        <source>“%1” is not here; its data is shown from “%2”.</source>
-        <translation>„%1“ gibt es hier nicht; die Daten kommen aus „%2“.</translation>
+        <source>“%1” does not exist. “%2” is used instead.</source>
+        <translation>„%1“ existiert nicht. Stattdessen wird „%2“ verwendet.</translation>
     </message>
     <message id="sources.severalFit">
-        <source>“%1” is not here. Which data source is meant? Somebody who may edit the dashboard can choose.</source>
-        <translation>„%1“ gibt es hier nicht. Welche Datenquelle ist gemeint? Wer das Dashboard bearbeiten darf, kann wählen.</translation>
+        <source>“%1” does not exist. Anyone who can edit the dashboard can choose a substitute.</source>
+        <translation>„%1“ existiert nicht. Wer das Dashboard bearbeiten darf, kann einen Ersatz wählen.</translation>
     </message>
     <message id="sources.noneFits">
-        <source>“%1” is not here, nor any other data source of the kind %2.</source>
-        <translation>„%1“ gibt es hier nicht, und auch keine andere Datenquelle der Art %2.</translation>
+        <source>“%1” does not exist, and there is no other data source of type %2.</source>
+        <translation>„%1“ existiert nicht, und es gibt keine andere Datenquelle vom Typ %2.</translation>
     </message>
     <message id="sources.unnamed">
         <source>default</source>
@@ -5121,16 +5121,16 @@
         <translation>Datenquellen wählen</translation>
     </message>
     <message id="sources.insteadOf">
-        <source>Instead of “%1”</source>
-        <translation>Statt „%1“</translation>
+        <source>Substitute for “%1”</source>
+        <translation>Ersatz für „%1“</translation>
     </message>
     <message id="sources.effect">
-        <source>This holds for all panels and for everybody, also for later versions of the dashboard. Its JSON stays as it is.</source>
+        <source>This applies to all panels, all users and later versions of the dashboard. The dashboard JSON is not changed.</source>
         <translation>Das gilt für alle Panels und für alle Personen, auch für spätere Versionen des Dashboards. Sein JSON bleibt unverändert.</translation>
     </message>
     <message id="sources.keep">
-        <source>Use these</source>
-        <translation>Diese verwenden</translation>
+        <source>Use these data sources</source>
+        <translation>Diese Datenquellen verwenden</translation>
     </message>
     <message id="edit.addPanel">
         <source>Add panel</source>
@@ -5191,11 +5191,11 @@
         <translation>Zeile hinzufügen</translation>
     </message>
     <message id="edit.copied">
-        <source>“%1” is copied. Paste it while editing any dashboard.</source>
+        <source>Copied “%1”. Paste it while editing any dashboard.</source>
         <translation>„%1“ ist kopiert. Fügen Sie es beim Bearbeiten eines beliebigen Dashboards ein.</translation>
     </message>
     <message id="edit.placeOf">
-        <source>%1: column %2, line %3, %4 wide, %5 high</source>
+        <source>%1: column %2, row %3, %4 wide, %5 high</source>
         <translation>%1: Spalte %2, Reihe %3, %4 breit, %5 hoch</translation>
     </message>
     <message id="edit.panel">
@@ -5227,7 +5227,7 @@
         <translation>Einstellungen</translation>
     </message>
     <message id="edit.place">
-        <source>place</source>
+        <source>position</source>
         <translation>Position</translation>
     </message>
     <message id="edit.panelNumber">
@@ -5247,12 +5247,12 @@
         <translation>%1 ist %2: Erwartet wird %3.</translation>
     </message>
     <message id="edit.schemaText">
-        <source>text</source>
-        <translation>Text</translation>
+        <source>a string</source>
+        <translation>eine Zeichenkette</translation>
     </message>
     <message id="edit.schemaWord">
-        <source>text that is not empty</source>
-        <translation>ein nicht leerer Text</translation>
+        <source>a non-empty string</source>
+        <translation>eine nicht leere Zeichenkette</translation>
     </message>
     <message id="edit.schemaFlag">
         <source>true or false</source>
@@ -5283,7 +5283,7 @@
         <translation>ein Objekt</translation>
     </message>
     <message id="edit.schemaTwice">
-        <source>%1 is %2 more than once: expected each to have its own.</source>
+        <source>%1 is %2 more than once: expected unique values.</source>
         <translation>%1 ist mehrmals %2: Jeder Wert darf nur einmal vorkommen.</translation>
     </message>
     <message id="edit.schemaDeep">
@@ -5291,12 +5291,12 @@
         <translation>Das JSON ist tiefer als %1 Ebenen verschachtelt.</translation>
     </message>
     <message id="edit.schemaElement">
-        <source>the panel that the layout names</source>
+        <source>the panel that the layout refers to</source>
         <translation>das Panel, das im Layout genannt ist</translation>
     </message>
     <message id="edit.takeDraft">
-        <source>Continue the draft</source>
-        <translation>Entwurf fortsetzen</translation>
+        <source>Restore draft</source>
+        <translation>Entwurf wiederherstellen</translation>
     </message>
     <message id="edit.undone">
         <source>Undone: %1</source>
@@ -5331,7 +5331,7 @@
         <translation>Das automatische Raster bestimmt die Größe seiner Panels.</translation>
     </message>
     <message id="edit.heldAt">
-        <source>Column %1, line %2, %3 wide, %4 high</source>
+        <source>Column %1, row %2, %3 wide, %4 high</source>
         <translation>Spalte %1, Reihe %2, %3 breit, %4 hoch</translation>
     </message>
     <message id="edit.move">
@@ -5364,7 +5364,7 @@
         <translation>Per Regel ein- oder ausblenden</translation>
     </message>
     <message id="edit.unlink">
-        <source>Unlink from the library</source>
+        <source>Unlink library panel</source>
         <translation>Von der Bibliothek lösen</translation>
     </message>
     <message id="edit.toLibrary">
@@ -5574,15 +5574,15 @@
         <translation>Kein Bibliothekspanel gefunden. Im Menü eines Panels können Sie eines erstellen.</translation>
     </message>
     <message id="edit.libraryClash">
-        <source>Somebody else changed %2 of the library panel “%1”. Undo that change, or unlink the panel to keep yours.</source>
-        <translation>Jemand anderes hat %2 des Bibliothekspanels „%1“ geändert. Machen Sie diese Änderung rückgängig oder lösen Sie das Panel von der Bibliothek, um Ihre zu behalten.</translation>
+        <source>Someone else changed %2 of the library panel “%1”. Undo your change, or unlink the panel to keep it.</source>
+        <translation>Jemand anderes hat %2 des Bibliothekspanels „%1“ geändert. Machen Sie Ihre Änderung rückgängig oder lösen Sie das Panel von der Bibliothek, um sie zu behalten.</translation>
     </message>
     <message id="edit.otherDraft">
-        <source>Unsaved draft of %1.</source>
+        <source>Unsaved draft from %1.</source>
         <translation>Ungespeicherter Entwurf vom %1.</translation>
     </message>
     <message id="edit.otherDraftFrom">
-        <source>It is from another tab, or from one that was closed.</source>
+        <source>The draft is from another browser tab, which may have been closed.</source>
         <translation>Er stammt aus einem anderen oder einem geschlossenen Tab.</translation>
     </message>
     <message id="edit.willMerge">
@@ -5590,15 +5590,15 @@
         <translation>Beim Speichern werden diese Änderungen angezeigt und mit Ihren zusammengeführt.</translation>
     </message>
     <message id="edit.lockedWord">
-        <source>Not saved here.</source>
-        <translation>Hier nicht gespeichert.</translation>
+        <source>Cannot be saved here.</source>
+        <translation>Kann hier nicht gespeichert werden.</translation>
     </message>
     <message id="edit.provisionedWord">
         <source>Provisioned.</source>
         <translation>Provisioniert.</translation>
     </message>
     <message id="edit.provisioned">
-        <source>The next change of the file %1 replaces what is saved here.</source>
+        <source>The next change to the file %1 overwrites what you save here.</source>
         <translation>Die nächste Änderung der Datei %1 ersetzt, was hier gespeichert wird.</translation>
     </message>
     <message id="edit.twiceWord">
@@ -5607,7 +5607,7 @@
         <translation>Ein Panel steht an mehreren Stellen.</translation>
     </message>
     <message id="edit.twice">
-        <source>Saving gives each place a copy of its own.</source>
+        <source>Saving creates a separate copy for each place.</source>
         <translation>Beim Speichern erhält jede Stelle eine eigene Kopie.</translation>
     </message>
     <message id="edit.upgradedWord">
@@ -5625,16 +5625,16 @@
         <translation>Bibliothekspanel „%1“.</translation>
     </message>
     <message id="edit.libraryUsers" numerus="yes">
-        <source>Saving changes it wherever it is used: on %n dashboards so far.</source>
+        <source>Saving changes it everywhere. It is used on %n dashboards.</source>
         <translation>
             <numerusform>Speichern ändert es überall, wo es verwendet wird: bisher in %n Dashboard.</numerusform>
             <numerusform>Speichern ändert es überall, wo es verwendet wird: bisher in %n Dashboards.</numerusform>
         </translation>
-        <extra-one>Saving changes it wherever it is used: on %n dashboard so far.</extra-one>
-        <extra-other>Saving changes it wherever it is used: on %n dashboards so far.</extra-other>
+        <extra-one>Saving changes it everywhere. It is used on %n dashboard.</extra-one>
+        <extra-other>Saving changes it everywhere. It is used on %n dashboards.</extra-other>
     </message>
     <message id="edit.lockedRight">
-        <source>You may not change this dashboard. You can save a copy.</source>
+        <source>You do not have permission to change this dashboard. You can save a copy.</source>
         <translation>Sie dürfen dieses Dashboard nicht ändern. Sie können eine Kopie speichern.</translation>
     </message>
     <message id="edit.lockedFile">
@@ -5650,7 +5650,7 @@
         <translation>Zu groß, um es hier anzuordnen</translation>
     </message>
     <message id="edit.tooLargeDo">
-        <source>The grid takes %1 panels, rows and tabs; this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings.</source>
+        <source>The layout editor supports up to %1 panels, rows and tabs, and this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings.</source>
         <translation>Das Raster fasst %1 Panels, Zeilen und Tabs; dieses Dashboard hat %2. Bearbeiten Sie ein Panel über sein Menü im Dashboard oder ändern Sie das JSON in den Einstellungen.</translation>
     </message>
     <message id="edit.makeEditable">
@@ -5664,20 +5664,20 @@
     <message id="edit.notPermitted">
         <source>You need permission to edit this dashboard.</source>
         <oldsource>Changing this dashboard takes the right to edit it.</oldsource>
-        <translation>Zum Ändern dieses Dashboards ist das Recht zum Bearbeiten nötig.</translation>
+        <translation>Sie brauchen die Berechtigung, dieses Dashboard zu bearbeiten.</translation>
     </message>
     <message id="edit.questionTitle">
         <source>Add panels from a question</source>
         <translation>Panels aus einer Frage hinzufügen</translation>
     </message>
     <message id="edit.noMetric" numerus="yes">
-        <source>None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.</source>
+        <source>None of the data source’s %n metrics matches “%1”. Try fewer words, or part of a metric name.</source>
         <translation>
             <numerusform>Die %n Metrik der Datenquelle passt nicht zu „%1“. Versuchen Sie weniger Wörter oder Wörter aus dem Namen einer Metrik.</numerusform>
             <numerusform>Keine der %n Metriken der Datenquelle passt zu „%1“. Versuchen Sie weniger Wörter oder Wörter aus dem Namen einer Metrik.</numerusform>
         </translation>
-        <extra-one>The source has %n metric, and it does not fit “%1”.</extra-one>
-        <extra-other>None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.</extra-other>
+        <extra-one>The data source’s %n metric does not match “%1”. Try fewer words, or part of a metric name.</extra-one>
+        <extra-other>None of the data source’s %n metrics matches “%1”. Try fewer words, or part of a metric name.</extra-other>
     </message>
     <message id="edit.noneTicked">
         <source>Enter a question and select at least one panel.</source>
@@ -5755,17 +5755,17 @@
         <translation>Es gibt keine Unterschiede.</translation>
     </message>
     <message id="edit.bothChanged">
-        <source>Both changed %1</source>
-        <translation>Beide haben %1 geändert</translation>
+        <source>Conflict in %1</source>
+        <translation>Konflikt in %1</translation>
     </message>
     <message id="edit.mine">
         <source>Keep mine</source>
         <translation>Meine behalten</translation>
     </message>
     <message id="edit.theirs">
-        <source>Use the saved one</source>
+        <source>Keep theirs</source>
         <oldsource>Take the saved one</oldsource>
-        <translation>Die gespeicherte nehmen</translation>
+        <translation>Andere Version behalten</translation>
     </message>
     <message id="edit.discard">
         <source>Discard</source>
@@ -5788,7 +5788,7 @@
         <translation>Änderungen an Bibliothekspanels bleiben im Entwurf dieses Dashboards.</translation>
     </message>
     <message id="edit.libraryUnsaved">
-        <source>The dashboard is saved, the library panel “%1” is not. %2</source>
+        <source>The dashboard was saved, but the library panel “%1” was not. %2</source>
         <translation>Das Dashboard ist gespeichert, das Bibliothekspanel „%1“ nicht. %2</translation>
     </message>
     <message id="edit.takeSaved">
@@ -5809,25 +5809,25 @@
         <translation>Sie haben Version %1 an anderer Stelle gespeichert.</translation>
     </message>
     <message id="edit.theySaved">
-        <source>%1 saved version %2 meanwhile.</source>
+        <source>%1 saved version %2 while you were editing.</source>
         <translation>%1 hat inzwischen Version %2 gespeichert.</translation>
     </message>
     <message id="edit.choose" numerus="yes">
-        <source>Both changed %n things: choose what holds. The rest is merged.</source>
+        <source>%n changes conflict. Choose which version to keep for each. The other changes are merged.</source>
         <translation>
             <numerusform>Beide haben %n Stelle geändert: Wählen Sie, was gilt. Der Rest wird zusammengeführt.</numerusform>
             <numerusform>Beide haben %n Stellen geändert: Wählen Sie, was gilt. Der Rest wird zusammengeführt.</numerusform>
         </translation>
-        <extra-one>Both changed %n thing: choose what holds. The rest is merged.</extra-one>
-        <extra-other>Both changed %n things: choose what holds. The rest is merged.</extra-other>
+        <extra-one>%n change conflicts. Choose which version to keep. The other changes are merged.</extra-one>
+        <extra-other>%n changes conflict. Choose which version to keep for each. The other changes are merged.</extra-other>
     </message>
     <message id="edit.mergedWell">
-        <source>The changes of both are kept.</source>
+        <source>Your changes and theirs are merged.</source>
         <translation>Die Änderungen beider bleiben erhalten.</translation>
     </message>
     <message id="edit.theirChanges">
-        <source>Saved meanwhile</source>
-        <translation>Inzwischen gespeichert</translation>
+        <source>Their changes</source>
+        <translation>Änderungen der anderen Version</translation>
     </message>
     <message id="edit.saveTitle">
         <source>Save dashboard</source>
@@ -5850,8 +5850,8 @@
         <translation>Notiz</translation>
     </message>
     <message id="edit.messageHint">
-        <source>What changed, and why</source>
-        <translation>Was sich geändert hat, und warum</translation>
+        <source>Describe your changes</source>
+        <translation>Beschreiben Sie Ihre Änderungen</translation>
     </message>
     <message id="edit.keepView">
         <source>Save the current time range and variable values as defaults</source>
@@ -5873,8 +5873,8 @@
         <translation>Das Dashboard wird ab jetzt in der klassischen Form gespeichert.</translation>
     </message>
     <message id="edit.myChanges">
-        <source>What this save changes</source>
-        <translation>Was dieses Speichern ändert</translation>
+        <source>Changes to save</source>
+        <translation>Zu speichernde Änderungen</translation>
     </message>
     <message id="edit.gone">
         <source>This dashboard has been deleted. Your draft can be saved as a new one.</source>
@@ -6011,8 +6011,8 @@
         <translation>Tabs, das automatische Raster, Anzeigeregeln und Variablen eines Abschnitts brauchen Schema v2.</translation>
     </message>
     <message id="edit.grid">
-        <source>Grid of 24 columns</source>
-        <translation>Raster mit 24 Spalten</translation>
+        <source>Custom grid</source>
+        <translation>Freies Raster</translation>
     </message>
     <message id="edit.autoGrid">
         <source>Auto grid</source>
@@ -6028,8 +6028,8 @@
         <translation>Tabs</translation>
     </message>
     <message id="edit.arrangedIn">
-        <source>Arranged in</source>
-        <translation>Anordnung</translation>
+        <source>Layout type</source>
+        <translation>Layout-Typ</translation>
     </message>
     <message id="edit.flattens">
         <source>All panels move into one grid. The rows or tabs are removed, with their rules and variables.</source>
@@ -6053,8 +6053,8 @@
         <translation>Abhängig von</translation>
     </message>
     <message id="edit.comparison">
-        <source>Comparison</source>
-        <translation>Vergleich</translation>
+        <source>Operator</source>
+        <translation>Operator</translation>
     </message>
     <message id="edit.equals">
         <source>is</source>
@@ -6073,7 +6073,7 @@
         <translation>passt nicht auf</translation>
     </message>
     <message id="edit.hasData">
-        <source>There is data</source>
+        <source>Has data</source>
         <translation>Es gibt Daten</translation>
     </message>
     <message id="edit.shorterThan">
@@ -6115,8 +6115,8 @@
         <translation>Eine Bedingung gilt</translation>
     </message>
     <message id="edit.fixedWord">
-        <source>Fixed place.</source>
-        <translation>Feste Position.</translation>
+        <source>Custom grid.</source>
+        <translation>Freies Raster.</translation>
     </message>
     <message id="edit.useAutoGrid">
         <source>Use an auto grid</source>
@@ -6129,11 +6129,11 @@
         <translation>Ein einzelnes Panel lässt sich nur in einem automatischen Raster ein- und ausblenden. Ganze Zeilen und Tabs können in jedem Layout Regeln haben.</translation>
     </message>
     <message id="edit.rulesOf">
-        <source>When “%1” is shown</source>
-        <translation>Wann „%1“ angezeigt wird</translation>
+        <source>Show/hide rules of “%1”</source>
+        <translation>Anzeigeregeln von „%1“</translation>
     </message>
     <message id="edit.noSection">
-        <source>This row or tab is no longer there.</source>
+        <source>This row or tab no longer exists.</source>
         <translation>Diese Zeile oder diesen Tab gibt es nicht mehr.</translation>
     </message>
     <message id="edit.repeat">
@@ -6188,8 +6188,8 @@
         <translation>Wie im Browser</translation>
     </message>
     <message id="edit.weekStart">
-        <source>First day of the week</source>
-        <translation>Erster Tag der Woche</translation>
+        <source>Week start</source>
+        <translation>Wochenbeginn</translation>
     </message>
     <message id="edit.monday">
         <source>Monday</source>
@@ -6204,7 +6204,7 @@
         <translation>Sonntag</translation>
     </message>
     <message id="edit.fiscal">
-        <source>First month of the fiscal year</source>
+        <source>Fiscal year start month</source>
         <translation>Erster Monat des Geschäftsjahres</translation>
     </message>
     <message id="edit.refreshChoices">
@@ -6225,7 +6225,7 @@
         <translation>Erwartet wird eine Zeit wie now-6h oder 2026-01-31 08:00.</translation>
     </message>
     <message id="edit.periodExpected">
-        <source>Expected a period such as 30s or 5m, or nothing.</source>
+        <source>Expected a duration such as 30s or 5m, or an empty field.</source>
         <translation>Erwartet wird ein Intervall wie 30s oder 5m, oder nichts.</translation>
     </message>
     <message id="edit.time">
@@ -6242,8 +6242,8 @@
         <translation>Verzögerung von „jetzt“</translation>
     </message>
     <message id="edit.noJson">
-        <source>This is not JSON: %1</source>
-        <translation>Das ist kein JSON: %1</translation>
+        <source>This is not valid JSON: %1</source>
+        <translation>Ungültiges JSON: %1</translation>
     </message>
     <message id="edit.editJson">
         <source>Edit JSON</source>
@@ -6260,17 +6260,17 @@
         <translation>Klassisches Schema. Was die Prüfung besteht, ist sofort im Entwurf.</translation>
     </message>
     <message id="edit.jsonLabel">
-        <source>JSON of the dashboard</source>
+        <source>Dashboard JSON</source>
         <translation>JSON des Dashboards</translation>
     </message>
     <message id="edit.problems" numerus="yes">
-        <source>Not in the draft: %n problems</source>
+        <source>Not applied: %n problems</source>
         <translation>
-            <numerusform>Nicht im Entwurf: %n Problem</numerusform>
-            <numerusform>Nicht im Entwurf: %n Probleme</numerusform>
+            <numerusform>Nicht übernommen: %n Problem</numerusform>
+            <numerusform>Nicht übernommen: %n Probleme</numerusform>
         </translation>
-        <extra-one>Not in the draft: %n problem</extra-one>
-        <extra-other>Not in the draft: %n problems</extra-other>
+        <extra-one>Not applied: %n problem</extra-one>
+        <extra-other>Not applied: %n problems</extra-other>
     </message>
     <message id="edit.leadsTo">
         <source>Link type</source>
@@ -6532,7 +6532,7 @@
         <extra-other>Preview: %n values</extra-other>
     </message>
     <message id="edit.nameExpected">
-        <source>Expected letters, digits and _, with no digit or __ in front.</source>
+        <source>Use only letters, digits and _. The name cannot start with a digit or __.</source>
         <translation>Erwartet werden Buchstaben, Ziffern und _, am Anfang keine Ziffer und kein __.</translation>
     </message>
     <message id="edit.nameTaken">
@@ -6553,13 +6553,13 @@
         <translation>Layout</translation>
     </message>
     <message id="edit.usedBy" numerus="yes">
-        <source>%n parts use it: %1</source>
+        <source>Used in %n places: %1</source>
         <translation>
             <numerusform>%n Stelle verwendet sie: %1</numerusform>
             <numerusform>%n Stellen verwenden sie: %1</numerusform>
         </translation>
-        <extra-one>%n part uses it: %1</extra-one>
-        <extra-other>%n parts use it: %1</extra-other>
+        <extra-one>Used in %n place: %1</extra-one>
+        <extra-other>Used in %n places: %1</extra-other>
     </message>
     <message id="edit.editVariables">
         <source>Edit variables</source>
@@ -6579,7 +6579,7 @@
         <translation>Sie wird sofort als neue Version gespeichert und ersetzt Ihre ungespeicherten Änderungen. „Rückgängig“ holt diese zurück.</translation>
     </message>
     <message id="edit.restoreEffect">
-        <source>It is saved at once as a new version. The versions in between stay.</source>
+        <source>It is saved immediately as a new version. The other versions are kept.</source>
         <translation>Sie wird sofort als neue Version gespeichert. Die Versionen dazwischen bleiben.</translation>
     </message>
     <message id="edit.restore">
@@ -6627,7 +6627,7 @@
         <translation>Versionen</translation>
     </message>
     <message id="edit.older">
-        <source>Show older ones</source>
+        <source>Show older versions</source>
         <translation>Ältere anzeigen</translation>
     </message>
     <message id="edit.startWith">
@@ -6767,35 +6767,35 @@
         <translation>Anmelden</translation>
     </message>
     <message id="login.userMissing">
-        <source>Type your user name or e-mail address.</source>
+        <source>Enter your user name or e-mail address.</source>
         <translation>Geben Sie Ihren Benutzernamen oder Ihre E-Mail-Adresse ein.</translation>
     </message>
     <message id="login.passwordMissing">
-        <source>Type your password.</source>
+        <source>Enter your password.</source>
         <translation>Geben Sie Ihr Passwort ein.</translation>
     </message>
     <message id="login.notSignedIn">
-        <source>Not signed in.</source>
-        <translation>Nicht angemeldet.</translation>
+        <source>Sign-in failed.</source>
+        <translation>Anmeldung fehlgeschlagen.</translation>
     </message>
     <message id="login.codeUsed">
-        <source>This sign-in link does not work any more. Sign in with your password, or make another link.</source>
+        <source>This sign-in link is no longer valid. Sign in with your password, or create a new link.</source>
         <translation>Dieser Anmeldelink gilt nicht mehr. Melden Sie sich mit Ihrem Passwort an oder erzeugen Sie einen neuen Link.</translation>
     </message>
     <message id="login.wrong">
-        <source>User name and password do not fit together.</source>
-        <translation>Benutzername und Passwort passen nicht zusammen.</translation>
+        <source>Incorrect user name or password.</source>
+        <translation>Benutzername oder Passwort ist falsch.</translation>
     </message>
     <message id="login.disabled">
-        <source>Signing in with a password is switched off here.</source>
-        <translation>Die Anmeldung mit Passwort ist hier abgeschaltet.</translation>
+        <source>Password sign-in is disabled on this server.</source>
+        <translation>Die Anmeldung mit Passwort ist auf diesem Server deaktiviert.</translation>
     </message>
     <message id="login.throttled">
-        <source>Too many tries. Wait a moment, then try again.</source>
+        <source>Too many attempts. Wait a moment, then try again.</source>
         <translation>Zu viele Versuche. Warten Sie einen Moment und versuchen Sie es dann erneut.</translation>
     </message>
     <message id="login.throttledFor">
-        <source>Too many tries. Wait %1 s, then try again.</source>
+        <source>Too many attempts. Wait %1 s, then try again.</source>
         <translation>Zu viele Versuche. Warten Sie %1 s und versuchen Sie es dann erneut.</translation>
     </message>
     <message id="login.noDatabase">
@@ -6803,35 +6803,35 @@
         <translation>Der Knoten erreicht seine Datenbank nicht. Versuchen Sie es gleich noch einmal.</translation>
     </message>
     <message id="login.unreachable">
-        <source>No node answers. Try again in a moment.</source>
+        <source>No node is responding. Try again in a moment.</source>
         <translation>Kein Knoten antwortet. Versuchen Sie es gleich noch einmal.</translation>
     </message>
     <message id="login.broken">
-        <source>Something failed in the node. Try again.</source>
-        <translation>Im Knoten ist etwas fehlgeschlagen. Versuchen Sie es erneut.</translation>
+        <source>Internal server error. Try again.</source>
+        <translation>Interner Serverfehler. Versuchen Sie es erneut.</translation>
     </message>
     <message id="login.forgotten">
-        <source>Forgotten the password? An administrator can set a new one.</source>
+        <source>Forgot your password? An administrator can reset it.</source>
         <translation>Passwort vergessen? Ein Administrator kann ein neues setzen.</translation>
     </message>
     <message id="login.stateUp">
-        <source>This node is up, sign-in works</source>
+        <source>This node is up. You can sign in.</source>
         <translation>Dieser Knoten ist in Betrieb, die Anmeldung funktioniert</translation>
     </message>
     <message id="login.stateNodes">
-        <source>%1 of %2 nodes are up, sign-in works</source>
+        <source>%1 of %2 nodes are up. You can sign in.</source>
         <translation>%1 von %2 Knoten in Betrieb, die Anmeldung funktioniert</translation>
     </message>
     <message id="login.stateAsking">
-        <source>Asking the node</source>
-        <translation>Der Knoten wird gefragt</translation>
+        <source>Checking node status</source>
+        <translation>Knotenstatus wird geprüft</translation>
     </message>
     <message id="login.stateAway">
-        <source>No node answers</source>
+        <source>No node is responding</source>
         <translation>Kein Knoten antwortet</translation>
     </message>
     <message id="login.stateNoDatabase">
-        <source>The node waits for its database</source>
+        <source>The node is waiting for its database</source>
         <translation>Der Knoten wartet auf seine Datenbank</translation>
     </message>
     <message id="reset.forgotten">
@@ -6839,15 +6839,15 @@
         <translation>Passwort vergessen?</translation>
     </message>
     <message id="reset.send">
-        <source>Send a link</source>
+        <source>Send reset link</source>
         <translation>Link senden</translation>
     </message>
     <message id="reset.underWay">
-        <source>Asked for.</source>
-        <translation>Angefordert.</translation>
+        <source>Link requested.</source>
+        <translation>Link angefordert.</translation>
     </message>
     <message id="reset.sent">
-        <source>If there is such a user with an e-mail address, a link is on its way. It works for 20 minutes.</source>
+        <source>If this user exists and has an e-mail address, a reset link is on its way. It is valid for 20 minutes.</source>
         <translation>Wenn es einen solchen Benutzer mit E-Mail-Adresse gibt, ist ein Link unterwegs. Er gilt 20 Minuten.</translation>
     </message>
     <message id="reset.back">
@@ -6859,23 +6859,23 @@
         <translation>Neues Passwort wählen</translation>
     </message>
     <message id="reset.help">
-        <source>All browsers are signed out when the password changes.</source>
+        <source>Changing the password signs you out everywhere.</source>
         <translation>Wenn sich das Passwort ändert, werden alle Browser abgemeldet.</translation>
     </message>
     <message id="reset.done">
-        <source>Sign in with it.</source>
-        <translation>Melden Sie sich damit an.</translation>
+        <source>Sign in with your new password.</source>
+        <translation>Melden Sie sich mit Ihrem neuen Passwort an.</translation>
     </message>
     <message id="reset.unchanged">
-        <source>Not changed.</source>
-        <translation>Nicht geändert.</translation>
+        <source>Password not changed.</source>
+        <translation>Passwort nicht geändert.</translation>
     </message>
     <message id="reset.expired">
-        <source>This link does not work any more.</source>
+        <source>This link is no longer valid.</source>
         <translation>Dieser Link gilt nicht mehr.</translation>
     </message>
     <message id="reset.again">
-        <source>Ask for a new link</source>
+        <source>Request a new link</source>
         <translation>Neuen Link anfordern</translation>
     </message>
     <message id="invitation.title">
@@ -6883,7 +6883,7 @@
         <translation>Einladung annehmen</translation>
     </message>
     <message id="invitation.by">
-        <source>%1 invites you.</source>
+        <source>%1 invited you.</source>
         <translation>%1 lädt Sie ein.</translation>
     </message>
     <message id="invitation.name">
@@ -6899,19 +6899,19 @@
         <translation>Annehmen und anmelden</translation>
     </message>
     <message id="invitation.notOpen">
-        <source>Not open.</source>
-        <translation>Nicht mehr offen.</translation>
+        <source>Invitation unavailable.</source>
+        <translation>Einladung nicht verfügbar.</translation>
     </message>
     <message id="invitation.notAccepted">
         <source>Not accepted.</source>
         <translation>Nicht angenommen.</translation>
     </message>
     <message id="invitation.gone">
-        <source>This invitation does not work any more. Ask who sent it for another.</source>
+        <source>This invitation is no longer valid. Ask the sender for a new one.</source>
         <translation>Diese Einladung gilt nicht mehr. Bitten Sie den Absender um eine neue.</translation>
     </message>
     <message id="start.title">
-        <source>First steps</source>
+        <source>Getting started</source>
         <extracomment>heading over what a new installation needs next</extracomment>
         <translation>Erste Schritte</translation>
     </message>
@@ -6920,12 +6920,12 @@
         <translation>Ausblenden</translation>
     </message>
     <message id="start.look">
-        <source>See it work</source>
-        <translation>In Aktion sehen</translation>
+        <source>View a live dashboard</source>
+        <translation>Live-Dashboard ansehen</translation>
     </message>
     <message id="start.lookText">
-        <source>This server measures itself: live figures, with no other program.</source>
-        <translation>Dieser Server misst sich selbst: Live-Werte, ohne ein weiteres Programm.</translation>
+        <source>The bundled dashboard shows this server’s own metrics and needs no setup.</source>
+        <translation>Das mitgelieferte Dashboard zeigt die Metriken dieses Servers und braucht keine Einrichtung.</translation>
     </message>
     <message id="start.lookDo">
         <source>Open “This cluster”</source>
@@ -6936,16 +6936,16 @@
         <translation>Ihre Daten anbinden</translation>
     </message>
     <message id="start.connectText">
-        <source>Say where your Prometheus, Loki, database or other source answers. The address is tested at once.</source>
-        <translation>Geben Sie an, wo Ihr Prometheus, Loki, Ihre Datenbank oder eine andere Quelle antwortet. Die Adresse wird sofort getestet.</translation>
+        <source>Enter the URL of your Prometheus, Loki, database or other data source. The connection is tested immediately.</source>
+        <translation>Geben Sie die URL Ihres Prometheus, Loki, Ihrer Datenbank oder einer anderen Datenquelle ein. Die Verbindung wird sofort getestet.</translation>
     </message>
     <message id="start.bring">
-        <source>Bring your dashboards</source>
-        <translation>Ihre Dashboards mitbringen</translation>
+        <source>Import your dashboards</source>
+        <translation>Dashboards importieren</translation>
     </message>
     <message id="start.bringText">
-        <source>Import the JSON of dashboards that you have. You see beforehand what will be missing.</source>
-        <translation>Importieren Sie das JSON vorhandener Dashboards. Sie sehen vorher, was fehlen wird.</translation>
+        <source>Import existing dashboards as JSON. A preview lists anything that is not supported.</source>
+        <translation>Importieren Sie vorhandene Dashboards als JSON. Eine Vorschau zeigt, was nicht unterstützt wird.</translation>
     </message>
     <message id="start.bringDo">
         <source>Import a dashboard</source>
@@ -6960,7 +6960,7 @@
         <translation>Nichts braucht Aufmerksamkeit.</translation>
     </message>
     <message id="home.sourceDown">
-        <source>Data source “%1” does not work</source>
+        <source>Data source “%1” is failing</source>
         <translation>Die Datenquelle „%1“ funktioniert nicht</translation>
     </message>
     <message id="home.firing" numerus="yes">
@@ -6973,8 +6973,8 @@
         <extra-other>%n alert rules are firing</extra-other>
     </message>
     <message id="home.nodesGone">
-        <source>The other nodes do the work. Look at why one is gone.</source>
-        <translation>Die anderen Knoten übernehmen die Arbeit. Prüfen Sie, warum einer weg ist.</translation>
+        <source>The other nodes have taken over. Check why the node is down.</source>
+        <translation>Die anderen Knoten haben übernommen. Prüfen Sie, warum der Knoten ausgefallen ist.</translation>
     </message>
     <message id="home.recent">
         <source>Recent dashboards</source>
@@ -6989,8 +6989,8 @@
         <translation>Alle Dashboards</translation>
     </message>
     <message id="home.opened">
-        <source>You opened</source>
-        <translation>Von Ihnen geöffnet</translation>
+        <source>Last viewed</source>
+        <translation>Zuletzt angesehen</translation>
     </message>
     <message id="home.starred">
         <source>Starred</source>
@@ -7043,8 +7043,8 @@
         <translation>%1 erstellt</translation>
     </message>
     <message id="browse.folderMenu">
-        <source>More for this folder</source>
-        <translation>Mehr zu diesem Ordner</translation>
+        <source>Folder actions</source>
+        <translation>Ordneraktionen</translation>
     </message>
     <message id="browse.rename">
         <source>Rename…</source>
@@ -7063,7 +7063,7 @@
         <translation>Umbenannt in %1</translation>
     </message>
     <message id="browse.nameMissing">
-        <source>A folder needs a name.</source>
+        <source>Enter a folder name.</source>
         <translation>Ein Ordner braucht einen Namen.</translation>
     </message>
     <message id="browse.move">
@@ -7149,13 +7149,13 @@
         <extra-other>Deleted %n items</extra-other>
     </message>
     <message id="browse.someFailed" numerus="yes">
-        <source>%n were left as they are, first %1. %2</source>
+        <source>%n items were not changed. The first is %1. %2</source>
         <translation>
             <numerusform>%n Eintrag blieb unverändert: %1. %2</numerusform>
             <numerusform>%n Einträge blieben unverändert, zuerst %1. %2</numerusform>
         </translation>
-        <extra-one>%n was left as it is: %1. %2</extra-one>
-        <extra-other>%n were left as they are, first %1. %2</extra-other>
+        <extra-one>%n item was not changed: %1. %2</extra-one>
+        <extra-other>%n items were not changed. The first is %1. %2</extra-other>
     </message>
     <message id="browse.bulk">
         <source>Actions for the selected items</source>
@@ -7172,7 +7172,7 @@
         <extra-other>%n selected</extra-other>
     </message>
     <message id="browse.unselect">
-        <source>Select none</source>
+        <source>Clear selection</source>
         <translation>Auswahl aufheben</translation>
     </message>
     <message id="browse.search">
@@ -7192,8 +7192,8 @@
         <translation>Suche leeren</translation>
     </message>
     <message id="browse.clearFilter">
-        <source>Show everything</source>
-        <translation>Alles anzeigen</translation>
+        <source>Clear filters</source>
+        <translation>Filter entfernen</translation>
     </message>
     <message id="browse.noneFound">
         <source>Nothing found</source>
@@ -7240,7 +7240,7 @@
         <translation>Es beginnt mit dem Panel, das Sie mitgebracht haben.</translation>
     </message>
     <message id="newDashboard.notPermitted">
-        <source>Creating dashboards needs the role Editor.</source>
+        <source>You need the Editor role to create dashboards.</source>
         <oldsource>Making dashboards takes the role Editor.</oldsource>
         <translation>Zum Erstellen von Dashboards ist die Rolle Bearbeiter nötig.</translation>
     </message>
@@ -7381,7 +7381,7 @@
         <translation>Wert</translation>
     </message>
     <message id="datasources.headerExpected">
-        <source>Expected the name of a header, such as X-Scope-OrgID.</source>
+        <source>Expected a header name, such as X-Scope-OrgID.</source>
         <translation>Erwartet wird der Name eines Headers, etwa X-Scope-OrgID.</translation>
     </message>
     <message id="datasources.addHeader">
@@ -7436,7 +7436,7 @@
         <translation>Scrape-Intervall</translation>
     </message>
     <message id="datasources.intervalHelp">
-        <source>How often the values are collected. The smallest step of a query.</source>
+        <source>How often the metrics are scraped. This is the minimum step of a query.</source>
         <translation>Wie oft die Werte gesammelt werden. Der kleinste Schritt einer Abfrage.</translation>
     </message>
     <message id="datasources.intervalExpected">
@@ -7464,15 +7464,15 @@
         <translation>Sie antwortet.</translation>
     </message>
     <message id="datasources.worksWord">
-        <source>Works.</source>
-        <translation>Funktioniert.</translation>
+        <source>Test passed.</source>
+        <translation>Test erfolgreich.</translation>
     </message>
     <message id="datasources.failsWord">
-        <source>Does not work.</source>
-        <translation>Funktioniert nicht.</translation>
+        <source>Test failed.</source>
+        <translation>Test fehlgeschlagen.</translation>
     </message>
     <message id="datasources.readOnlyWord">
-        <source>Read only.</source>
+        <source>Read-only.</source>
         <translation>Schreibgeschützt.</translation>
     </message>
     <message id="datasources.readOnly">
@@ -7483,7 +7483,7 @@
     <message id="datasources.unknownKind">
         <source>This version cannot query data sources of this type.</source>
         <oldsource>This release cannot ask data sources of this kind.</oldsource>
-        <translation>Dieses Release kann Datenquellen dieser Art nicht abfragen.</translation>
+        <translation>Diese Version kann Datenquellen dieses Typs nicht abfragen.</translation>
     </message>
     <message id="datasources.deleteAsk">
         <source>Delete…</source>
@@ -7503,16 +7503,16 @@
         <translation>%1 gelöscht</translation>
     </message>
     <message id="kind.prometheus">
-        <source>Metrics by PromQL, also from compatible servers</source>
+        <source>Metrics with PromQL, also from compatible servers</source>
         <oldsource>Metrics by PromQL; also servers that speak it</oldsource>
         <translation>Metriken per PromQL; auch Server, die es verstehen</translation>
     </message>
     <message id="kind.loki">
-        <source>Logs by LogQL</source>
+        <source>Logs with LogQL</source>
         <translation>Logs per LogQL</translation>
     </message>
     <message id="kind.influxdb">
-        <source>Series by InfluxQL or Flux</source>
+        <source>Time series with InfluxQL or Flux</source>
         <translation>Serien per InfluxQL oder Flux</translation>
     </message>
     <message id="kind.testdata">
@@ -7525,12 +7525,12 @@
         <translation>In diesem Browser</translation>
     </message>
     <message id="preferences.everywhere">
-        <source>Wherever you sign in</source>
-        <translation>Überall, wo Sie sich anmelden</translation>
+        <source>In all browsers</source>
+        <translation>In allen Browsern</translation>
     </message>
     <message id="preferences.density">
-        <source>Lists</source>
-        <translation>Listen</translation>
+        <source>List density</source>
+        <translation>Listendichte</translation>
     </message>
     <message id="preferences.densityHelp">
         <source>Dashboards are always compact.</source>
@@ -7545,11 +7545,11 @@
         <translation>Kompakt</translation>
     </message>
     <message id="preferences.theme">
-        <source>Theme of a new browser</source>
-        <translation>Design in einem neuen Browser</translation>
+        <source>Default theme</source>
+        <translation>Standarddesign</translation>
     </message>
     <message id="preferences.themeHelp">
-        <source>A choice made in a browser wins there.</source>
+        <source>A theme that you choose in a browser overrides this default there.</source>
         <translation>Eine im Browser getroffene Wahl hat dort Vorrang.</translation>
     </message>
     <message id="preferences.zone">
@@ -7557,12 +7557,12 @@
         <translation>Zeitzone</translation>
     </message>
     <message id="preferences.zoneBrowser">
-        <source>As the browser</source>
+        <source>Browser default</source>
         <translation>Wie im Browser</translation>
     </message>
     <message id="preferences.week">
-        <source>First day of the week</source>
-        <translation>Erster Tag der Woche</translation>
+        <source>Week start</source>
+        <translation>Wochenbeginn</translation>
     </message>
     <message id="preferences.weekDefault">
         <source>Default (Monday)</source>
@@ -7589,9 +7589,9 @@
         <translation>Sprache</translation>
     </message>
     <message id="preferences.languageHelp">
-        <source>Of pages and e-mails. What people wrote, such as titles of dashboards, stays as it is.</source>
+        <source>Applies to pages and e-mails. Content such as dashboard titles is not translated.</source>
         <oldsource>More languages come in a later release.</oldsource>
-        <translation>Für Seiten und E-Mails. Was Personen geschrieben haben, etwa Titel von Dashboards, bleibt unverändert.</translation>
+        <translation>Gilt für Seiten und E-Mails. Inhalte wie Dashboard-Titel werden nicht übersetzt.</translation>
     </message>
     <message id="preferences.save">
         <source>Save</source>
@@ -7602,7 +7602,7 @@
         <translation>Einstellungen gespeichert</translation>
     </message>
     <message id="password.old">
-        <source>Present password</source>
+        <source>Current password</source>
         <translation>Aktuelles Passwort</translation>
     </message>
     <message id="password.new">
@@ -7610,7 +7610,7 @@
         <translation>Neues Passwort</translation>
     </message>
     <message id="password.help">
-        <source>Your other sessions end when the password changes.</source>
+        <source>Changing the password signs you out of your other sessions.</source>
         <translation>Ihre anderen Sitzungen enden, wenn sich das Passwort ändert.</translation>
     </message>
     <message id="password.change">
@@ -7622,7 +7622,7 @@
         <translation>Passwort geändert</translation>
     </message>
     <message id="password.wrongOld">
-        <source>This is not your present password.</source>
+        <source>The current password is incorrect.</source>
         <translation>Das ist nicht Ihr aktuelles Passwort.</translation>
     </message>
     <message id="sessions.device">
@@ -7638,15 +7638,15 @@
         <translation>Unbekanntes Gerät</translation>
     </message>
     <message id="sessions.this">
-        <source>This one</source>
-        <translation>Diese</translation>
+        <source>This session</source>
+        <translation>Diese Sitzung</translation>
     </message>
     <message id="sessions.address">
-        <source>Address</source>
-        <translation>Adresse</translation>
+        <source>IP address</source>
+        <translation>IP-Adresse</translation>
     </message>
     <message id="sessions.seen">
-        <source>Seen</source>
+        <source>Last seen</source>
         <translation>Zuletzt aktiv</translation>
     </message>
     <message id="sessions.created">
@@ -7654,28 +7654,28 @@
         <translation>Angemeldet</translation>
     </message>
     <message id="sessions.end">
-        <source>End session</source>
+        <source>Revoke session</source>
         <translation>Sitzung beenden</translation>
     </message>
     <message id="sessions.endTitle">
-        <source>End the session of %1</source>
+        <source>Revoke the session of %1</source>
         <translation>Sitzung von %1 beenden</translation>
     </message>
     <message id="sessions.endAllTitle" numerus="yes">
-        <source>End %n other sessions</source>
+        <source>Revoke %n other sessions</source>
         <translation>
             <numerusform>%n andere Sitzung beenden</numerusform>
             <numerusform>%n andere Sitzungen beenden</numerusform>
         </translation>
-        <extra-one>End %n other session</extra-one>
-        <extra-other>End %n other sessions</extra-other>
+        <extra-one>Revoke %n other session</extra-one>
+        <extra-other>Revoke %n other sessions</extra-other>
     </message>
     <message id="sessions.endEffect">
-        <source>Whoever uses it must sign in again.</source>
+        <source>Anyone who uses it must sign in again.</source>
         <translation>Wer sie verwendet, muss sich erneut anmelden.</translation>
     </message>
     <message id="sessions.endOthers">
-        <source>End all others…</source>
+        <source>Revoke all others…</source>
         <translation>Alle anderen beenden…</translation>
     </message>
     <message id="import.source">
@@ -7691,19 +7691,19 @@
         <translation>JSON oder YAML, klassisch oder Schema v2. Oder ziehen Sie eine Datei auf diese Seite.</translation>
     </message>
     <message id="import.paste">
-        <source>Or paste the JSON of a dashboard</source>
+        <source>Or paste the dashboard JSON</source>
         <translation>Oder fügen Sie das JSON eines Dashboards ein</translation>
     </message>
     <message id="import.notJson">
-        <source>This is not JSON: %1</source>
-        <translation>Das ist kein JSON: %1</translation>
+        <source>This is not valid JSON: %1</source>
+        <translation>Ungültiges JSON: %1</translation>
     </message>
     <message id="import.notDashboard">
-        <source>This is not a dashboard: it has neither panels nor a title.</source>
+        <source>Not a valid dashboard: it has neither panels nor a title.</source>
         <translation>Das ist kein Dashboard: Es hat weder Panels noch einen Titel.</translation>
     </message>
     <message id="import.unreadable">
-        <source>This cannot be read: %1</source>
+        <source>Could not read the dashboard: %1</source>
         <translation>Das kann nicht gelesen werden: %1</translation>
     </message>
     <message id="import.tooLarge">
@@ -7716,26 +7716,26 @@
         <translation>Was funktionieren wird</translation>
     </message>
     <message id="import.allFine" numerus="yes">
-        <source>All %n panels and all that they use can be shown.</source>
+        <source>All %n panels and their features are supported.</source>
         <translation>
-            <numerusform>%n Panel und alles, was es verwendet, kann angezeigt werden.</numerusform>
-            <numerusform>Alle %n Panels und alles, was sie verwenden, können angezeigt werden.</numerusform>
+            <numerusform>Das Panel und seine Funktionen werden unterstützt.</numerusform>
+            <numerusform>Alle %n Panels und ihre Funktionen werden unterstützt.</numerusform>
         </translation>
-        <extra-one>The panel and all that it uses can be shown.</extra-one>
-        <extra-other>All %n panels and all that they use can be shown.</extra-other>
+        <extra-one>The panel and its features are supported.</extra-one>
+        <extra-other>All %n panels and their features are supported.</extra-other>
     </message>
     <message id="import.panelsLost" numerus="yes">
-        <source>%n of %1 panels cannot be drawn; their data is shown as a table.</source>
+        <source>%n of %1 panels are not supported. Their data is shown as a table.</source>
         <translation>
-            <numerusform>%n von %1 Panels kann nicht gezeichnet werden; seine Daten werden als Tabelle angezeigt.</numerusform>
-            <numerusform>%n von %1 Panels können nicht gezeichnet werden; ihre Daten werden als Tabelle angezeigt.</numerusform>
+            <numerusform>%n von %1 Panels wird nicht unterstützt. Seine Daten werden als Tabelle angezeigt.</numerusform>
+            <numerusform>%n von %1 Panels werden nicht unterstützt. Ihre Daten werden als Tabelle angezeigt.</numerusform>
         </translation>
-        <extra-one>%n of %1 panels cannot be drawn; its data is shown as a table.</extra-one>
-        <extra-other>%n of %1 panels cannot be drawn; their data is shown as a table.</extra-other>
+        <extra-one>%n of %1 panels is not supported. Its data is shown as a table.</extra-one>
+        <extra-other>%n of %1 panels are not supported. Their data is shown as a table.</extra-other>
     </message>
     <message id="import.partsLost">
-        <source>All panels can be drawn, but some parts that they use are left out.</source>
-        <translation>Alle Panels können gezeichnet werden, aber manches, was sie verwenden, wird ausgelassen.</translation>
+        <source>All panels can be shown, but some of their features are not supported.</source>
+        <translation>Alle Panels können angezeigt werden, aber einige ihrer Funktionen werden nicht unterstützt.</translation>
     </message>
     <message id="import.panels">
         <source>Panels</source>
@@ -7776,13 +7776,13 @@
         <translation>Keine Datenquelle der Art %1</translation>
     </message>
     <message id="import.sourceLacks" numerus="yes">
-        <source>The data source “%1” is not here: %n panel(s) will show no data until another is chosen.</source>
+        <source>The data source “%1” does not exist. %n panels will show no data until you choose another.</source>
         <translation>
             <numerusform>Die Datenquelle „%1“ gibt es hier nicht: %n Panel zeigt keine Daten, bis eine andere gewählt ist.</numerusform>
             <numerusform>Die Datenquelle „%1“ gibt es hier nicht: %n Panels zeigen keine Daten, bis eine andere gewählt ist.</numerusform>
         </translation>
-        <extra-one>The data source “%1” is not here: %n panel will show no data until another is chosen.</extra-one>
-        <extra-other>The data source “%1” is not here: %n panels will show no data until another is chosen.</extra-other>
+        <extra-one>The data source “%1” does not exist. %n panel will show no data until you choose another.</extra-one>
+        <extra-other>The data source “%1” does not exist. %n panels will show no data until you choose another.</extra-other>
     </message>
     <message id="import.encoding">
         <source>The file uses a legacy encoding such as Windows-1252. Save it as UTF-8.</source>
@@ -7811,7 +7811,7 @@
         <translation>Nicht importiert.</translation>
     </message>
     <message id="explore.notPermitted">
-        <source>Explore needs the role Editor. An administrator can grant it.</source>
+        <source>You need the Editor role to use Explore. An administrator can grant it.</source>
         <oldsource>Asking data sources freely needs the role Editor. An administrator can grant it.</oldsource>
         <translation>Für freie Abfragen an Datenquellen ist die Rolle Bearbeiter nötig. Ein Administrator kann sie vergeben.</translation>
     </message>
@@ -7820,7 +7820,7 @@
         <translation>Datenquelle</translation>
     </message>
     <message id="explore.rangeExpected">
-        <source>Expected a time like now-6h before the end.</source>
+        <source>Expected a start time before the end, such as now-6h.</source>
         <translation>Erwartet wird eine Zeit wie now-6h, die vor dem Ende liegt.</translation>
     </message>
     <message id="explore.zoomOut">
@@ -7901,16 +7901,16 @@
         <translation>Kommentar</translation>
     </message>
     <message id="explore.copyFixed">
-        <source>Copy link with fixed time</source>
-        <translation>Link mit fester Zeit kopieren</translation>
+        <source>Copy link with absolute time</source>
+        <translation>Link mit absoluter Zeit kopieren</translation>
     </message>
     <message id="explore.copyLink">
         <source>Copy link</source>
         <translation>Link kopieren</translation>
     </message>
     <message id="explore.copyShortFixed">
-        <source>Copy short link with fixed time</source>
-        <translation>Kurzlink mit fester Zeit kopieren</translation>
+        <source>Copy short link with absolute time</source>
+        <translation>Kurzlink mit absoluter Zeit kopieren</translation>
     </message>
     <message id="explore.copyShortLink">
         <source>Copy short link</source>
@@ -7925,7 +7925,7 @@
         <translation>Löschen</translation>
     </message>
     <message id="explore.findInLines">
-        <source>Find in lines</source>
+        <source>Search log lines</source>
         <translation>In Zeilen suchen</translation>
     </message>
     <message id="explore.history">
@@ -7941,8 +7941,8 @@
         <translation>Level und Labels</translation>
     </message>
     <message id="explore.linesOverTime">
-        <source>Lines over time</source>
-        <translation>Zeilen im Zeitverlauf</translation>
+        <source>Logs volume</source>
+        <translation>Logvolumen</translation>
     </message>
     <message id="explore.linesShown">
         <source>Lines: %1 of %2</source>
@@ -7957,7 +7957,7 @@
         <translation>Link kopiert</translation>
     </message>
     <message id="explore.linkExpected">
-        <source>Expected JSON in its parameter “%1”.</source>
+        <source>Expected JSON in the URL parameter “%1”.</source>
         <translation>In seinem Parameter „%1“ wird JSON erwartet.</translation>
     </message>
     <message id="explore.newDashboard">
@@ -7981,7 +7981,7 @@
         <translation>Ältere</translation>
     </message>
     <message id="explore.olderLines">
-        <source>Older lines</source>
+        <source>Older logs</source>
         <translation>Ältere Zeilen</translation>
     </message>
     <message id="explore.openInEditor">
@@ -8005,8 +8005,8 @@
         <translation>Rechter Bereich</translation>
     </message>
     <message id="explore.sameTimeRange">
-        <source>Same time range</source>
-        <translation>Gleicher Zeitraum</translation>
+        <source>Sync time ranges</source>
+        <translation>Zeiträume synchronisieren</translation>
     </message>
     <message id="explore.search">
         <source>Search</source>
@@ -8407,7 +8407,7 @@
         <translation>Nachkommastellen</translation>
     </message>
     <message id="option.decimalsOfAxis">
-        <source>Decimals of the axis</source>
+        <source>Axis decimals</source>
         <translation>Nachkommastellen der Achse</translation>
     </message>
     <message id="option.degree">
@@ -8537,7 +8537,7 @@
         <translation>Zeilen nach Wert filtern</translation>
     </message>
     <message id="option.findOption">
-        <source>Find an option</source>
+        <source>Search options</source>
         <translation>Option suchen</translation>
     </message>
     <message id="option.firing">
@@ -8562,7 +8562,7 @@
         <translation>An die Daten anpassen</translation>
     </message>
     <message id="option.formatText">
-        <source>Format text</source>
+        <source>Format string</source>
         <translation>Text formatieren</translation>
     </message>
     <message id="option.formatTime">
@@ -8578,7 +8578,7 @@
         <translation>Frame</translation>
     </message>
     <message id="option.framePerSeries">
-        <source>A frame per series</source>
+        <source>One frame per series</source>
         <translation>Ein Frame je Serie</translation>
     </message>
     <message id="option.from">
@@ -8659,20 +8659,20 @@
         <translation>Ausblenden ab</translation>
     </message>
     <message id="option.hideInDrawing">
-        <source>Hide in the visualization</source>
+        <source>Hide in visualization</source>
         <oldsource>Hide in the drawing</oldsource>
         <translation>Im Diagramm ausblenden</translation>
     </message>
     <message id="option.hideInLegend">
-        <source>Hide in the legend</source>
+        <source>Hide in legend</source>
         <translation>In der Legende ausblenden</translation>
     </message>
     <message id="option.hideInTable">
-        <source>Hide in the table</source>
+        <source>Hide in table</source>
         <translation>In der Tabelle ausblenden</translation>
     </message>
     <message id="option.hideInTooltip">
-        <source>Hide in the tooltip</source>
+        <source>Hide in tooltip</source>
         <translation>Im Tooltip ausblenden</translation>
     </message>
     <message id="option.hideTimeInfo">
@@ -8680,7 +8680,7 @@
         <translation>Zeitangabe ausblenden</translation>
     </message>
     <message id="option.hideUpTo">
-        <source>Hide up to</source>
+        <source>Hide values up to</source>
         <translation>Ausblenden bis</translation>
     </message>
     <message id="option.highField">
@@ -8762,11 +8762,11 @@
         <translation>Zeit behalten</translation>
     </message>
     <message id="option.keepTimeRange">
-        <source>Keep the time range</source>
+        <source>Include time range</source>
         <translation>Zeitraum beibehalten</translation>
     </message>
     <message id="option.keepVariables">
-        <source>Keep the variables</source>
+        <source>Include variables</source>
         <translation>Variablen beibehalten</translation>
     </message>
     <message id="option.keysAndValues">
@@ -8955,11 +8955,11 @@
         <translation>Gleiche Werte zusammenführen</translation>
     </message>
     <message id="option.mergeSeriesAnd">
-        <source>Merge series and tables</source>
+        <source>Merge series/tables</source>
         <translation>Serien und Tabellen zusammenführen</translation>
     </message>
     <message id="option.minAndMax">
-        <source>Min and max per field</source>
+        <source>Field min/max</source>
         <translation>Min. und Max. je Feld</translation>
     </message>
     <message id="option.minInterval">
@@ -8988,11 +8988,11 @@
         <translation>Gleitendes Fenster</translation>
     </message>
     <message id="option.nameOfFirst">
-        <source>Name of the first field</source>
+        <source>First field name</source>
         <translation>Name des ersten Felds</translation>
     </message>
     <message id="option.nameOfFrame">
-        <source>Name of the frame</source>
+        <source>Frame name</source>
         <translation>Name des Frames</translation>
     </message>
     <message id="option.nameOfOthers">
@@ -9000,7 +9000,7 @@
         <translation>Name der übrigen</translation>
     </message>
     <message id="option.nameOfPlace">
-        <source>Name of a place</source>
+        <source>Place name</source>
         <translation>Name eines Orts</translation>
     </message>
     <message id="option.never">
@@ -9037,7 +9037,7 @@
         <translation>Ozeanien</translation>
     </message>
     <message id="option.ofThisDashboard">
-        <source>Of this dashboard only</source>
+        <source>This dashboard only</source>
         <translation>Nur dieses Dashboards</translation>
     </message>
     <message id="option.oneSeries">
@@ -9320,12 +9320,12 @@
         <translation>Skala</translation>
     </message>
     <message id="option.secondUnitOfEdges">
-        <source>Secondary unit of edges</source>
+        <source>Edge secondary unit</source>
         <oldsource>Second unit of edges</oldsource>
         <translation>Zweite Einheit der Kanten</translation>
     </message>
     <message id="option.secondUnitOfNodes">
-        <source>Secondary unit of nodes</source>
+        <source>Node secondary unit</source>
         <oldsource>Second unit of nodes</oldsource>
         <translation>Zweite Einheit der Knoten</translation>
     </message>
@@ -9358,7 +9358,7 @@
         <translation>Anteil an allen Zeilen</translation>
     </message>
     <message id="option.showChangeIn">
-        <source>Show change in percent</source>
+        <source>Show percent change</source>
         <translation>Änderung in Prozent anzeigen</translation>
     </message>
     <message id="option.showEveryRow">
@@ -9516,7 +9516,7 @@
         <translation>Zustände</translation>
     </message>
     <message id="option.statesOfUsa">
-        <source>States of the USA</source>
+        <source>US states</source>
         <translation>Bundesstaaten der USA</translation>
     </message>
     <message id="option.stepAfter">
@@ -9533,7 +9533,7 @@
         <translation>%1 ausschalten</translation>
     </message>
     <message id="option.symmetricLogarithm">
-        <source>Symmetric logarithm</source>
+        <source>Symlog</source>
         <translation>Symmetrischer Logarithmus</translation>
     </message>
     <message id="option.tags">
@@ -9650,8 +9650,8 @@
         <translation>Dreieck</translation>
     </message>
     <message id="option.twoOperands">
-        <source>Two operands</source>
-        <translation>Zwei Operanden</translation>
+        <source>Binary operation</source>
+        <translation>Binäre Operation</translation>
     </message>
     <message id="option.uidOfFolder">
         <source>Folder UID</source>
@@ -9663,15 +9663,15 @@
         <translation>Einheit</translation>
     </message>
     <message id="option.unitOfAxis">
-        <source>Unit of the axis</source>
+        <source>Axis unit</source>
         <translation>Einheit der Achse</translation>
     </message>
     <message id="option.unitOfEdges">
-        <source>Unit of edges</source>
+        <source>Edge unit</source>
         <translation>Einheit der Kanten</translation>
     </message>
     <message id="option.unitOfNodes">
-        <source>Unit of nodes</source>
+        <source>Node unit</source>
         <translation>Einheit der Knoten</translation>
     </message>
     <message id="option.url">
@@ -9755,7 +9755,7 @@
         <translation>Y-Feld</translation>
     </message>
     <message id="option.zeroInCentre">
-        <source>Zero in the centre</source>
+        <source>Centred zero</source>
         <translation>Null in der Mitte</translation>
     </message>
     <message id="option.zoom">
@@ -9832,7 +9832,7 @@
         <translation>Builder</translation>
     </message>
     <message id="query.chooseFirst">
-        <source>Choose a metric or the value of a label.</source>
+        <source>Choose a metric or a label value.</source>
         <translation>Wählen Sie eine Metrik oder den Wert eines Labels.</translation>
     </message>
     <message id="query.clear">
@@ -10028,8 +10028,8 @@
         <translation>Name</translation>
     </message>
     <message id="query.nameExpected">
-        <source>Expected an unused name.</source>
-        <translation>Erwartet wird ein noch nicht verwendeter Name.</translation>
+        <source>This name is already in use.</source>
+        <translation>Dieser Name ist schon vergeben.</translation>
     </message>
     <message id="query.named">
         <source>Query %1</source>
@@ -10118,11 +10118,11 @@
         <translation>Schritt</translation>
     </message>
     <message id="query.stepsOff">
-        <source>Steps off</source>
+        <source>Off count</source>
         <translation>Schritte aus</translation>
     </message>
     <message id="query.stepsOn">
-        <source>Steps on</source>
+        <source>On count</source>
         <translation>Schritte ein</translation>
     </message>
     <message id="query.switchToBuilder">
@@ -10171,11 +10171,11 @@
         <translation>Wert</translation>
     </message>
     <message id="query.valueOff">
-        <source>Value off</source>
+        <source>Off value</source>
         <translation>Wert für Aus</translation>
     </message>
     <message id="query.valueOn">
-        <source>Value on</source>
+        <source>On value</source>
         <translation>Wert für Ein</translation>
     </message>
     <message id="query.values">
@@ -10200,14 +10200,14 @@
         <translation>Mit seinen Transformationen</translation>
     </message>
     <message id="figure.summary" numerus="yes">
-        <source>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</source>
+        <source>%n items. Use the arrow keys to move between them. Alt+T shows them as a table.</source>
         <extracomment>spoken; points, places, nodes, edges or elements</extracomment>
         <translation>
             <numerusform>%n Element. Alt+T zeigt es als Tabelle.</numerusform>
             <numerusform>%n Elemente. Die Pfeiltasten führen von einem zum nächsten; Alt+T zeigt sie als Tabelle.</numerusform>
         </translation>
-        <extra-one>%n item. An arrow key leads to it; Alt+T shows it as a table.</extra-one>
-        <extra-other>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</extra-other>
+        <extra-one>%n item. Alt+T shows it as a table.</extra-one>
+        <extra-other>%n items. Use the arrow keys to move between them. Alt+T shows them as a table.</extra-other>
     </message>
     <message id="figure.zoomIn">
         <source>Zoom into %1</source>
@@ -10265,8 +10265,8 @@
         <translation>Dashboard exportieren</translation>
     </message>
     <message id="exportAs.form">
-        <source>Form</source>
-        <translation>Form</translation>
+        <source>Schema</source>
+        <translation>Schema</translation>
     </message>
     <message id="exportAs.v2">
         <source>Schema v2</source>
@@ -10277,7 +10277,7 @@
         <translation>Klassisch</translation>
     </message>
     <message id="exportAs.lost">
-        <source>The file will differ.</source>
+        <source>The export is not an exact copy.</source>
         <translation>Die Datei wird abweichen.</translation>
     </message>
     <message id="exportAs.download">
@@ -10285,7 +10285,7 @@
         <translation>Herunterladen</translation>
     </message>
     <message id="sharing.ways">
-        <source>Ways to share</source>
+        <source>Sharing options</source>
         <translation>Arten des Teilens</translation>
     </message>
     <message id="sharing.embed">
@@ -10380,7 +10380,7 @@
         <translation>Snapshot löschen</translation>
     </message>
     <message id="sharing.snapshotDeleted">
-        <source>The snapshot is deleted.</source>
+        <source>Snapshot deleted.</source>
         <translation>Der Snapshot ist gelöscht.</translation>
     </message>
     <message id="sharing.publicIs">
@@ -10392,7 +10392,7 @@
         <translation>Veröffentlichen</translation>
     </message>
     <message id="sharing.selectsTime">
-        <source>Visitors may choose the time range</source>
+        <source>Visitors can change the time range</source>
         <translation>Besucher dürfen den Zeitraum wählen</translation>
     </message>
     <message id="sharing.showsAnnotations">
@@ -10437,11 +10437,11 @@
         <translation>Fragen Sie die Person, von der Sie den Link haben.</translation>
     </message>
     <message id="sharing.goneTitle">
-        <source>Nothing is shared under this link</source>
-        <translation>Unter diesem Link wird nichts geteilt</translation>
+        <source>Link not found</source>
+        <translation>Link nicht gefunden</translation>
     </message>
     <message id="sharing.gone">
-        <source>It has expired, was revoked, or is not complete.</source>
+        <source>The link has expired, was revoked, or is incomplete.</source>
         <translation>Er ist abgelaufen, wurde widerrufen oder ist unvollständig.</translation>
     </message>
     <message id="sharing.membersOnly">
@@ -10540,11 +10540,11 @@
         <translation>In allen Panels anzeigen</translation>
     </message>
     <message id="annotations.saved">
-        <source>The annotation is saved.</source>
+        <source>Annotation saved.</source>
         <translation>Die Annotation ist gespeichert.</translation>
     </message>
     <message id="annotations.deleted">
-        <source>The annotation is deleted.</source>
+        <source>Annotation deleted.</source>
         <translation>Die Annotation ist gelöscht.</translation>
     </message>
     <message id="annotations.deleteEffect">
@@ -10557,7 +10557,7 @@
         <translation>Zeilen</translation>
     </message>
     <message id="edit.alsoEditing">
-        <source>Also in the editor: %1.</source>
+        <source>Also editing: %1.</source>
         <translation>Auch im Editor: %1.</translation>
     </message>
     <message id="edit.laterMerges">
@@ -10566,23 +10566,23 @@
         <translation>Wer später speichert, führt die Änderungen zusammen.</translation>
     </message>
     <message id="console.title">
-        <source>Sign in the desktop console</source>
+        <source>Sign in to the desktop console</source>
         <translation>Desktop-Konsole anmelden</translation>
     </message>
     <message id="console.question">
-        <source>A program on this machine asks to act as %1, with all of your rights. Allow it only if you have just asked for this in the console.</source>
-        <translation>Ein Programm auf diesem Rechner möchte als %1 handeln, mit all Ihren Rechten. Erlauben Sie das nur, wenn Sie es gerade in der Konsole angefordert haben.</translation>
+        <source>A program on this computer requests access as %1, with all your permissions. Allow it only if you have just started this sign-in in the console.</source>
+        <translation>Ein Programm auf diesem Rechner fordert Zugriff als %1 an, mit all Ihren Berechtigungen. Erlauben Sie das nur, wenn Sie diese Anmeldung gerade in der Konsole gestartet haben.</translation>
     </message>
     <message id="console.allow">
         <source>Allow</source>
         <translation>Erlauben</translation>
     </message>
     <message id="console.deny">
-        <source>Refuse</source>
+        <source>Deny</source>
         <translation>Ablehnen</translation>
     </message>
     <message id="console.badLink">
-        <source>This link was not made by a console, or is cut off. Begin again in the console.</source>
+        <source>This link is incomplete or was not created by the console. Start the sign-in again in the console.</source>
         <translation>Dieser Link stammt nicht von einer Konsole oder ist abgeschnitten. Beginnen Sie in der Konsole neu.</translation>
     </message>
     <message id="trash.title">
@@ -10631,8 +10631,8 @@
         <translation>Öffentliche Links, die pausiert bleiben: %1</translation>
     </message>
     <message id="trash.rules">
-        <source>Alert rules that come back: %1</source>
-        <translation>Alarmregeln, die zurückkommen: %1</translation>
+        <source>Alert rules that are restored: %1</source>
+        <translation>Wiederhergestellte Alarmregeln: %1</translation>
     </message>
     <message id="trash.restored">
         <source>Restored “%1”</source>
@@ -10957,8 +10957,8 @@
         <translation>Abfrage</translation>
     </message>
     <message id="alerting.placeholderAbout">
-        <source>example@email.com is a placeholder, so nobody is notified. Set a real address in the contact point.</source>
-        <translation>example@email.com ist ein Platzhalter, niemand wird benachrichtigt. Tragen Sie im Kontaktpunkt eine echte Adresse ein.</translation>
+        <source>example@email.com is a placeholder, so no e-mail is sent. Set a real address in the contact point.</source>
+        <translation>example@email.com ist ein Platzhalter, daher wird keine E-Mail gesendet. Tragen Sie im Kontaktpunkt eine echte Adresse ein.</translation>
     </message>
     <message id="alerting.placeholder">
         <source>Placeholder address</source>
@@ -11021,7 +11021,7 @@
         <translation>In Entwurf übernehmen</translation>
     </message>
     <message id="alerting.templateEmpty">
-        <source>This template gives no text</source>
+        <source>This template produces no text</source>
         <translation>Diese Vorlage ergibt keinen Text</translation>
     </message>
     <message id="alerting.templateCalls">
@@ -11037,7 +11037,7 @@
         <translation>Zustandswechsel</translation>
     </message>
     <message id="alerting.routesReplaceHelp">
-        <source>Your present policies are deleted, and all alerts follow the imported routes.</source>
+        <source>Your current policies are deleted, and all alerts follow the imported routes.</source>
         <translation>Ihre bisherigen Richtlinien werden gelöscht, und alle Alarme folgen den importierten Routen.</translation>
     </message>
     <message id="alerting.routesReplace">
@@ -11053,7 +11053,7 @@
         <translation>Getrennt halten</translation>
     </message>
     <message id="alerting.routesMergeHelp">
-        <source>They follow your policies and apply to all alerts, also those of rules that you create here.</source>
+        <source>They are added after your policies and apply to all alerts, including those of rules that you create here.</source>
         <translation>Sie folgen auf Ihre Richtlinien und gelten für alle Alarme, auch für hier erstellte Regeln.</translation>
     </message>
     <message id="alerting.routesMerge">
@@ -11069,7 +11069,7 @@
         <translation>Dieser Alarm ist bereits quittiert.</translation>
     </message>
     <message id="alerting.linkedGone">
-        <source>The alert of this link is no longer firing, or you have no permission to view it.</source>
+        <source>The linked alert is no longer firing, or you have no permission to view it.</source>
         <translation>Der Alarm dieses Links ist nicht mehr ausgelöst, oder Sie dürfen ihn nicht sehen.</translation>
     </message>
     <message id="alerting.linkedGoneWord">
@@ -11077,7 +11077,7 @@
         <translation>Nichts zu quittieren.</translation>
     </message>
     <message id="alerting.noActiveAbout">
-        <source>Firing alerts of the rules that you can view appear here, also silenced ones.</source>
+        <source>Firing alerts of the rules that you can view appear here, including silenced ones.</source>
         <translation>Hier erscheinen ausgelöste Alarme der Regeln, die Sie sehen dürfen, auch stummgeschaltete.</translation>
     </message>
     <message id="alerting.noActive">
@@ -11944,6 +11944,19 @@
         <extracomment>%1: date and time of a snapshot</extracomment>
         <translation>Aufgenommen %1</translation>
     </message>
+    <message id="edit.initialSave">
+        <source>Initial save</source>
+        <extracomment>note of a dashboard version</extracomment>
+        <translation>Erstmals gespeichert</translation>
+    </message>
+    <message id="edit.provisionedFromFile">
+        <source>Provisioned from a file</source>
+        <translation>Per Datei provisioniert</translation>
+    </message>
+    <message id="edit.restoredFromVersion">
+        <source>Restored from version %1</source>
+        <translation>Wiederhergestellt aus Version %1</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -12207,7 +12220,7 @@
         <translation>%1 ist „%2“, erwartet wird %3.</translation>
     </message>
     <message>
-        <source>the number of cells is %1, expected %2.</source>
+        <source>expected %2 columns, found %1.</source>
         <translation>Die Zahl der Zellen ist %1, erwartet werden %2.</translation>
     </message>
     <message>
@@ -12215,11 +12228,11 @@
         <translation>Erwartet wird ein Benutzername oder eine E-Mail-Adresse.</translation>
     </message>
     <message>
-        <source>two columns mean %1, expected one.</source>
-        <translation>Zwei Spalten bedeuten %1, erwartet wird eine.</translation>
+        <source>more than one column maps to %1. Remove the duplicate.</source>
+        <translation>Mehrere Spalten entsprechen %1. Entfernen Sie die doppelte.</translation>
     </message>
     <message>
-        <source>%1 is in line %2 already.</source>
+        <source>%1 is already on line %2.</source>
         <translation>%1 steht schon in Zeile %2.</translation>
     </message>
     <message>
@@ -12227,8 +12240,8 @@
         <translation>Erwartet werden höchstens %1 Benutzer.</translation>
     </message>
     <message>
-        <source>Expected CSV with a line that names the columns, among them login or email.</source>
-        <translation>Erwartet wird CSV mit einer Zeile, die die Spalten nennt, darunter login oder email.</translation>
+        <source>Expected CSV with a header row that includes login or email.</source>
+        <translation>Erwartet wird CSV mit einer Kopfzeile, die login oder email enthält.</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -12345,53 +12358,6 @@
     <message>
         <source>Line %1: “%2” is not a valid e-mail address.</source>
         <translation>Zeile %1: „%2“ ist keine gültige E-Mail-Adresse.</translation>
-    </message>
-</context>
-<context>
-    <name>Alarms</name>
-    <message>
-        <source>No node is ready</source>
-        <translation>Kein Knoten ist bereit</translation>
-    </message>
-    <message>
-        <source>Up</source>
-        <translation>In Betrieb</translation>
-    </message>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1. %2</translation>
-    </message>
-    <message>
-        <source>No node responds</source>
-        <translation>Kein Knoten antwortet</translation>
-    </message>
-    <message>
-        <source>The database is unavailable</source>
-        <translation>Die Datenbank ist nicht verfügbar</translation>
-    </message>
-    <message>
-        <source>Certificate not trusted</source>
-        <translation>Zertifikat nicht vertrauenswürdig</translation>
-    </message>
-    <message>
-        <source>Notifications are not delivered</source>
-        <translation>Benachrichtigungen werden nicht zugestellt</translation>
-    </message>
-    <message>
-        <source>Local network problem</source>
-        <translation>Lokales Netzwerkproblem</translation>
-    </message>
-    <message>
-        <source>All clusters became unreachable at once, so this computer has probably lost its network connection.</source>
-        <translation>Alle Cluster sind gleichzeitig unerreichbar geworden. Wahrscheinlich hat dieser Computer die Netzwerkverbindung verloren.</translation>
-    </message>
-    <message>
-        <source>The connection is restored.</source>
-        <translation>Die Verbindung ist wiederhergestellt.</translation>
-    </message>
-    <message>
-        <source>The problem is resolved.</source>
-        <translation>Das Problem ist behoben.</translation>
     </message>
 </context>
 <context>
@@ -12584,6 +12550,10 @@
         <source>Explanation</source>
         <translation>Erklärung</translation>
     </message>
+    <message>
+        <source>Not evaluated yet</source>
+        <translation>Noch nicht ausgewertet</translation>
+    </message>
 </context>
 <context>
     <name>Alerting</name>
@@ -12744,7 +12714,7 @@
         <translation>Nicht gesendet</translation>
     </message>
     <message>
-        <source>No clear response</source>
+        <source>Ambiguous response</source>
         <translation>Keine klare Antwort</translation>
     </message>
     <message>
@@ -12823,6 +12793,14 @@
         <source>Title</source>
         <translation>Titel</translation>
     </message>
+    <message>
+        <source>%L1 failed</source>
+        <translation>%L1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%L1 overdue</source>
+        <translation>%L1 überfällig</translation>
+    </message>
 </context>
 <context>
     <name>AuditFilterTexts</name>
@@ -12840,90 +12818,7 @@
     </message>
 </context>
 <context>
-    <name>AuditRows</name>
-    <message>
-        <source>Done</source>
-        <translation>Erledigt</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Unbekannt</translation>
-    </message>
-    <message>
-        <source>Object</source>
-        <translation>Objekt</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Grund</translation>
-    </message>
-    <message>
-        <source>%1, from %2</source>
-        <translation>%1, von %2</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Vorher</translation>
-    </message>
-    <message>
-        <source>After</source>
-        <translation>Nachher</translation>
-    </message>
-    <message>
-        <source>Command line</source>
-        <translation>Befehlszeile</translation>
-    </message>
-    <message>
-        <source>Anonymous</source>
-        <translation>Anonym</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
-        <source>Event</source>
-        <translation>Ereignis</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>By</source>
-        <translation>Von</translation>
-    </message>
-    <message>
-        <source>Organisation</source>
-        <translation>Organisation</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Request</source>
-        <translation>Anfrage</translation>
-    </message>
-    <message>
-        <source>Trace ID</source>
-        <translation>Trace-ID</translation>
-    </message>
-    <message>
-        <source>Field</source>
-        <translation>Feld</translation>
-    </message>
-</context>
-<context>
-    <name>AuditSentences</name>
+    <name>AuditMessages</name>
     <message>
         <source>Alert rule</source>
         <translation>Alarmregel</translation>
@@ -13434,19 +13329,19 @@
     </message>
     <message>
         <source>%1 promoted shadow mode</source>
-        <translation>%1 hat den Schattenbetrieb in den Echtbetrieb überführt</translation>
+        <translation>%1 hat den Schattenmodus in den Echtbetrieb überführt</translation>
     </message>
     <message>
         <source>%1 returned to shadow mode</source>
-        <translation>%1 ist zum Schattenbetrieb zurückgekehrt</translation>
+        <translation>%1 ist zum Schattenmodus zurückgekehrt</translation>
     </message>
     <message>
         <source>%1 started shadow mode</source>
-        <translation>%1 hat den Schattenbetrieb gestartet</translation>
+        <translation>%1 hat den Schattenmodus gestartet</translation>
     </message>
     <message>
         <source>%1 ended shadow mode</source>
-        <translation>%1 hat den Schattenbetrieb beendet</translation>
+        <translation>%1 hat den Schattenmodus beendet</translation>
     </message>
     <message>
         <source>%1 reset %6</source>
@@ -13534,14 +13429,86 @@
     </message>
 </context>
 <context>
-    <name>Bin</name>
+    <name>AuditRows</name>
     <message>
-        <source>Restore %1</source>
-        <translation>%1 wiederherstellen</translation>
+        <source>Done</source>
+        <translation>Erledigt</translation>
     </message>
     <message>
-        <source>%1 is not among the recently deleted items.</source>
-        <translation>%1 ist nicht unter den kürzlich gelöschten Elementen.</translation>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Objekt</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>%1, from %2</source>
+        <translation>%1, von %2</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Nachher</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>Befehlszeile</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <translation>Anonym</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <translation>Organisation</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>Anfrage</translation>
+    </message>
+    <message>
+        <source>Trace ID</source>
+        <translation>Trace-ID</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
     </message>
 </context>
 <context>
@@ -13571,7 +13538,7 @@
         <translation>%1 bis %2 (%3)</translation>
     </message>
     <message>
-        <source>Left out: the dashboard has too many panels for one picture.</source>
+        <source>Not rendered: the dashboard has too many panels for one image.</source>
         <translation>Ausgelassen: Das Dashboard hat zu viele Panels für ein Bild.</translation>
     </message>
     <message>
@@ -13725,24 +13692,24 @@
         <translation>--%1: Die erste Zeile von %2 ist leer</translation>
     </message>
     <message>
-        <source>--%1 and --%2: expected one of them</source>
-        <translation>--%1 und --%2: Erwartet wird nur eines von beiden</translation>
+        <source>--%1 and --%2 cannot be used together</source>
+        <translation>--%1 und --%2 können nicht zusammen verwendet werden</translation>
     </message>
     <message>
-        <source>--code: expected -, since others see the arguments of programs; or use --code-file</source>
-        <translation>--code: Erwartet wird -, da andere die Argumente von Programmen sehen; oder verwenden Sie --code-file</translation>
+        <source>--code accepts only - (standard input), because other users can see command line arguments. You can also use --code-file</source>
+        <translation>--code akzeptiert nur - (Standardeingabe), da andere Benutzer Befehlszeilenargumente sehen können. Sie können auch --code-file verwenden</translation>
     </message>
     <message>
-        <source>--password-file: expected --user, too</source>
-        <translation>--password-file: Erwartet wird auch --user</translation>
+        <source>--password-file requires --user</source>
+        <translation>--password-file erfordert --user</translation>
     </message>
     <message>
-        <source>--size is &quot;%1&quot;, expected one like 1600x1000</source>
+        <source>--size is &quot;%1&quot;, expected a size such as 1600x1000</source>
         <translation>--size ist „%1“, erwartet wird etwa 1600x1000</translation>
     </message>
     <message>
-        <source>--look is &quot;%1&quot;, expected light, dark or contrast</source>
-        <translation>--look ist „%1“, erwartet wird light, dark oder contrast</translation>
+        <source>--theme is &quot;%1&quot;, expected light, dark or contrast</source>
+        <translation>--theme ist „%1“, erwartet wird light, dark oder contrast</translation>
     </message>
     <message>
         <source>--page is &quot;%1&quot;, expected one of %2</source>
@@ -13761,68 +13728,72 @@
         <translation>%1 Siehe --help.</translation>
     </message>
     <message>
-        <source>--profile: expected a name, and no --connect</source>
-        <translation>--profile: erwartet wird ein Name, und kein --connect</translation>
+        <source>--profile requires a name and cannot be used with --connect</source>
+        <translation>--profile erfordert einen Namen und kann nicht mit --connect verwendet werden</translation>
     </message>
     <message>
-        <source>--picture: expected a file, and --connect or --profile</source>
-        <translation>--picture: erwartet wird eine Datei, dazu --connect oder --profile</translation>
+        <source>--screenshot requires a file name, and --connect or --profile</source>
+        <translation>--screenshot erfordert einen Dateinamen sowie --connect oder --profile</translation>
     </message>
     <message>
-        <source>A password, token or code: expected --connect or --profile, too</source>
-        <translation>Passwort, Token oder Code: erwartet wird auch --connect oder --profile</translation>
+        <source>A password, token or code requires --connect or --profile</source>
+        <translation>Passwort, Token oder Code erfordern --connect oder --profile</translation>
     </message>
     <message>
         <source>Usage: metrics-dashboard-console [options] [mdash://PROFILE/PAGE?object=…&amp;filter=…]
 
-Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.
+Monitors and administers a Metrics Dashboard cluster through any of its nodes.
 
 Options:
-  --profile NAME         a cluster of the list; default: the last one, unless it is production
-  --readonly             change nothing in any cluster
-  --tray                 open no window, only watch from the tray
-  --connect URL          a node, such as https://node-a:3000
-  --user NAME            who signs in, with --password-file
-  --password-file FILE   its first line is the password
-  --token-file FILE      its first line is the token of a service account
-  --code-file FILE       its first line is a one-time code; --code - reads it from standard input
+  --profile NAME         open a saved cluster profile; default: the last one used, unless it is production
+  --readonly             disable changes in all clusters
+  --tray                 monitor from the system tray without opening a window
+  --connect URL          connect to a node, such as https://node-a:3000
+  --user NAME            sign in as this user; use with --password-file
+  --password-file FILE   read the password from the first line of FILE
+  --token-file FILE      read a service account token from the first line of FILE
+  --code-file FILE       read a one-time code from the first line of FILE; --code - reads standard input
   --page PAGE            %1
-  --picture FILE         save the page as PNG as soon as its data is there, and end
-  --size WIDTHxHEIGHT    of the window, such as 1600x1000
-  --look NAME            light, dark or contrast; default: as chosen in the menu, else as the desktop
-  --language TAG         %2; default: as chosen in the menu, else as the desktop
+  --screenshot FILE      save the page as PNG when its data has loaded, then exit
+  --size WIDTHxHEIGHT    window size, such as 1600x1000
+  --theme NAME           light, dark or contrast; default: the menu setting, or the system theme
+  --language TAG         %2; default: the menu setting, or the system language
   --help, --version
 
-An address opens a cluster of the list, but never one of production.
-Without a screen: QT_QPA_PLATFORM=offscreen
+An mdash:// link opens a saved profile, unless it is a production cluster.
+To run without a display, set QT_QPA_PLATFORM=offscreen.
 </source>
         <translation>Aufruf: metrics-dashboard-console [Optionen] [mdash://PROFIL/SEITE?object=…&amp;filter=…]
 
-Zeigt und verwaltet einen Cluster von Metrics Dashboard. Jeder seiner Knoten genügt.
+Überwacht und verwaltet einen Cluster von Metrics Dashboard über einen beliebigen Knoten.
 
 Optionen:
-  --profile NAME         ein Cluster der Liste; Standard: der letzte, sofern er nicht Produktion ist
+  --profile NAME         ein gespeichertes Profil öffnen; Standard: das letzte, sofern es nicht Produktion ist
   --readonly             in keinem Cluster etwas ändern
   --tray                 kein Fenster öffnen, nur aus dem Infobereich überwachen
-  --connect URL          ein Knoten, etwa https://node-a:3000
-  --user NAME            wer sich anmeldet, mit --password-file
-  --password-file DATEI  ihre erste Zeile ist das Passwort
-  --token-file DATEI     ihre erste Zeile ist das Token eines Dienstkontos
-  --code-file DATEI      ihre erste Zeile ist ein Einmalcode; --code - liest ihn von der Standardeingabe
+  --connect URL          mit einem Knoten verbinden, etwa https://node-a:3000
+  --user NAME            als dieser Benutzer anmelden, mit --password-file
+  --password-file DATEI  das Passwort aus der ersten Zeile lesen
+  --token-file DATEI     das Token eines Dienstkontos aus der ersten Zeile lesen
+  --code-file DATEI      einen Einmalcode aus der ersten Zeile lesen; --code - liest die Standardeingabe
   --page SEITE           %1
-  --picture DATEI        die Seite als PNG speichern, sobald ihre Daten da sind, und beenden
-  --size BREITExHÖHE     des Fensters, etwa 1600x1000
-  --look NAME            light, dark oder contrast; Standard: wie im Menü gewählt, sonst wie der Desktop
-  --language KÜRZEL      %2; Standard: wie im Menü gewählt, sonst wie der Desktop
+  --screenshot DATEI     die Seite als PNG speichern, sobald ihre Daten geladen sind, und beenden
+  --size BREITExHÖHE     Fenstergröße, etwa 1600x1000
+  --theme NAME           light, dark oder contrast; Standard: wie im Menü gewählt, sonst wie das System
+  --language KÜRZEL      %2; Standard: wie im Menü gewählt, sonst wie das System
   --help, --version
 
-Eine Adresse öffnet einen Cluster der Liste, aber nie einen der Produktion.
+Ein mdash://-Link öffnet ein gespeichertes Profil, aber nie einen Produktionscluster.
 Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
 </translation>
     </message>
     <message>
-        <source>An address: expected no --profile, --connect or --page</source>
-        <translation>Eine Adresse: erwartet wird kein --profile, --connect oder --page</translation>
+        <source>An mdash:// link cannot be used with --profile, --connect or --page</source>
+        <translation>Ein mdash://-Link kann nicht mit --profile, --connect oder --page verwendet werden</translation>
+    </message>
+    <message>
+        <source>Older aliases: --picture for --screenshot, --look for --theme.</source>
+        <translation>Ältere Aliasse: --picture für --screenshot, --look für --theme.</translation>
     </message>
 </context>
 <context>
@@ -13908,8 +13879,8 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>&amp;Suchen oder ausführen…</translation>
     </message>
     <message>
-        <source>One of the first nine pages</source>
-        <translation>Eine der ersten neun Seiten</translation>
+        <source>Go to page 1 to 9</source>
+        <translation>Zu Seite 1 bis 9 wechseln</translation>
     </message>
     <message>
         <source>Filter the list</source>
@@ -14054,10 +14025,6 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
     </message>
     <message>
-        <source>%1 overdue, %2 failed</source>
-        <translation>%1 überfällig, %2 fehlgeschlagen</translation>
-    </message>
-    <message>
         <source>Yes</source>
         <translation>Ja</translation>
     </message>
@@ -14133,18 +14100,18 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Abfrage %1</translation>
     </message>
     <message>
-        <source>place or size</source>
-        <translation>Ort oder Größe</translation>
+        <source>position or size</source>
+        <translation>Position oder Größe</translation>
     </message>
     <message>
-        <source>The two cannot be merged, since one of them went to another schema.</source>
-        <translation>Die beiden lassen sich nicht zusammenführen, weil eines das Schema gewechselt hat.</translation>
+        <source>The versions cannot be merged, because they use different schemas.</source>
+        <translation>Die Versionen lassen sich nicht zusammenführen, weil sie verschiedene Schemas verwenden.</translation>
     </message>
 </context>
 <context>
     <name>DashboardFiles</name>
     <message>
-        <source>The answer has no dashboard.</source>
+        <source>The response contains no dashboard.</source>
         <translation>Die Antwort enthält kein Dashboard.</translation>
     </message>
     <message>
@@ -14152,8 +14119,8 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Erwartet wird ein Dashboard mit einem Titel.</translation>
     </message>
     <message>
-        <source>It has %1, expected at most 16 MiB.</source>
-        <translation>Sie hat %1, erwartet werden höchstens 16 MiB.</translation>
+        <source>The file size is %1, expected at most 16 MiB.</source>
+        <translation>Die Datei ist %1 groß, erwartet werden höchstens 16 MiB.</translation>
     </message>
     <message>
         <source>The title has %1 characters, expected at most 255.</source>
@@ -14176,7 +14143,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Nach dem Namen wird ein Doppelpunkt erwartet.</translation>
     </message>
     <message>
-        <source>Expected no comma before a closing bracket.</source>
+        <source>Remove the comma before the closing bracket.</source>
         <translation>Vor einer schließenden Klammer darf kein Komma stehen.</translation>
     </message>
     <message>
@@ -14184,15 +14151,15 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Erwartet wird ein schließendes Anführungszeichen.</translation>
     </message>
     <message>
-        <source>Expected nothing after the last bracket.</source>
+        <source>Unexpected text after the last bracket.</source>
         <translation>Nach der letzten Klammer darf nichts stehen.</translation>
     </message>
     <message>
-        <source>Expected a value of JSON.</source>
+        <source>Expected a JSON value.</source>
         <translation>Erwartet wird ein JSON-Wert.</translation>
     </message>
     <message>
-        <source>uid is %1, expected %2. Importing a file makes another dashboard.</source>
+        <source>uid is %1, expected %2. To create another dashboard, import a file.</source>
         <translation>uid ist %1, erwartet wird %2. Ein weiteres Dashboard entsteht durch den Import einer Datei.</translation>
     </message>
     <message>
@@ -14204,7 +14171,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Kein gültiges Dashboard: %1</translation>
     </message>
     <message>
-        <source>The import is too large: expected at most 5,000 files of 256 MiB in all.</source>
+        <source>The import is too large: expected at most 5,000 files and 256 MiB in total.</source>
         <translation>Der Import ist zu groß: erwartet werden höchstens 5.000 Dateien mit insgesamt 256 MiB.</translation>
     </message>
 </context>
@@ -14490,15 +14457,15 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>HTTP-Status</translation>
     </message>
     <message>
-        <source>Request id</source>
+        <source>Request ID</source>
         <translation>Anfrage-ID</translation>
     </message>
     <message>
-        <source>Message id</source>
+        <source>Message ID</source>
         <translation>Meldungs-ID</translation>
     </message>
     <message>
-        <source>Version of the console</source>
+        <source>Console version</source>
         <translation>Version der Konsole</translation>
     </message>
 </context>
@@ -14522,10 +14489,10 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
-    <name>HttpLine</name>
+    <name>HttpClient</name>
     <message>
-        <source>Nothing listens at %1.</source>
-        <translation>Unter %1 lauscht nichts.</translation>
+        <source>Connection refused by %1.</source>
+        <translation>%1 hat die Verbindung abgelehnt.</translation>
     </message>
     <message>
         <source>%1 closed the connection.</source>
@@ -14633,15 +14600,15 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Abgelaufen.</translation>
     </message>
     <message>
-        <source>Not usable.</source>
-        <translation>Nicht verwendbar.</translation>
+        <source>Invalid.</source>
+        <translation>Ungültig.</translation>
     </message>
     <message>
-        <source>Renamed.</source>
-        <translation>Umbenannt.</translation>
+        <source>Host renamed.</source>
+        <translation>Host umbenannt.</translation>
     </message>
     <message>
-        <source>Ends soon.</source>
+        <source>Expires soon.</source>
         <translation>Endet bald.</translation>
     </message>
     <message>
@@ -14954,11 +14921,11 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Guten Tag %1,</translation>
     </message>
     <message>
-        <source>You are invited to look at the dashboards of %1 at %2.</source>
+        <source>You are invited to view the dashboards of %1 at %2.</source>
         <translation>Sie sind eingeladen, die Dashboards von %1 unter %2 anzusehen.</translation>
     </message>
     <message>
-        <source>%1 invites you to look at the dashboards of %2 at %3.</source>
+        <source>%1 invited you to view the dashboards of %2 at %3.</source>
         <translation>%1 lädt Sie ein, die Dashboards von %2 unter %3 anzusehen.</translation>
     </message>
     <message>
@@ -14970,11 +14937,11 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Wählen Sie ein Passwort, um die Einladung anzunehmen</translation>
     </message>
     <message>
-        <source>The link works once, for whoever has it.</source>
+        <source>Anyone who has this link can use it, but only once.</source>
         <translation>Der Link funktioniert einmal, für jeden, der ihn hat.</translation>
     </message>
     <message>
-        <source>%1 added you to the organisation %2. Sign in as before to look at its dashboards.</source>
+        <source>%1 added you to the organisation %2. Sign in with your existing account to view its dashboards.</source>
         <translation>%1 hat Sie zur Organisation %2 hinzugefügt. Melden Sie sich wie bisher an, um deren Dashboards anzusehen.</translation>
     </message>
     <message>
@@ -14990,7 +14957,7 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Willkommen</translation>
     </message>
     <message>
-        <source>you can sign in now. Your user name is %1.</source>
+        <source>You can now sign in. Your user name is %1.</source>
         <translation>Sie können sich jetzt anmelden. Ihr Benutzername ist %1.</translation>
     </message>
     <message>
@@ -14998,11 +14965,11 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>Neues Passwort wählen</translation>
     </message>
     <message>
-        <source>somebody asked for a new password for the user %1 at %2.</source>
-        <translation>jemand hat für den Benutzer %1 unter %2 ein neues Passwort angefordert.</translation>
+        <source>A password reset was requested for the user %1 at %2.</source>
+        <translation>für den Benutzer %1 wurde unter %2 das Zurücksetzen des Passworts angefordert.</translation>
     </message>
     <message>
-        <source>The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked, there is nothing to do: the old password stays.</source>
+        <source>The link is valid for 20 minutes and can be used once. Resetting your password signs you out everywhere. If you did not request this, ignore this e-mail. Your password stays the same.</source>
         <translation>Der Link funktioniert einmal, 20 Minuten lang, und meldet alle Browser ab. Wenn die Anfrage nicht von Ihnen kam, ist nichts zu tun: Das alte Passwort bleibt gültig.</translation>
     </message>
     <message>
@@ -15016,46 +14983,97 @@ Ohne Bildschirm: QT_QPA_PLATFORM=offscreen
         <translation>d. MMMM yyyy, HH:mm</translation>
     </message>
     <message>
-        <source>an old key of a session of yours was used at %1. This happens when somebody has copied the session from a browser, so it was ended: whoever used it has to sign in again.</source>
-        <translation>bei %1 wurde ein alter Schlüssel einer Ihrer Sitzungen verwendet. Das geschieht, wenn jemand die Sitzung aus einem Browser kopiert hat. Deshalb wurde sie beendet: Wer sie genutzt hat, muss sich neu anmelden.</translation>
+        <source>An outdated token of one of your sessions was used at %1. This can mean that someone copied the session from your browser. The session was revoked, and anyone who used it must sign in again.</source>
+        <translation>bei %1 wurde ein veraltetes Token einer Ihrer Sitzungen verwendet. Möglicherweise hat jemand die Sitzung aus Ihrem Browser kopiert. Die Sitzung wurde beendet. Wer sie genutzt hat, muss sich neu anmelden.</translation>
     </message>
     <message>
-        <source>When: %1 UTC
-Address: %2
+        <source>Time: %1 UTC
+IP address: %2
 Browser: %3</source>
         <translation>Zeit: %1 UTC
-Adresse: %2
+IP-Adresse: %2
 Browser: %3</translation>
     </message>
     <message>
-        <source>Your session was ended</source>
+        <source>Your session was revoked</source>
         <translation>Ihre Sitzung wurde beendet</translation>
     </message>
     <message>
-        <source>What to do: change your password, which signs out all other browsers</source>
-        <translation>Was zu tun ist: Ändern Sie Ihr Passwort; das meldet alle anderen Browser ab</translation>
+        <source>Change your password to sign out all other sessions</source>
+        <translation>Ändern Sie Ihr Passwort, um alle anderen Sitzungen abzumelden</translation>
     </message>
     <message>
-        <source>Then look at who is signed in as you</source>
-        <translation>Sehen Sie dann nach, wer unter Ihrem Namen angemeldet ist</translation>
+        <source>Then review your active sessions</source>
+        <translation>Prüfen Sie dann Ihre aktiven Sitzungen</translation>
+    </message>
+</context>
+<context>
+    <name>MuteTimingForm</name>
+    <message>
+        <source>Times of day</source>
+        <translation>Uhrzeiten</translation>
+    </message>
+    <message>
+        <source>Time interval %1</source>
+        <translation>Zeitintervall %1</translation>
+    </message>
+    <message>
+        <source>Days of the week</source>
+        <translation>Wochentage</translation>
+    </message>
+    <message>
+        <source>Days of the month</source>
+        <translation>Tage des Monats</translation>
+    </message>
+    <message>
+        <source>Months</source>
+        <translation>Monate</translation>
+    </message>
+    <message>
+        <source>Years</source>
+        <translation>Jahre</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
+    </message>
+    <message>
+        <source>Remove time interval %1</source>
+        <translation>Zeitintervall %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Add time interval</source>
+        <translation>Zeitintervall hinzufügen</translation>
+    </message>
+    <message>
+        <source>Any. For example: %1</source>
+        <translation>Beliebig. Zum Beispiel: %1</translation>
+    </message>
+    <message>
+        <source>UTC. For example: %1</source>
+        <translation>UTC. Zum Beispiel: %1</translation>
+    </message>
+    <message>
+        <source>A mute timing applies during each of its time intervals. An interval applies when all its fields match. An empty interval always applies.</source>
+        <translation>Eine Ruhezeit gilt in jedem ihrer Zeitintervalle. Ein Intervall gilt, wenn alle seine Felder zutreffen. Ein leeres Intervall gilt immer.</translation>
     </message>
 </context>
 <context>
     <name>NodeAddress</name>
     <message>
-        <source>The address is &quot;%1&quot;, expected one like https://node-a:3000</source>
-        <translation>Die Adresse ist „%1“, erwartet wird etwa https://node-a:3000</translation>
+        <source>&quot;%1&quot; is not a valid node URL. Expected one such as https://node-a:3000</source>
+        <translation>„%1“ ist keine gültige Knoten-URL. Erwartet wird etwa https://node-a:3000</translation>
     </message>
 </context>
 <context>
-    <name>PageAddresses</name>
+    <name>PageUrlTexts</name>
     <message>
-        <source>The address is &quot;%1&quot;, expected one like mdash://lab/users?object=ana.</source>
-        <translation>Die Adresse ist „%1“, erwartet wird eine wie mdash://lab/users?object=ana.</translation>
+        <source>&quot;%1&quot; is not a valid link. Expected one such as mdash://lab/users?object=ana.</source>
+        <translation>„%1“ ist kein gültiger Link. Erwartet wird etwa mdash://lab/users?object=ana.</translation>
     </message>
     <message>
-        <source>The page of the address is &quot;%1&quot;, expected one of %2.</source>
-        <translation>Die Seite der Adresse ist „%1“, erwartet wird eine von %2.</translation>
+        <source>The link has the unknown page &quot;%1&quot;. Expected one of %2.</source>
+        <translation>Der Link enthält die unbekannte Seite „%1“. Erwartet wird eine von %2.</translation>
     </message>
 </context>
 <context>
@@ -15226,7 +15244,7 @@ Browser: %3</translation>
         <translation>Gruppieren nach</translation>
     </message>
     <message>
-        <source>Labels, separated by commas. Three dots stand for all labels.</source>
+        <source>Labels, separated by commas. Use ... to group by all labels.</source>
         <translation>Labels, durch Kommas getrennt. Drei Punkte stehen für alle Labels.</translation>
     </message>
     <message>
@@ -15266,7 +15284,7 @@ Browser: %3</translation>
         <translation>Sie bearbeiten die gewählte Richtlinie. Speichern sichert den ganzen Baum.</translation>
     </message>
     <message>
-        <source>Continue matching the following policies</source>
+        <source>Continue matching subsequent sibling policies</source>
         <translation>Auch die folgenden Richtlinien prüfen</translation>
     </message>
     <message>
@@ -15394,12 +15412,12 @@ Browser: %3</translation>
 <context>
     <name>ProfileTexts</name>
     <message>
-        <source>The nodes are %1 and %2, expected https for all or for none: each gets the password.</source>
-        <translation>Die Knoten sind %1 und %2, erwartet wird https für alle oder für keinen: Jeder erhält das Passwort.</translation>
+        <source>The nodes %1 and %2 mix http and https. Use the same scheme for all nodes, because each one receives the password.</source>
+        <translation>Die Knoten %1 und %2 mischen http und https. Verwenden Sie für alle dasselbe Schema, da jeder das Passwort erhält.</translation>
     </message>
     <message>
-        <source>There is no node, expected at least one like https://node-a:3000</source>
-        <translation>Es ist kein Knoten angegeben, erwartet wird mindestens einer wie https://node-a:3000</translation>
+        <source>Enter at least one node URL, such as https://node-a:3000</source>
+        <translation>Geben Sie mindestens eine Knoten-URL ein, etwa https://node-a:3000</translation>
     </message>
     <message>
         <source>The name is &quot;%1&quot;, expected 1 to 80 characters.</source>
@@ -15410,23 +15428,23 @@ Browser: %3</translation>
         <translation>Die Farbe ist „%1“, erwartet wird eine von %2.</translation>
     </message>
     <message>
-        <source>The key is %1, expected its client certificate, too.</source>
-        <translation>Der Schlüssel ist %1, erwartet wird auch sein Client-Zertifikat.</translation>
+        <source>The private key %1 needs a client certificate.</source>
+        <translation>Der private Schlüssel %1 braucht ein Client-Zertifikat.</translation>
     </message>
     <message>
-        <source>The key in %1 has a passphrase. Type it in the list of clusters.</source>
-        <translation>Der Schlüssel in %1 hat eine Passphrase. Geben Sie sie in der Liste der Cluster ein.</translation>
+        <source>The key in %1 is encrypted. Enter its passphrase in the Clusters window.</source>
+        <translation>Der Schlüssel in %1 ist verschlüsselt. Geben Sie seine Passphrase im Fenster „Cluster“ ein.</translation>
     </message>
     <message>
-        <source>The passphrase does not open an RSA or EC key in %1.</source>
-        <translation>Die Passphrase öffnet keinen RSA- oder EC-Schlüssel in %1.</translation>
+        <source>Could not decrypt an RSA or EC key in %1. Check the passphrase.</source>
+        <translation>In %1 konnte kein RSA- oder EC-Schlüssel entschlüsselt werden. Prüfen Sie die Passphrase.</translation>
     </message>
     <message>
-        <source>%1 contains no certificate, expected one as PEM.</source>
-        <translation>%1 enthält kein Zertifikat, erwartet wird eines im PEM-Format.</translation>
+        <source>%1 contains no certificate in PEM format.</source>
+        <translation>%1 enthält kein Zertifikat im PEM-Format.</translation>
     </message>
     <message>
-        <source>%1 contains no private key, expected an RSA or EC key as PEM.</source>
+        <source>%1 contains no private key. Expected an RSA or EC key in PEM format.</source>
         <translation>%1 enthält keinen privaten Schlüssel, erwartet wird ein RSA- oder EC-Schlüssel im PEM-Format.</translation>
     </message>
 </context>
@@ -15464,11 +15482,11 @@ Browser: %3</translation>
         <translation>Die Datenbank bestätigt keine Commits.</translation>
     </message>
     <message>
-        <source>The disk of the database is full.</source>
+        <source>The database disk is full.</source>
         <translation>Der Datenträger der Datenbank ist voll.</translation>
     </message>
     <message>
-        <source>The tables of the database are missing.</source>
+        <source>The database tables are missing.</source>
         <translation>Die Tabellen der Datenbank fehlen.</translation>
     </message>
     <message>
@@ -15652,7 +15670,7 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>ReversalTexts</name>
+    <name>RevertTexts</name>
     <message>
         <source>It has changed since: %1 is “%2”, expected “%3”.</source>
         <translation>Das Objekt wurde seither geändert: %1 ist „%2“, erwartet wird „%3“.</translation>
@@ -15713,7 +15731,7 @@ Browser: %3</translation>
         <translation>%1 wurde gelöscht oder umbenannt.</translation>
     </message>
     <message>
-        <source>The name %1 is taken. Choose another one.</source>
+        <source>The name %1 is already in use. Choose another one.</source>
         <translation>Der Name %1 ist vergeben. Wählen Sie einen anderen.</translation>
     </message>
     <message>
@@ -15744,35 +15762,35 @@ Browser: %3</translation>
         <translation>Der Name des Dashboards.</translation>
     </message>
     <message>
-        <source>Names the dashboard in addresses. It cannot be changed here.</source>
-        <translation>Benennt das Dashboard in Adressen. Hier nicht änderbar.</translation>
+        <source>Identifies the dashboard in URLs. It cannot be changed here.</source>
+        <translation>Identifiziert das Dashboard in URLs. Hier nicht änderbar.</translation>
     </message>
     <message>
-        <source>A list of words to find it by.</source>
-        <translation>Eine Liste von Wörtern, unter denen man es findet.</translation>
+        <source>Tags for searching and filtering.</source>
+        <translation>Tags zum Suchen und Filtern.</translation>
     </message>
     <message>
-        <source>The zone that times are shown in: browser, utc, or one such as Europe/Berlin.</source>
+        <source>The time zone: browser, utc, or a name such as Europe/Berlin.</source>
         <translation>Die Zeitzone der Anzeige: browser, utc oder eine wie Europe/Berlin.</translation>
     </message>
     <message>
-        <source>What panels share of the pointer: 0 nothing, 1 the crosshair, 2 the tool tip.</source>
-        <translation>Was Panels vom Zeiger teilen: 0 nichts, 1 das Fadenkreuz, 2 den Tooltip.</translation>
+        <source>The graph tooltip: 0 default, 1 shared crosshair, 2 shared tooltip.</source>
+        <translation>Der Diagramm-Tooltip: 0 Standard, 1 gemeinsames Fadenkreuz, 2 gemeinsamer Tooltip.</translation>
     </message>
     <message>
-        <source>The age of this JSON. Older forms are upgraded when they are shown.</source>
-        <translation>Der Stand dieses JSON. Ältere Formen werden beim Anzeigen umgewandelt.</translation>
+        <source>The schema version of this JSON. Older versions are upgraded for display.</source>
+        <translation>Die Schemaversion dieses JSON. Ältere Versionen werden beim Anzeigen aktualisiert.</translation>
     </message>
     <message>
-        <source>The time range that it opens with.</source>
-        <translation>Der Zeitraum, mit dem es sich öffnet.</translation>
+        <source>The default time range.</source>
+        <translation>Der Standardzeitraum.</translation>
     </message>
     <message>
         <source>The panels and rows.</source>
         <translation>Die Panels und Zeilen.</translation>
     </message>
     <message>
-        <source>The variables, which queries and titles name as $name.</source>
+        <source>The variables. Use them as $name in queries and titles.</source>
         <translation>Die Variablen, die Abfragen und Titel als $name nennen.</translation>
     </message>
     <message>
@@ -15780,19 +15798,19 @@ Browser: %3</translation>
         <translation>Eine Zeit wie now-6h oder ein Datum.</translation>
     </message>
     <message>
-        <source>A number that no other panel of the dashboard has.</source>
-        <translation>Eine Nummer, die kein anderes Panel des Dashboards hat.</translation>
+        <source>The panel ID, unique within the dashboard.</source>
+        <translation>Die Panel-ID, eindeutig im Dashboard.</translation>
     </message>
     <message>
-        <source>How the panel draws its data.</source>
-        <translation>Wie das Panel seine Daten zeichnet.</translation>
+        <source>The visualization type.</source>
+        <translation>Der Typ der Visualisierung.</translation>
     </message>
     <message>
-        <source>Place and size, in a grid of 24 columns.</source>
-        <translation>Ort und Größe, in einem Raster von 24 Spalten.</translation>
+        <source>Position and size in a grid of 24 columns.</source>
+        <translation>Position und Größe in einem Raster von 24 Spalten.</translation>
     </message>
     <message>
-        <source>The type and uid of the data source; without it, the default one.</source>
+        <source>The type and uid of the data source. If omitted, the default data source is used.</source>
         <translation>Typ und UID der Datenquelle; ohne Angabe die Standardquelle.</translation>
     </message>
     <message>
@@ -15804,20 +15822,20 @@ Browser: %3</translation>
         <translation>Einheiten, Grenzen, Farben und Schwellenwerte: defaults für alle Felder, overrides für einzelne.</translation>
     </message>
     <message>
-        <source>Settings of this kind of panel.</source>
-        <translation>Einstellungen dieser Art von Panel.</translation>
+        <source>The options of this visualization.</source>
+        <translation>Die Optionen dieser Visualisierung.</translation>
     </message>
     <message>
-        <source>Steps that change the data before it is drawn, in this order.</source>
-        <translation>Schritte, die die Daten vor dem Zeichnen ändern, in dieser Reihenfolge.</translation>
+        <source>Transformations, applied in this order before the data is drawn.</source>
+        <translation>Transformationen, die vor dem Zeichnen in dieser Reihenfolge angewendet werden.</translation>
     </message>
     <message>
         <source>The name of a variable: the panel is shown once for each of its values.</source>
         <translation>Der Name einer Variablen: Das Panel erscheint einmal für jeden ihrer Werte.</translation>
     </message>
     <message>
-        <source>The least distance of points, such as 1m.</source>
-        <translation>Der kleinste Abstand der Punkte, etwa 1m.</translation>
+        <source>The minimum interval between data points, such as 1m.</source>
+        <translation>Das kleinste Intervall zwischen Datenpunkten, etwa 1m.</translation>
     </message>
     <message>
         <source>The first column, 0 to 23.</source>
@@ -15840,19 +15858,19 @@ Browser: %3</translation>
         <translation>Die UID einer Datenquelle oder eine Variable wie ${source}.</translation>
     </message>
     <message>
-        <source>Names the query within its panel: A, B and so on.</source>
+        <source>Identifies the query within its panel: A, B and so on.</source>
         <translation>Benennt die Abfrage in ihrem Panel: A, B und so weiter.</translation>
     </message>
     <message>
-        <source>How values are written.</source>
-        <translation>Wie Werte geschrieben werden.</translation>
+        <source>The unit in which values are formatted.</source>
+        <translation>Die Einheit, in der Werte formatiert werden.</translation>
     </message>
     <message>
-        <source>Queries and titles name the variable as $name.</source>
+        <source>The variable name. Use it as $name in queries and titles.</source>
         <translation>Abfragen und Titel nennen die Variable als $name.</translation>
     </message>
     <message>
-        <source>How often it refreshes, such as 30s; empty for never.</source>
+        <source>The auto refresh interval, such as 30s. Empty turns it off.</source>
         <translation>Wie oft es aktualisiert wird, etwa 30s; leer für nie.</translation>
     </message>
     <message>
@@ -15869,6217 +15887,7722 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>Server</name>
-    <message>
-        <source>No node is ready.</source>
-        <translation>Kein Knoten ist bereit.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 nodes are ready; not ready: %3.</source>
-        <translation>%1 von %2 Knoten bereit; nicht bereit: %3.</translation>
-    </message>
-    <message>
-        <source>All nodes are ready, but something needs attention.</source>
-        <translation>Alle Knoten sind bereit, aber etwas braucht Aufmerksamkeit.</translation>
-    </message>
-    <message>
-        <source>The node is ready.</source>
-        <translation>Der Knoten ist bereit.</translation>
-    </message>
-    <message>
-        <source>All %1 nodes are ready.</source>
-        <translation>Alle %1 Knoten sind bereit.</translation>
-    </message>
-    <message>
-        <source>%1 started (%2).</source>
-        <extracomment>%1: a node, %2: its version</extracomment>
-        <translation>%1 wurde gestartet (%2).</translation>
-    </message>
-    <message>
-        <source>%1 took over %2.</source>
-        <extracomment>%1: a node, %2: a lease</extracomment>
-        <translation>%1 hat %2 übernommen.</translation>
-    </message>
-    <message>
-        <source>A session of %1 was ended: an old token of it came from %2, so somebody may have copied the cookie.</source>
-        <translation>Eine Sitzung von %1 wurde beendet: Ein altes Token dieser Sitzung kam von %2, vielleicht hat also jemand das Cookie kopiert.</translation>
-    </message>
-    <message>
-        <source>%1 installed a licence for %2.</source>
-        <translation>%1 hat eine Lizenz für %2 installiert.</translation>
-    </message>
-    <message>
-        <source>%1 removed the licence.</source>
-        <translation>%1 hat die Lizenz entfernt.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 differs from the database&apos;s by up to %2 ms.</source>
-        <translation>Die Uhr von %1 weicht um bis zu %2 ms von der Uhr der Datenbank ab.</translation>
-    </message>
-    <message>
-        <source>Synchronise the clocks of nodes and database server, for example with chrony.</source>
-        <translation>Synchronisieren Sie die Uhren der Knoten und des Datenbankservers, zum Beispiel mit chrony.</translation>
-    </message>
-    <message>
-        <source>Nodes of releases %1 to %2 have run side by side for a day.</source>
-        <translation>Knoten der Releases %1 bis %2 laufen seit einem Tag nebeneinander.</translation>
-    </message>
-    <message>
-        <source>Finish the upgrade: install the same version on all nodes.</source>
-        <translation>Schließen Sie das Upgrade ab: Installieren Sie auf allen Knoten dieselbe Version.</translation>
-    </message>
-    <message>
-        <source>A migration of the schema has made no progress for %1 minutes.</source>
-        <translation>Eine Migration des Schemas kommt seit %1 Minuten nicht voran.</translation>
-    </message>
-    <message>
-        <source>Look for &quot;migration&quot; in the logs of the nodes, and for statements that wait for a lock in the database.</source>
-        <translation>Suchen Sie in den Logs der Knoten nach „migration“ und in der Datenbank nach Anweisungen, die auf eine Sperre warten.</translation>
-    </message>
-    <message>
-        <source>Install release %1 or later on it.</source>
-        <translation>Installieren Sie dort Release %1 oder neuer.</translation>
-    </message>
-    <message>
-        <source>secret_key of %1 differs from the one that this cluster was made with, so it does not serve.</source>
-        <translation>Der secret_key von %1 ist nicht der, mit dem dieser Cluster angelegt wurde; der Knoten bedient deshalb niemanden.</translation>
-    </message>
-    <message>
-        <source>Give it the [security] secret_key of the other nodes and restart it. A node where none is set has made its own: the file secret_key in its data folder.</source>
-        <translation>Geben Sie ihm den [security] secret_key der anderen Knoten und starten Sie ihn neu. Ein Knoten, auf dem keiner gesetzt ist, hat einen eigenen erzeugt: die Datei secret_key in seinem Datenordner.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 differs from that of %3.</source>
-        <extracomment>%1: a setting, %2 and %3: nodes</extracomment>
-        <translation>%1 ist auf %2 anders als auf %3.</translation>
-    </message>
-    <message>
-        <source>%1 differs between %2.</source>
-        <extracomment>%1: a setting, %2: nodes</extracomment>
-        <translation>%1 unterscheidet sich zwischen %2.</translation>
-    </message>
-    <message>
-        <source>The provisioning files of %1 are not those of %2, which are applied.</source>
-        <translation>Die Provisioning-Dateien von %1 sind andere als die von %2, die angewendet werden.</translation>
-    </message>
-    <message>
-        <source>The provisioning files differ between %1, so no change of them is applied.</source>
-        <translation>Die Provisioning-Dateien unterscheiden sich zwischen %1; Änderungen daran werden deshalb nicht angewendet.</translation>
-    </message>
-    <message>
-        <source>Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on.</source>
-        <translation>Hinterlegen Sie dort die Lizenz, die der Hersteller für diese Adresse geschickt hat, oder entfernen Sie die Einstellung; was gilt, gilt weiter.</translation>
-    </message>
-    <message>
-        <source>Let the nodes reach PostgreSQL without a pooler in transaction mode, or use one in session mode.</source>
-        <translation>Verbinden Sie die Knoten ohne Pooler im Transaktionsmodus mit PostgreSQL oder verwenden Sie einen im Sitzungsmodus.</translation>
-    </message>
-    <message>
-        <source>Start Redis, or correct [live] ha_engine_address; nothing is lost meanwhile.</source>
-        <translation>Starten Sie Redis oder korrigieren Sie [live] ha_engine_address; bis dahin geht nichts verloren.</translation>
-    </message>
-    <message>
-        <source>The queries gave data, but the transformations leave none of it.</source>
-        <translation>Die Abfragen haben Daten geliefert, aber die Transformationen lassen nichts davon übrig.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 categories are shown.</source>
-        <translation>Die ersten %1 von %2 Kategorien werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 rows are shown.</source>
-        <translation>Die ersten %1 von %2 Zeilen werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 series are shown.</source>
-        <translation>Die ersten %1 von %2 Serien werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 rows are shown.</source>
-        <translation>Die ersten %1 Zeilen werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 lines are shown.</source>
-        <translation>%1 von %2 Zeilen werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>Each candle stands for %1 rows.</source>
-        <translation>Jede Kerze steht für %1 Zeilen.</translation>
-    </message>
-    <message>
-        <source>Icons and figures are drawn as plain shapes, pictures are not loaded, and buttons call nothing.</source>
-        <translation>Symbole und Figuren werden als einfache Formen gezeichnet, Bilder werden nicht geladen, und Schaltflächen rufen nichts auf.</translation>
-    </message>
-    <message>
-        <source>The layer of type %1 is not drawn.</source>
-        <translation>Die Ebene vom Typ %1 wird nicht gezeichnet.</translation>
-    </message>
-    <message>
-        <source>Of the layer of type %1 only the places are drawn.</source>
-        <translation>Von der Ebene vom Typ %1 werden nur die Orte gezeichnet.</translation>
-    </message>
-    <message>
-        <source>Rows without a known place are left out: %1.</source>
-        <translation>Zeilen ohne bekannten Ort werden ausgelassen: %1.</translation>
-    </message>
-    <message>
-        <source>The series have no names to show; their values are shown.</source>
-        <translation>Die Serien haben keine Namen; stattdessen werden ihre Werte angezeigt.</translation>
-    </message>
-    <message>
-        <source>Of %1 points a series, the least and greatest of each pixel are shown.</source>
-        <translation>Von %1 Punkten je Serie werden der kleinste und der größte jedes Pixels angezeigt.</translation>
-    </message>
-    <message>
-        <source>The series have too many different times to show each point: the least and greatest of short stretches are shown.</source>
-        <translation>Die Serien haben zu viele verschiedene Zeitpunkte, um jeden Punkt zu zeigen: Angezeigt werden Minimum und Maximum kurzer Abschnitte.</translation>
-    </message>
-    <message>
-        <source>%1 value is no finite number and left out.</source>
-        <extracomment>%1: the number 1</extracomment>
-        <translation>%1 Wert ist keine endliche Zahl und wird ausgelassen.</translation>
-    </message>
-    <message>
-        <source>%1 values are no finite number and left out.</source>
-        <translation>%1 Werte sind keine endlichen Zahlen und werden ausgelassen.</translation>
-    </message>
-    <message>
-        <source>The data has no time and number to draw. A table may show it.</source>
-        <translation>Die Daten enthalten keine Zeit und Zahl zum Zeichnen. Eine Tabelle kann sie vielleicht zeigen.</translation>
-    </message>
-    <message>
-        <source>Of rows with the same x the last is shown. An XY chart shows them all.</source>
-        <translation>Von Zeilen mit demselben x wird die letzte angezeigt. Ein XY-Diagramm zeigt alle.</translation>
-    </message>
-    <message>
-        <source>The dashboard has or repeats to more than %1 panels; the rest is left out</source>
-        <translation>Das Dashboard hat, Wiederholungen eingerechnet, mehr als %1 Panels; der Rest wird ausgelassen</translation>
-    </message>
-    <message>
-        <source>Only the first 2,000,000 points are shown: choose a shorter time range or fewer series.</source>
-        <translation>Nur die ersten 2.000.000 Punkte werden angezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
-    </message>
-    <message>
-        <source>The panel&apos;s relative time (timeFrom) &quot;%1&quot; is not applied: expected one like 6h, now/d or now-2y/y.</source>
-        <translation>Die relative Zeit (timeFrom) „%1“ des Panels wird nicht angewendet: Erwartet wird etwa 6h, now/d oder now-2y/y.</translation>
-    </message>
-    <message>
-        <source>The panel&apos;s time shift (timeShift) &quot;%1&quot; is not applied: expected one like 1d or 1M/M.</source>
-        <translation>Die Zeitverschiebung (timeShift) „%1“ des Panels wird nicht angewendet: Erwartet wird etwa 1d oder 1M/M.</translation>
-    </message>
-    <message>
-        <source>The filters are not applied to data sources of type %1.</source>
-        <translation>Die Filter werden auf Datenquellen vom Typ %1 nicht angewendet.</translation>
-    </message>
-    <message>
-        <source>The data of this panel may be incomplete.</source>
-        <translation>Die Daten dieses Panels sind vielleicht unvollständig.</translation>
-    </message>
-    <message>
-        <source>A part of this panel&apos;s data could not be read.</source>
-        <translation>Ein Teil der Daten dieses Panels konnte nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>The answer is partial: some of the data source&apos;s storage nodes did not answer.</source>
-        <translation>Die Antwort ist unvollständig: Einige Speicherknoten der Datenquelle haben nicht geantwortet.</translation>
-    </message>
-    <message>
-        <source>Bars need a number, and a text or time to stand along</source>
-        <translation>Balken brauchen eine Zahl und einen Text oder eine Zeit als Achse</translation>
-    </message>
-    <message>
-        <source>A histogram needs numbers</source>
-        <translation>Ein Histogramm braucht Zahlen</translation>
-    </message>
-    <message>
-        <source>Candles need a time and a price</source>
-        <translation>Kerzen brauchen eine Zeit und einen Kurs</translation>
-    </message>
-    <message>
-        <source>The canvas has no elements</source>
-        <translation>Die Zeichenfläche hat keine Elemente</translation>
-    </message>
-    <message>
-        <source>No row has a place on the map</source>
-        <translation>Keine Zeile hat einen Ort auf der Karte</translation>
-    </message>
-    <message>
-        <source>A node graph needs edges with the fields source and target, or nodes with the field id</source>
-        <translation>Ein Knotengraph braucht Kanten mit den Feldern source und target oder Knoten mit dem Feld id</translation>
-    </message>
-    <message>
-        <source>A trend needs numbers in one field for x, and in another for y</source>
-        <translation>Ein Trend braucht Zahlen in einem Feld für x und in einem anderen für y</translation>
-    </message>
-    <message>
-        <source>A trend needs numbers in the field %1 for x, and in another for y</source>
-        <translation>Ein Trend braucht Zahlen im Feld %1 für x und in einem anderen für y</translation>
-    </message>
-    <message>
-        <source>An XY chart needs a number for x and one for y in the same row</source>
-        <translation>Ein XY-Diagramm braucht in derselben Zeile eine Zahl für x und eine für y</translation>
-    </message>
-    <message>
-        <source>Panels of type %1 cannot be drawn here</source>
-        <translation>Panels vom Typ %1 können hier nicht gezeichnet werden</translation>
-    </message>
-    <message>
-        <source>Panels of type %1 cannot be drawn here.</source>
-        <translation>Panels vom Typ %1 können hier nicht gezeichnet werden.</translation>
-    </message>
-    <message>
-        <source>The dashboard does not say what kind of panel this is: that of a library panel must be part of it.</source>
-        <translation>Das Dashboard nennt die Art dieses Panels nicht: Die eines Bibliothekspanels muss darin stehen.</translation>
-    </message>
-    <message>
-        <source>The panel whose result is shown here is not there</source>
-        <translation>Das Panel, dessen Ergebnis hier angezeigt wird, fehlt</translation>
-    </message>
-    <message>
-        <source>The query is for data sources of type %1, but its data source is of type %2.</source>
-        <translation>Die Abfrage ist für Datenquellen vom Typ %1, ihre Datenquelle hat aber den Typ %2.</translation>
-    </message>
-    <message>
-        <source>Data sources of type %1 cannot be asked by this version.</source>
-        <translation>Datenquellen vom Typ %1 kann diese Version nicht abfragen.</translation>
-    </message>
-    <message>
-        <source>The data of this panel could not be read.</source>
-        <translation>Die Daten dieses Panels konnten nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>Only %1 panels are drawn at once: open fewer rows or choose fewer values.</source>
-        <translation>Nur %1 Panels werden auf einmal gezeichnet: Öffnen Sie weniger Zeilen oder wählen Sie weniger Werte.</translation>
-    </message>
-    <message>
-        <source>The answers for this dashboard are larger than 256 MiB: choose a shorter time range.</source>
-        <translation>Die Antworten für dieses Dashboard sind größer als 256 MiB: Wählen Sie einen kürzeren Zeitraum.</translation>
-    </message>
-    <message>
-        <source>Internal error</source>
-        <translation>Interner Fehler</translation>
-    </message>
-    <message>
-        <source>Data source not found</source>
-        <translation>Datenquelle nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Data source is working</source>
-        <translation>Die Datenquelle funktioniert</translation>
-    </message>
-    <message>
-        <source>Data source successfully connected.</source>
-        <translation>Die Verbindung zur Datenquelle steht.</translation>
-    </message>
-    <message>
-        <source>Database Connection OK</source>
-        <translation>Die Verbindung zur Datenbank steht</translation>
-    </message>
-    <message>
-        <source>The built-in data source is working</source>
-        <translation>Die eingebaute Datenquelle funktioniert</translation>
-    </message>
-    <message>
-        <source>The data source answered HTTP status %1</source>
-        <translation>Die Datenquelle antwortete mit dem HTTP-Status %1</translation>
-    </message>
-    <message>
-        <source>The data source redirects to another address (HTTP status %1): expected a URL that answers itself</source>
-        <translation>Die Datenquelle leitet auf eine andere Adresse um (HTTP-Status %1): Erwartet wird eine URL, die selbst antwortet</translation>
-    </message>
-    <message>
-        <source>The data source refused our credentials (HTTP status %1)</source>
-        <translation>Die Datenquelle hat die Zugangsdaten abgelehnt (HTTP-Status %1)</translation>
-    </message>
-    <message>
-        <source>The data source&apos;s answer is not that of %1 (HTTP status %2)</source>
-        <translation>Die Antwort der Datenquelle passt nicht zu %1 (HTTP-Status %2)</translation>
-    </message>
-    <message>
-        <source>The data source&apos;s answer is not that of a Prometheus API</source>
-        <translation>Die Antwort der Datenquelle ist nicht die einer Prometheus-API</translation>
-    </message>
-    <message>
-        <source>The data source&apos;s answer is not that of an InfluxDB (HTTP status %1)</source>
-        <translation>Die Antwort der Datenquelle ist nicht die einer InfluxDB (HTTP-Status %1)</translation>
-    </message>
-    <message>
-        <source>User with email &apos;%1&apos; or username &apos;%2&apos; already exists</source>
-        <translation>Es gibt schon einen Benutzer mit der E-Mail-Adresse „%1“ oder dem Benutzernamen „%2“</translation>
-    </message>
-    <message>
-        <source>User not found</source>
-        <translation>Benutzer nicht gefunden</translation>
-    </message>
-    <message>
-        <source>User is already added to this team</source>
-        <translation>Der Benutzer gehört schon zu diesem Team</translation>
-    </message>
-    <message>
-        <source>User is already member of this organization</source>
-        <translation>Der Benutzer ist schon Mitglied dieser Organisation</translation>
-    </message>
-    <message>
-        <source>Team name taken</source>
-        <translation>Der Teamname ist schon vergeben</translation>
-    </message>
-    <message>
-        <source>Organization name taken</source>
-        <translation>Der Name der Organisation ist schon vergeben</translation>
-    </message>
-    <message>
-        <source>Cannot assign a role higher than user&apos;s role</source>
-        <translation>Sie können keine höhere Rolle vergeben als Ihre eigene</translation>
-    </message>
-    <message>
-        <source>Cannot change role so that there is no organization admin left</source>
-        <translation>Die Organisation muss mindestens einen Administrator behalten</translation>
-    </message>
-    <message>
-        <source>Cannot remove last organization admin</source>
-        <translation>Der letzte Administrator der Organisation kann nicht entfernt werden</translation>
-    </message>
-    <message>
-        <source>cannot disable last server administrator</source>
-        <translation>Der letzte Serveradministrator kann nicht deaktiviert werden</translation>
-    </message>
-    <message>
-        <source>cannot delete last server administrator</source>
-        <translation>Der letzte Serveradministrator kann nicht gelöscht werden</translation>
-    </message>
-    <message>
-        <source>a folder cannot be moved into itself or a folder inside it</source>
-        <translation>Ein Ordner kann nicht in sich selbst oder einen seiner Unterordner verschoben werden</translation>
-    </message>
-    <message>
-        <source>folder cannot be deleted: folder contains alert rules</source>
-        <translation>Der Ordner kann nicht gelöscht werden: Er enthält Alarmregeln</translation>
-    </message>
-    <message>
-        <source>Passwords do not match</source>
-        <translation>Die Passwörter stimmen nicht überein</translation>
-    </message>
-    <message>
-        <source>The settings still name the database that was left; without it the node would not find the new one at its next start.</source>
-        <translation>Die Einstellungen nennen noch die verlassene Datenbank; ohne sie fände der Knoten die neue beim nächsten Start nicht.</translation>
-    </message>
-    <message>
-        <source>Set [database] url to the new database, and restart the node.</source>
-        <translation>Setzen Sie [database] url auf die neue Datenbank und starten Sie den Knoten neu.</translation>
-    </message>
-    <message>
-        <source>The licence is valid until %1.</source>
-        <translation>Die Lizenz gilt bis %1.</translation>
-    </message>
-    <message>
-        <source>The licence begins on %1.</source>
-        <translation>Die Lizenz beginnt am %1.</translation>
-    </message>
-    <message>
-        <source>The licence ended on %1.</source>
-        <translation>Die Lizenz endete am %1.</translation>
-    </message>
-    <message>
-        <source>The licence is for %1, and this installation is %2 ([server] root_url).</source>
-        <translation>Die Lizenz gilt für %1, und diese Installation ist %2 ([server] root_url).</translation>
-    </message>
-    <message>
-        <source>This installation was renamed from %1 to %2. Its licence holds until %3.</source>
-        <translation>Diese Installation wurde von %1 in %2 umbenannt. Ihre Lizenz gilt bis %3.</translation>
-    </message>
-    <message>
-        <source>That is no licence: expected the text that the vendor sent, three parts with dots between them.</source>
-        <translation>Das ist keine Lizenz: Erwartet wird der Text des Herstellers, drei Teile mit Punkten dazwischen.</translation>
-    </message>
-    <message>
-        <source>The licence was changed after it was signed, or is not complete.</source>
-        <translation>Die Lizenz wurde nach dem Signieren verändert oder ist unvollständig.</translation>
-    </message>
-    <message>
-        <source>The licence that holds was issued later than this one. To go back to this one, remove the other first.</source>
-        <translation>Die geltende Lizenz wurde später ausgestellt als diese. Um zu dieser zurückzukehren, entfernen Sie zuerst die andere.</translation>
-    </message>
-    <message>
-        <source>The database&apos;s clock was set back by more than a day. Until it is right again, the licence is judged by the latest time that it has shown.</source>
-        <translation>Die Uhr der Datenbank wurde um mehr als einen Tag zurückgestellt. Bis sie wieder stimmt, zählt für die Lizenz die späteste Zeit, die sie gezeigt hat.</translation>
-    </message>
-    <message>
-        <source>Send the vendor a request file, and install the answer. Dashboards and alerts go on either way.</source>
-        <translation>Schicken Sie dem Hersteller eine Anfragedatei und installieren Sie die Antwort. Dashboards und Alarme laufen in jedem Fall weiter.</translation>
-    </message>
-    <message>
-        <source>Install another licence, or remove this one. Dashboards and alerts go on either way.</source>
-        <translation>Installieren Sie eine andere Lizenz oder entfernen Sie diese. Dashboards und Alarme laufen in jedem Fall weiter.</translation>
-    </message>
-    <message>
-        <source>The nodes do not agree about the licence.</source>
-        <translation>Die Knoten sind sich über die Lizenz nicht einig.</translation>
-    </message>
-    <message>
-        <source>%1 did not answer: it is busy, cut off, or of an older release.</source>
-        <translation>%1 hat nicht geantwortet: Er ist ausgelastet, abgeschnitten oder von einer älteren Version.</translation>
-    </message>
-    <message>
-        <source>builtin role</source>
-        <translation>Rolle</translation>
-    </message>
-    <message>
-        <source>failed to set %L1 permission: expected %L2 or nothing, got &quot;%3&quot;</source>
-        <translation>Berechtigung (%L1) nicht gesetzt: Erwartet wird %L2 oder nichts; erhalten: „%3“</translation>
-    </message>
-    <message>
-        <source>failed to set builtin role permission: expected the role Viewer, Editor or Admin, got &quot;%1&quot;</source>
-        <translation>Berechtigung der Rolle nicht gesetzt: Erwartet wird die Rolle Viewer, Editor oder Admin; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>Not found</source>
-        <translation>Nicht gefunden</translation>
-    </message>
-    <message>
-        <source>a permission on a service account needs a userId or a teamId</source>
-        <translation>eine Berechtigung für ein Dienstkonto braucht eine userId oder eine teamId</translation>
-    </message>
-    <message>
-        <source>a permission on a team needs a userId</source>
-        <translation>eine Berechtigung für ein Team braucht eine userId</translation>
-    </message>
-    <message>
-        <source>Viewer, Editor or Admin</source>
-        <translation>Viewer, Editor oder Admin</translation>
-    </message>
-    <message>
-        <source>items[%1] names a user, a team or a role: expected exactly one of them</source>
-        <translation>items[%1] nennt einen Benutzer, ein Team oder eine Rolle: Erwartet wird genau eines davon</translation>
-    </message>
-    <message>
-        <source>signed in</source>
-        <translation>angemeldet</translation>
-    </message>
-    <message>
-        <source>a person</source>
-        <translation>eine Person</translation>
-    </message>
-    <message>
-        <source>server administrators</source>
-        <translation>Serveradministratoren</translation>
-    </message>
-    <message>
-        <source>%L1 or %L2</source>
-        <translation>%L1 oder %L2</translation>
-    </message>
-    <message>
-        <source>expected one of %1, got &quot;%2&quot;</source>
-        <translation>erwartet wird eines von %1; erhalten: „%2“</translation>
-    </message>
-    <message>
-        <source>expected dashboard_uid with it</source>
-        <translation>dazu wird dashboard_uid erwartet</translation>
-    </message>
-    <message>
-        <source>a time such as 2030-01-31T12:00:00Z</source>
-        <translation>eine Zeit wie 2030-01-31T12:00:00Z</translation>
-    </message>
-    <message>
-        <source>at most 190 characters</source>
-        <translation>ein Text mit höchstens 190 Zeichen</translation>
-    </message>
-    <message>
-        <source>silence failed validation: %L1</source>
-        <translation>die Stummschaltung ist ungültig: %L1</translation>
-    </message>
-    <message>
-        <source>silence not found</source>
-        <translation>Stummschaltung nicht gefunden</translation>
-    </message>
-    <message>
-        <source>expected at least one</source>
-        <translation>erwartet wird mindestens ein Eintrag</translation>
-    </message>
-    <message>
-        <source>expected one that an alert without labels does not match, else everything would be silenced</source>
-        <translation>erwartet wird eine Bedingung, auf die ein Alarm ohne Labels nicht passt, sonst wäre alles stummgeschaltet</translation>
-    </message>
-    <message>
-        <source>expected a time after startsAt</source>
-        <translation>erwartet wird eine Zeit nach startsAt</translation>
-    </message>
-    <message>
-        <source>expected a time in the future</source>
-        <translation>erwartet wird eine Zeit in der Zukunft</translation>
-    </message>
-    <message>
-        <source>the database cannot be reached</source>
-        <translation>die Datenbank ist nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>cursor is &quot;%1&quot;, expected what a page before called &quot;next&quot;</source>
-        <translation>cursor ist „%1“; erwartet wird der Wert „next“ einer vorigen Seite</translation>
-    </message>
-    <message>
-        <source>it had arrived before</source>
-        <translation>sie war schon vorher angekommen</translation>
-    </message>
-    <message>
-        <source>the database is away</source>
-        <translation>die Datenbank ist nicht da</translation>
-    </message>
-    <message>
-        <source>by its settings there was nothing to send</source>
-        <translation>nach den Einstellungen war nichts zu senden</translation>
-    </message>
-    <message>
-        <source>expected 0 to %1, got %2</source>
-        <translation>erwartet wird 0 bis %1; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>expected 0 or more, got %1</source>
-        <translation>erwartet wird 0 oder mehr; erhalten: %1</translation>
-    </message>
-    <message>
-        <source>there is no data source with uid &quot;%1&quot;</source>
-        <translation>es gibt keine Datenquelle mit der uid „%1“</translation>
-    </message>
-    <message>
-        <source>the number of a version</source>
-        <translation>die Nummer einer Version</translation>
-    </message>
-    <message>
-        <source>the rule has no version %1</source>
-        <translation>die Regel hat keine Version %1</translation>
-    </message>
-    <message>
-        <source>the bin has no rule with uid &quot;%1&quot;</source>
-        <translation>im Papierkorb liegt keine Regel mit der uid „%1“</translation>
-    </message>
-    <message>
-        <source>%1 series: a rule may watch %2 at most</source>
-        <translation>%1 Serien: Eine Regel darf höchstens %2 beobachten</translation>
-    </message>
-    <message>
-        <source>query %1 gave %L2</source>
-        <translation>Abfrage %1 ergab %L2</translation>
-    </message>
-    <message>
-        <source>query %1: %L2</source>
-        <translation>Abfrage %1: %L2</translation>
-    </message>
-    <message>
-        <source>expression %1: %L2</source>
-        <translation>Ausdruck %1: %L2</translation>
-    </message>
-    <message>
-        <source>the condition is none of the rule&apos;s queries and expressions</source>
-        <translation>die Bedingung ist keine der Abfragen und keiner der Ausdrücke der Regel</translation>
-    </message>
-    <message>
-        <source>another node has gone on with the rule</source>
-        <translation>ein anderer Knoten hat die Regel weitergeführt</translation>
-    </message>
-    <message>
-        <source>writing to %1: %L2</source>
-        <translation>Schreiben nach %1: %L2</translation>
-    </message>
-    <message>
-        <source>the data source did not answer within %1 s</source>
-        <translation>die Datenquelle hat nicht innerhalb von %1 s geantwortet</translation>
-    </message>
-    <message>
-        <source>%1 %2: %3 cannot be read, so it stays as it is</source>
-        <translation>%1 %2: %3 ist nicht lesbar und bleibt daher, wie es ist</translation>
-    </message>
-    <message>
-        <source>target_datasource_uid names one of type %1, expected a Prometheus</source>
-        <translation>target_datasource_uid nennt eine Datenquelle vom Typ %1; erwartet wird ein Prometheus</translation>
-    </message>
-    <message>
-        <source>the data source has allowAsRecordingRulesTarget switched off</source>
-        <translation>bei der Datenquelle ist allowAsRecordingRulesTarget ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>the data source answered %1: %2</source>
-        <translation>die Datenquelle antwortete mit %1: %2</translation>
-    </message>
-    <message>
-        <source>a mapping</source>
-        <translation>eine Zuordnung</translation>
-    </message>
-    <message>
-        <source>a duration such as 1m</source>
-        <translation>eine Dauer wie 1m</translation>
-    </message>
-    <message>
-        <source>text by which the rule is known</source>
-        <translation>ein Text, der die Regel kennzeichnet</translation>
-    </message>
-    <message>
-        <source>%1 was not applied: an earlier rule has its uid %2</source>
-        <translation>%1 wurde nicht angewendet: Eine frühere Regel hat dieselbe uid %2</translation>
-    </message>
-    <message>
-        <source>%L1 was not applied: %L2</source>
-        <translation>%L1 wurde nicht angewendet: %L2</translation>
-    </message>
-    <message>
-        <source>rule group %1</source>
-        <translation>Regelgruppe %1</translation>
-    </message>
-    <message>
-        <source>the release of rules that no file has any more</source>
-        <translation>die Freigabe von Regeln, die in keiner Datei mehr stehen</translation>
-    </message>
-    <message>
-        <source>expected json, yaml or hcl, got &quot;%1&quot;</source>
-        <translation>erwartet wird json, yaml oder hcl; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>there is no such alert rule</source>
-        <translation>diese Alarmregel gibt es nicht</translation>
-    </message>
-    <message>
-        <source>there is no mute timing &quot;%1&quot;</source>
-        <translation>es gibt keinen Zeitplan „%1“</translation>
-    </message>
-    <message>
-        <source>mute timing %1</source>
-        <translation>Zeitplan %1</translation>
-    </message>
-    <message>
-        <source>template %1</source>
-        <translation>Vorlage %1</translation>
-    </message>
-    <message>
-        <source>contact point %1</source>
-        <translation>Kontaktpunkt %1</translation>
-    </message>
-    <message>
-        <source>the matchers of the root are left out, since it takes every alert</source>
-        <translation>die Bedingungen der Wurzel entfallen, da sie jeden Alarm annimmt</translation>
-    </message>
-    <message>
-        <source>the release of what no file has any more</source>
-        <translation>die Freigabe dessen, was in keiner Datei mehr steht</translation>
-    </message>
-    <message>
-        <source>worseByPercent is %1, expected 0 or more</source>
-        <translation>worseByPercent ist %1; erwartet wird 0 oder mehr</translation>
-    </message>
-    <message>
-        <source>idleMinutes is %1, expected 0 to %2</source>
-        <translation>idleMinutes ist %1; erwartet wird 0 bis %2</translation>
-    </message>
-    <message>
-        <source>no alert of rule &quot;%1&quot; fires with the fingerprint &quot;%2&quot;</source>
-        <translation>kein Alarm der Regel „%1“ mit dem Fingerabdruck „%2“ ist ausgelöst</translation>
-    </message>
-    <message>
-        <source>acknowledged by %1 at %2</source>
-        <translation>quittiert von %1 am %2</translation>
-    </message>
-    <message>
-        <source>silenced by %1 until %2</source>
-        <translation>stummgeschaltet von %1 bis %2</translation>
-    </message>
-    <message>
-        <source>inhibited by %1</source>
-        <translation>unterdrückt durch %1</translation>
-    </message>
-    <message>
-        <source>inhibited by another alert</source>
-        <translation>unterdrückt durch einen anderen Alarm</translation>
-    </message>
-    <message>
-        <source>that it fires</source>
-        <translation>Meldung „ausgelöst“</translation>
-    </message>
-    <message>
-        <source>%L1, and not again while it is %L2</source>
-        <translation>%L1; keine weitere, solange gilt: %L2</translation>
-    </message>
-    <message>
-        <source>%L1, and unchanged since</source>
-        <translation>%L1, seitdem unverändert</translation>
-    </message>
-    <message>
-        <source>that it resolved</source>
-        <translation>Meldung „behoben“</translation>
-    </message>
-    <message>
-        <source>at is %1, expected an instant of the last 30 days</source>
-        <translation>at ist %1; erwartet wird ein Zeitpunkt der letzten 30 Tage</translation>
-    </message>
-    <message>
-        <source>expected the uid of an alert rule, or &quot;(received)&quot;, got none</source>
-        <translation>erwartet wird die uid einer Alarmregel oder „(received)“; erhalten: nichts</translation>
-    </message>
-    <message>
-        <source>expected at most %1 each of receivers, integrations, timings, templates and inhibit rules, got %2</source>
-        <translation>erwartet werden höchstens je %1 Empfänger, Integrationen, Zeitpläne, Vorlagen und Unterdrückungsregeln; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>not read: %L1</source>
-        <translation>nicht gelesen: %L1</translation>
-    </message>
-    <message>
-        <source>somebody changed contact points or policies meanwhile: import again</source>
-        <translation>jemand hat inzwischen Kontaktpunkte oder Richtlinien geändert: Importieren Sie erneut</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1, got %2</source>
-        <translation>erwartet wird 1 bis %1; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>would be taken over: rules %1, recording rules %2, contact points %3, policies %4, timings %5, templates %6, inhibit rules %7</source>
-        <translation>würde übernommen: Regeln %1, Aufzeichnungsregeln %2, Kontaktpunkte %3, Richtlinien %4, Zeitpläne %5, Vorlagen %6, Unterdrückungsregeln %7</translation>
-    </message>
-    <message>
-        <source>taken over: rules %1, recording rules %2, contact points %3, policies %4, timings %5, templates %6, inhibit rules %7</source>
-        <translation>übernommen: Regeln %1, Aufzeichnungsregeln %2, Kontaktpunkte %3, Richtlinien %4, Zeitpläne %5, Vorlagen %6, Unterdrückungsregeln %7</translation>
-    </message>
-    <message>
-        <source>would make a storm of messages, and is 1s here</source>
-        <translation>ergäbe eine Flut von Nachrichten und ist hier 1s</translation>
-    </message>
-    <message>
-        <source>the export hides the secret %1: export with decrypt=true, or enter it here</source>
-        <translation>der Export verbirgt das Geheimnis %1: Exportieren Sie mit decrypt=true, oder geben Sie es hier ein</translation>
-    </message>
-    <message>
-        <source>an import has one tree, that of %1</source>
-        <translation>ein Import hat nur einen Baum, den von %1</translation>
-    </message>
-    <message>
-        <source>expected the name of one at the root, got none</source>
-        <translation>an der Wurzel wird ein Name erwartet; erhalten: nichts</translation>
-    </message>
-    <message>
-        <source>the root takes every alert</source>
-        <translation>die Wurzel nimmt jeden Alarm an</translation>
-    </message>
-    <message>
-        <source>e-mail leaves as the section [smtp] of the settings says</source>
-        <translation>E-Mails werden gesendet, wie der Abschnitt [smtp] der Einstellungen es sagt</translation>
-    </message>
-    <message>
-        <source>files of the old machine are not read: expected the value itself in %1</source>
-        <translation>Dateien des alten Rechners werden nicht gelesen: Erwartet wird der Wert selbst in %1</translation>
-    </message>
-    <message>
-        <source>there is no such setting here</source>
-        <translation>diese Einstellung gibt es hier nicht</translation>
-    </message>
-    <message>
-        <source>expected an api_key and a routing_key that is no template</source>
-        <translation>erwartet werden ein api_key und ein routing_key, der keine Vorlage ist</translation>
-    </message>
-    <message>
-        <source>expected at most 16 KiB</source>
-        <translation>erwartet werden höchstens 16 KiB</translation>
-    </message>
-    <message>
-        <source>there is no integration for %1 here</source>
-        <translation>für %1 gibt es hier keine Integration</translation>
-    </message>
-    <message>
-        <source>expected at most %1 integrations</source>
-        <translation>erwartet werden höchstens %1 Integrationen</translation>
-    </message>
-    <message>
-        <source>expected the values themselves in settings</source>
-        <translation>erwartet werden die Werte selbst in settings</translation>
-    </message>
-    <message>
-        <source>an import adds groups, contactPoints, policies, muteTimes and templates, and deletes nothing</source>
-        <translation>ein Import fügt groups, contactPoints, policies, muteTimes und templates hinzu und löscht nichts</translation>
-    </message>
-    <message>
-        <source>there is more to say than these %1 notes</source>
-        <translation>es gibt mehr zu sagen als diese %1 Hinweise</translation>
-    </message>
-    <message>
-        <source>names a variable, which an import does not fill in: expected its value</source>
-        <translation>nennt eine Variable, die ein Import nicht einsetzt: Erwartet wird ihr Wert</translation>
-    </message>
-    <message>
-        <source>expected base64, got other characters</source>
-        <translation>erwartet wird Base64; erhalten: andere Zeichen</translation>
-    </message>
-    <message>
-        <source>expected a list of things about alerting, got none of them</source>
-        <translation>erwartet wird eine Liste von Dingen der Alarmierung; erhalten: nichts davon</translation>
-    </message>
-    <message>
-        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got none of them</source>
-        <translation>erwartet werden Prometheus-Regeln (groups), eine Alertmanager-Konfiguration (route), Vorlagen oder ein Export von Grafana; erhalten: nichts davon</translation>
-    </message>
-    <message>
-        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got a resource of kind %1</source>
-        <translation>erwartet werden Prometheus-Regeln (groups), eine Alertmanager-Konfiguration (route), Vorlagen oder ein Export von Grafana; erhalten: eine Ressource der Art %1</translation>
-    </message>
-    <message>
-        <source>expected a document about alerting, got none</source>
-        <translation>erwartet wird ein Dokument zur Alarmierung; erhalten: keines</translation>
-    </message>
-    <message>
-        <source>the file has %1 bytes: at most 8 MiB are accepted</source>
-        <translation>die Datei hat %1 Bytes: Erlaubt sind höchstens 8 MiB</translation>
-    </message>
-    <message>
-        <source>expected the files %1 among those of the import</source>
-        <translation>die Dateien %1 werden unter denen des Imports erwartet</translation>
-    </message>
-    <message>
-        <source>it was changed here since it was imported</source>
-        <translation>es wurde seit dem Import hier geändert</translation>
-    </message>
-    <message>
-        <source>contact point</source>
-        <translation>Kontaktpunkt</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 characters that the files give to no other, got &quot;%2&quot;</source>
-        <translation>erwartet wird ein Name mit 1 bis %1 Zeichen, den die Dateien nicht noch einmal vergeben; erhalten: „%2“</translation>
-    </message>
-    <message>
-        <source>is called &quot;%1&quot; here, since its name is taken</source>
-        <translation>heißt hier „%1“, da der Name vergeben ist</translation>
-    </message>
-    <message>
-        <source>integrations of type %1 are stored, but send nothing</source>
-        <translation>Integrationen vom Typ %1 werden gespeichert, senden aber nichts</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is defined by the template &quot;%2&quot; already</source>
-        <translation>„%1“ wird schon von der Vorlage „%2“ definiert</translation>
-    </message>
-    <message>
-        <source>it is set to %1 here</source>
-        <translation>es ist hier auf %1 gesetzt</translation>
-    </message>
-    <message>
-        <source>replaces the tree of an earlier import</source>
-        <translation>ersetzt den Baum eines früheren Imports</translation>
-    </message>
-    <message>
-        <source>a tool writes the policies by the provisioning API: it has to keep the route with %1</source>
-        <translation>ein Werkzeug schreibt die Richtlinien über die Provisionierungs-API: Es muss die Route mit %1 beibehalten</translation>
-    </message>
-    <message>
-        <source>an entry without a name</source>
-        <translation>ein Eintrag ohne Namen</translation>
-    </message>
-    <message>
-        <source>expected either alert or record, got both</source>
-        <translation>erwartet wird entweder alert oder record; erhalten: beides</translation>
-    </message>
-    <message>
-        <source>expected either alert or record, got neither</source>
-        <translation>erwartet wird entweder alert oder record; erhalten: keines von beiden</translation>
-    </message>
-    <message>
-        <source>expected the name of the group, got none</source>
-        <translation>erwartet wird der Name der Gruppe; erhalten: nichts</translation>
-    </message>
-    <message>
-        <source>expected at most 100, of 16 KiB together</source>
-        <translation>erwartet werden höchstens 100 mit zusammen 16 KiB</translation>
-    </message>
-    <message>
-        <source>alerts are not relabelled here, so external_labels are left out too</source>
-        <translation>Alarme werden hier nicht umgelabelt, daher entfallen auch external_labels</translation>
-    </message>
-    <message>
-        <source>expected at most 1 KiB</source>
-        <translation>erwartet wird höchstens 1 KiB</translation>
-    </message>
-    <message>
-        <source>$externalLabels stay empty: expected the prometheus.yml that has them among the files</source>
-        <translation>$externalLabels bleiben leer: Unter den Dateien wird die prometheus.yml erwartet, die sie enthält</translation>
-    </message>
-    <message>
-        <source>stays as it is written: %1</source>
-        <translation>bleibt, wie es geschrieben ist: %1</translation>
-    </message>
-    <message>
-        <source>expected the data source that the rules ask (of type prometheus: none yet), got &quot;%1&quot;</source>
-        <translation>erwartet wird die Datenquelle, die die Regeln abfragen (vom Typ prometheus: noch keine); erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>expected the data source that the rules ask (of type prometheus: %1), got &quot;%2&quot;</source>
-        <translation>erwartet wird die Datenquelle, die die Regeln abfragen (vom Typ prometheus: %1); erhalten: „%2“</translation>
-    </message>
-    <message>
-        <source>expected a folder that exists, got &quot;%1&quot;</source>
-        <translation>erwartet wird ein Ordner, den es gibt; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>is evaluated each %1 instead of %2: intervals are multiples of 10s, from min_interval on</source>
-        <translation>wird alle %1 statt alle %2 ausgewertet: Intervalle sind Vielfache von 10s, ab min_interval</translation>
-    </message>
-    <message>
-        <source>ask &quot;%1&quot; instead</source>
-        <translation>fragen stattdessen „%1“ ab</translation>
-    </message>
-    <message>
-        <source>fail until there is</source>
-        <translation>scheitern, bis es sie gibt</translation>
-    </message>
-    <message>
-        <source>recording rules are paused: resume them when the old system has ceased to record</source>
-        <translation>Aufzeichnungsregeln sind pausiert: Setzen Sie sie fort, wenn das alte System nicht mehr aufzeichnet</translation>
-    </message>
-    <message>
-        <source>the rule &quot;%1&quot; was made or changed here</source>
-        <translation>die Regel „%1“ wurde hier angelegt oder geändert</translation>
-    </message>
-    <message>
-        <source>the mail server is slow: the other addresses follow</source>
-        <translation>der Mailserver ist langsam: Die übrigen Adressen folgen</translation>
-    </message>
-    <message>
-        <source>the contact point still has its placeholder address: set a real one</source>
-        <translation>der Kontaktpunkt hat noch seine Platzhalter-Adresse: Tragen Sie eine echte ein</translation>
-    </message>
-    <message>
-        <source>no e-mail can be sent: set up [smtp] in the configuration</source>
-        <translation>es kann keine E-Mail gesendet werden: Richten Sie [smtp] in der Konfiguration ein</translation>
-    </message>
-    <message>
-        <source>expected at least one e-mail address</source>
-        <translation>erwartet wird mindestens eine E-Mail-Adresse</translation>
-    </message>
-    <message>
-        <source>no admin configuration available</source>
-        <translation>keine Administrationskonfiguration vorhanden</translation>
-    </message>
-    <message>
-        <source>a data source of the type alertmanager with handleGrafanaManagedAlerts</source>
-        <translation>eine Datenquelle vom Typ alertmanager mit handleGrafanaManagedAlerts</translation>
-    </message>
-    <message>
-        <source>all, internal or external</source>
-        <translation>all, internal oder external</translation>
-    </message>
-    <message>
-        <source>expected none here: make each %L1</source>
-        <translation>hier werden keine erwartet: Legen Sie für jeden %L1 an</translation>
-    </message>
-    <message>
-        <source>&quot;external&quot; needs %L1</source>
-        <translation>„external“ braucht %L1</translation>
-    </message>
-    <message>
-        <source>alerts go to external Alertmanagers only</source>
-        <translation>Alarme gehen nur an externe Alertmanager</translation>
-    </message>
-    <message>
-        <source>it writes more than %1 bytes</source>
-        <translation>sie schreibt mehr als %1 Bytes</translation>
-    </message>
-    <message>
-        <source>The receiver</source>
-        <translation>Der Empfänger</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 integrations, got none</source>
-        <translation>erwartet werden 1 bis %1 Integrationen; erhalten: keine</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 integrations, got more</source>
-        <translation>erwartet werden 1 bis %1 Integrationen; erhalten: mehr</translation>
-    </message>
-    <message>
-        <source>the integration would send no message</source>
-        <translation>die Integration würde keine Nachricht senden</translation>
-    </message>
-    <message>
-        <source>an object of texts</source>
-        <translation>ein Objekt mit Texten</translation>
-    </message>
-    <message>
-        <source>a time such as 2024-05-15T10:20:30Z</source>
-        <translation>eine Zeit wie 2024-05-15T10:20:30Z</translation>
-    </message>
-    <message>
-        <source>expected a value, got none</source>
-        <translation>erwartet wird ein Wert; erhalten: nichts</translation>
-    </message>
-    <message>
-        <source>expected POST or PUT, not %1</source>
-        <translation>erwartet wird POST oder PUT, nicht %1</translation>
-    </message>
-    <message>
-        <source>expected an address that begins with http:// or https://</source>
-        <translation>erwartet wird eine Adresse, die mit http:// oder https:// beginnt</translation>
-    </message>
-    <message>
-        <source>messages of the type &quot;%1&quot; cannot be sent by this version</source>
-        <translation>Nachrichten vom Typ „%1“ kann diese Version nicht senden</translation>
-    </message>
-    <message>
-        <source>expected the url of a Slack webhook, or a token and a recipient</source>
-        <translation>erwartet wird die url eines Slack-Webhooks oder ein Token mit einem Empfänger</translation>
-    </message>
-    <message>
-        <source>the receiver answered %1</source>
-        <translation>der Empfänger antwortete mit %1</translation>
-    </message>
-    <message>
-        <source>the receiver answered %1: %2</source>
-        <translation>der Empfänger antwortete mit %1: %2</translation>
-    </message>
-    <message>
-        <source>expected at most %1, got %2</source>
-        <translation>erwartet werden höchstens %1; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>the text of a template</source>
-        <translation>der Text einer Vorlage</translation>
-    </message>
-    <message>
-        <source>Alert notification not found</source>
-        <translation>Benachrichtigungskanal nicht gefunden</translation>
-    </message>
-    <message>
-        <source>expected &quot;%1&quot;, by which dashboards know the channel, got &quot;%2&quot;</source>
-        <translation>erwartet wird „%1“, worunter Dashboards den Kanal kennen; erhalten: „%2“</translation>
-    </message>
-    <message>
-        <source>an alert notification or contact point &quot;%1&quot; exists already</source>
-        <translation>einen Benachrichtigungskanal oder Kontaktpunkt „%1“ gibt es schon</translation>
-    </message>
-    <message>
-        <source>Alert not found</source>
-        <translation>Alarm nicht gefunden</translation>
-    </message>
-    <message>
-        <source>there is no dashboard &quot;%1&quot;</source>
-        <translation>es gibt kein Dashboard „%1“</translation>
-    </message>
-    <message>
-        <source>Access denied to the rules of this dashboard&apos;s folder</source>
-        <translation>Kein Zugriff auf die Regeln im Ordner dieses Dashboards</translation>
-    </message>
-    <message>
-        <source>expected a duration such as 5m, got &quot;%1&quot;</source>
-        <translation>erwartet wird eine Dauer wie 5m; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>%1 is a variable, which an alert cannot have</source>
-        <translation>%1 ist eine Variable, die ein Alarm nicht haben kann</translation>
-    </message>
-    <message>
-        <source>there is no data source &quot;%1&quot;</source>
-        <translation>es gibt keine Datenquelle „%1“</translation>
-    </message>
-    <message>
-        <source>the panel has no query &quot;%1&quot;</source>
-        <translation>das Panel hat keine Abfrage „%1“</translation>
-    </message>
-    <message>
-        <source>expected a range that begins before it ends</source>
-        <translation>erwartet wird ein Zeitraum, der vor seinem Ende beginnt</translation>
-    </message>
-    <message>
-        <source>expected at most %1 bytes of queries</source>
-        <translation>erwartet werden höchstens %1 Bytes an Abfragen</translation>
-    </message>
-    <message>
-        <source>expected at most %1 bytes, got %2</source>
-        <translation>erwartet werden höchstens %1 Bytes; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>the dashboard has no panel %1 with an alert</source>
-        <translation>das Dashboard hat kein Panel %1 mit einem Alarm</translation>
-    </message>
-    <message>
-        <source>no such picture: those of alerts are shown for 7 days</source>
-        <translation>dieses Bild gibt es nicht: Bilder von Alarmen werden 7 Tage lang gezeigt</translation>
-    </message>
-    <message>
-        <source>this node is too busy for pictures</source>
-        <translation>dieser Knoten ist für Bilder zu beschäftigt</translation>
-    </message>
-    <message>
-        <source>expected at most %1 KiB, got %2 bytes</source>
-        <translation>erwartet werden höchstens %1 KiB; erhalten: %2 Bytes</translation>
-    </message>
-    <message>
-        <source>at least one label</source>
-        <translation>mindestens ein Label</translation>
-    </message>
-    <message>
-        <source>texts without NUL</source>
-        <translation>Text ohne NUL</translation>
-    </message>
-    <message>
-        <source>a time that is not before startsAt</source>
-        <translation>eine Zeit, die nicht vor startsAt liegt</translation>
-    </message>
-    <message>
-        <source>expected a list of at most %1 alerts, got %2</source>
-        <translation>erwartet wird eine Liste mit höchstens %1 Alarmen; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>expected a list of at most %1 alerts, got no list</source>
-        <translation>erwartet wird eine Liste mit höchstens %1 Alarmen; erhalten: keine Liste</translation>
-    </message>
-    <message>
-        <source>%L1 (alerts received: %2)</source>
-        <translation>%L1 (empfangene Alarme: %2)</translation>
-    </message>
-    <message>
-        <source>the trial has ended</source>
-        <translation>der Probebetrieb ist beendet</translation>
-    </message>
-    <message>
-        <source>%1 new alerts are refused: %2 are firing already</source>
-        <translation>%1 neue Alarme werden abgelehnt: %2 sind schon ausgelöst</translation>
-    </message>
-    <message>
-        <source>query %1 gives no times, so it is asked for each evaluation: choose a shorter time</source>
-        <translation>Abfrage %1 liefert keine Zeiten und wird daher für jede Auswertung gestellt: Wählen Sie einen kürzeren Zeitraum</translation>
-    </message>
-    <message>
-        <source>the rehearsal needs %1 queries, at most %2 are asked: choose a shorter time or fewer rules</source>
-        <translation>die Simulation braucht %1 Abfragen, gestellt werden höchstens %2: Wählen Sie einen kürzeren Zeitraum oder weniger Regeln</translation>
-    </message>
-    <message>
-        <source>The data source was asked for long stretches: a query that sums up its whole range may differ.</source>
-        <translation>Die Datenquelle wurde in langen Abschnitten abgefragt: Eine Abfrage, die ihren ganzen Zeitraum zusammenfasst, kann abweichen.</translation>
-    </message>
-    <message>
-        <source>rules cannot ask data sources of type &quot;%1&quot;</source>
-        <translation>Regeln können Datenquellen vom Typ „%1“ nicht abfragen</translation>
-    </message>
-    <message>
-        <source>the rule has too many series for %1 queries: choose a shorter time</source>
-        <translation>die Regel hat zu viele Serien für %1 Abfragen: Wählen Sie einen kürzeren Zeitraum</translation>
-    </message>
-    <message>
-        <source>alerts change more than %1 times: choose a shorter time</source>
-        <translation>Alarme ändern sich öfter als %1-mal: Wählen Sie einen kürzeren Zeitraum</translation>
-    </message>
-    <message>
-        <source>The first %1 messages are listed; all are counted.</source>
-        <translation>Die ersten %1 Nachrichten sind aufgeführt; gezählt sind alle.</translation>
-    </message>
-    <message>
-        <source>Policies or contact points have changed since this time began: &quot;before&quot; is by those of today.</source>
-        <translation>Richtlinien oder Kontaktpunkte haben sich seit Beginn dieses Zeitraums geändert: „vorher“ gilt nach den heutigen.</translation>
-    </message>
-    <message>
-        <source>%1 rehearsals run on this node: try again in a moment</source>
-        <translation>auf diesem Knoten laufen %1 Simulationen: Versuchen Sie es gleich noch einmal</translation>
-    </message>
-    <message>
-        <source>the rehearsal was broken off</source>
-        <translation>die Simulation wurde abgebrochen</translation>
-    </message>
-    <message>
-        <source>the rehearsal was not over in %1 s: choose a shorter time</source>
-        <translation>die Simulation war nach %1 s nicht fertig: Wählen Sie einen kürzeren Zeitraum</translation>
-    </message>
-    <message>
-        <source>from is %1 and to is %2: expected a past time of at most 7 days</source>
-        <translation>from ist %1 und to ist %2: erwartet wird ein vergangener Zeitraum von höchstens 7 Tagen</translation>
-    </message>
-    <message>
-        <source>alerts changed more than %1 times: choose a shorter time</source>
-        <translation>Alarme haben sich öfter als %1-mal geändert: Wählen Sie einen kürzeren Zeitraum</translation>
-    </message>
-    <message>
-        <source>intervalSeconds is %1, expected a multiple of 10 up to a week</source>
-        <translation>intervalSeconds ist %1; erwartet wird ein Vielfaches von 10 bis zu einer Woche</translation>
-    </message>
-    <message>
-        <source>query %1 asks &quot;%2&quot;: %L3</source>
-        <translation>Abfrage %1 fragt „%2“ ab: %L3</translation>
-    </message>
-    <message>
-        <source>expected what is edited as rule, policies or bulk, got none of them</source>
-        <translation>erwartet wird das Bearbeitete als rule, policies oder bulk; erhalten: nichts davon</translation>
-    </message>
-    <message>
-        <source>invalid configuration: %L1</source>
-        <translation>ungültige Konfiguration: %L1</translation>
-    </message>
-    <message>
-        <source>invalid object specification: %L1</source>
-        <translation>ungültige Angaben: %L1</translation>
-    </message>
-    <message>
-        <source>the configuration has no version %1</source>
-        <translation>die Konfiguration hat keine Version %1</translation>
-    </message>
-    <message>
-        <source>invalid object specification: %1 integration: %L2</source>
-        <translation>ungültige Angaben: Integration %1: %L2</translation>
-    </message>
-    <message>
-        <source>expected a token, since a webhook cannot edit its messages</source>
-        <translation>erwartet wird ein Token, da ein Webhook seine Nachrichten nicht bearbeiten kann</translation>
-    </message>
-    <message>
-        <source>one of %1</source>
-        <translation>eines von %1</translation>
-    </message>
-    <message>
-        <source>expected it anew, since the address has changed</source>
-        <translation>muss neu eingegeben werden, da sich die Adresse geändert hat</translation>
-    </message>
-    <message>
-        <source>expected a name such as X-Team and a value of one line</source>
-        <translation>erwartet werden ein Name wie X-Team und ein einzeiliger Wert</translation>
-    </message>
-    <message>
-        <source>a whole number from 0</source>
-        <translation>eine ganze Zahl ab 0</translation>
-    </message>
-    <message>
-        <source>a duration such as 5m</source>
-        <translation>eine Dauer wie 5m</translation>
-    </message>
-    <message>
-        <source>true or false</source>
-        <translation>true oder false</translation>
-    </message>
-    <message>
-        <source>expected %L1, got &quot;%2&quot;</source>
-        <translation>erwartet wird %L1; erhalten: „%2“</translation>
-    </message>
-    <message>
-        <source>Webhook URL</source>
-        <translation>Webhook-URL</translation>
-    </message>
-    <message>
-        <source>Fall back after</source>
-        <translation>Fallback nach</translation>
-    </message>
-    <message>
-        <source>Fall back to</source>
-        <translation>Fallback auf</translation>
-    </message>
-    <message>
-        <source>Separate the members of a cluster with commas.</source>
-        <translation>Trennen Sie die Mitglieder eines Clusters mit Kommas.</translation>
-    </message>
-    <message>
-        <source>Avatar URL</source>
-        <translation>Avatar-URL</translation>
-    </message>
-    <message>
-        <source>Use the name that the webhook has in Discord</source>
-        <translation>Den Namen verwenden, den der Webhook in Discord hat</translation>
-    </message>
-    <message>
-        <source>Separated by commas, semicolons or lines.</source>
-        <translation>Getrennt durch Kommas, Semikolons oder Zeilen.</translation>
-    </message>
-    <message>
-        <source>One e-mail for all addresses</source>
-        <translation>Eine E-Mail für alle Adressen</translation>
-    </message>
-    <message>
-        <source>Replaces the HTML part. Inserted values are escaped.</source>
-        <translation>Ersetzt den HTML-Teil. Eingesetzte Werte werden maskiert.</translation>
-    </message>
-    <message>
-        <source>Close the alert when it resolves</source>
-        <translation>Den Alarm schließen, wenn er behoben ist</translation>
-    </message>
-    <message>
-        <source>P1 to P5.</source>
-        <translation>P1 bis P5.</translation>
-    </message>
-    <message>
-        <source>Take the priority from the label og_priority</source>
-        <translation>Die Priorität aus dem Label og_priority nehmen</translation>
-    </message>
-    <message>
-        <source>Send labels as</source>
-        <translation>Labels senden als</translation>
-    </message>
-    <message>
-        <source>One a line, such as team: ops. Kinds are team, user, escalation and schedule.</source>
-        <translation>Einer pro Zeile, etwa team: ops. Arten sind team, user, escalation und schedule.</translation>
-    </message>
-    <message>
-        <source>Integration key</source>
-        <translation>Integrationsschlüssel</translation>
-    </message>
-    <message>
-        <source>critical, error, warning or info.</source>
-        <translation>critical, error, warning oder info.</translation>
-    </message>
-    <message>
-        <source>Client URL</source>
-        <translation>Client-URL</translation>
-    </message>
-    <message>
-        <source>One name: value a line.</source>
-        <translation>Ein Name: Wert pro Zeile.</translation>
-    </message>
-    <message>
-        <source>User key</source>
-        <translation>Benutzerschlüssel</translation>
-    </message>
-    <message>
-        <source>Separated by commas.</source>
-        <translation>Durch Kommas getrennt.</translation>
-    </message>
-    <message>
-        <source>Priority while firing</source>
-        <translation>Priorität, solange ausgelöst</translation>
-    </message>
-    <message>
-        <source>From -2 to 2, which repeats until somebody confirms.</source>
-        <translation>Von -2 bis 2; bei 2 wird wiederholt, bis jemand bestätigt.</translation>
-    </message>
-    <message>
-        <source>Priority when resolved</source>
-        <translation>Priorität, wenn behoben</translation>
-    </message>
-    <message>
-        <source>Seconds between repeats</source>
-        <translation>Sekunden zwischen Wiederholungen</translation>
-    </message>
-    <message>
-        <source>With priority 2; at least 30.</source>
-        <translation>Bei Priorität 2; mindestens 30.</translation>
-    </message>
-    <message>
-        <source>Seconds until repeats end</source>
-        <translation>Sekunden bis zum Ende der Wiederholungen</translation>
-    </message>
-    <message>
-        <source>With priority 2; at most 10800.</source>
-        <translation>Bei Priorität 2; höchstens 10800.</translation>
-    </message>
-    <message>
-        <source>Sound while firing</source>
-        <translation>Ton, solange ausgelöst</translation>
-    </message>
-    <message>
-        <source>Sound when resolved</source>
-        <translation>Ton, wenn behoben</translation>
-    </message>
-    <message>
-        <source>Either this, or a token and a recipient.</source>
-        <translation>Entweder dies oder ein Token mit einem Empfänger.</translation>
-    </message>
-    <message>
-        <source>A channel or a member, by name or ID.</source>
-        <translation>Ein Kanal oder ein Mitglied, mit Name oder ID.</translation>
-    </message>
-    <message>
-        <source>Edit the message when the group changes</source>
-        <translation>Die Nachricht bearbeiten, wenn sich die Gruppe ändert</translation>
-    </message>
-    <message>
-        <source>Needs a token.</source>
-        <translation>Braucht ein Token.</translation>
-    </message>
-    <message>
-        <source>User name</source>
-        <translation>Benutzername</translation>
-    </message>
-    <message>
-        <source>Icon emoji</source>
-        <translation>Symbol-Emoji</translation>
-    </message>
-    <message>
-        <source>Icon URL</source>
-        <translation>Symbol-URL</translation>
-    </message>
-    <message>
-        <source>Mention members</source>
-        <translation>Mitglieder erwähnen</translation>
-    </message>
-    <message>
-        <source>IDs, separated by commas.</source>
-        <translation>IDs, durch Kommas getrennt.</translation>
-    </message>
-    <message>
-        <source>Mention groups</source>
-        <translation>Gruppen erwähnen</translation>
-    </message>
-    <message>
-        <source>Mention the channel</source>
-        <translation>Den Kanal erwähnen</translation>
-    </message>
-    <message>
-        <source>Section title</source>
-        <translation>Titel des Abschnitts</translation>
-    </message>
-    <message>
-        <source>Bot token</source>
-        <translation>Bot-Token</translation>
-    </message>
-    <message>
-        <source>Chat ID</source>
-        <translation>Chat-ID</translation>
-    </message>
-    <message>
-        <source>Thread ID</source>
-        <translation>Thread-ID</translation>
-    </message>
-    <message>
-        <source>No previews of links</source>
-        <translation>Keine Vorschau von Links</translation>
-    </message>
-    <message>
-        <source>No forwarding or saving</source>
-        <translation>Kein Weiterleiten oder Speichern</translation>
-    </message>
-    <message>
-        <source>No sound</source>
-        <translation>Kein Ton</translation>
-    </message>
-    <message>
-        <source>REST endpoint URL</source>
-        <translation>URL des REST-Endpunkts</translation>
-    </message>
-    <message>
-        <source>With its API key and routing key.</source>
-        <translation>Mit API-Schlüssel und Routing-Schlüssel.</translation>
-    </message>
-    <message>
-        <source>Message type</source>
-        <translation>Nachrichtentyp</translation>
-    </message>
-    <message>
-        <source>CRITICAL, WARNING or INFO.</source>
-        <translation>CRITICAL, WARNING oder INFO.</translation>
-    </message>
-    <message>
-        <source>Authorization scheme</source>
-        <translation>Autorisierungsschema</translation>
-    </message>
-    <message>
-        <source>Authorization credentials</source>
-        <translation>Zugangsdaten der Autorisierung</translation>
-    </message>
-    <message>
-        <source>Extra headers</source>
-        <translation>Weitere Header</translation>
-    </message>
-    <message>
-        <source>Most alerts in a message</source>
-        <translation>Höchstzahl der Alarme in einer Nachricht</translation>
-    </message>
-    <message>
-        <source>0 means all.</source>
-        <translation>0 bedeutet alle.</translation>
-    </message>
-    <message>
-        <source>Custom payload</source>
-        <translation>Eigener Inhalt</translation>
-    </message>
-    <message>
-        <source>Replaces the whole body.</source>
-        <translation>Ersetzt den ganzen Inhalt der Anfrage.</translation>
-    </message>
-    <message>
-        <source>Payload variables</source>
-        <translation>Variablen des Inhalts</translation>
-    </message>
-    <message>
-        <source>One name: value a line; the template reads .Vars.name.</source>
-        <translation>Ein Name: Wert pro Zeile; die Vorlage liest .Vars.name.</translation>
-    </message>
-    <message>
-        <source>Signing secret</source>
-        <translation>Geheimnis zum Signieren</translation>
-    </message>
-    <message>
-        <source>Signs the body with HMAC-SHA256.</source>
-        <translation>Signiert den Inhalt mit HMAC-SHA256.</translation>
-    </message>
-    <message>
-        <source>Signature header</source>
-        <translation>Header der Signatur</translation>
-    </message>
-    <message>
-        <source>Timestamp header</source>
-        <translation>Header des Zeitstempels</translation>
-    </message>
-    <message>
-        <source>If set, the time is sent in it and signed with the body.</source>
-        <translation>Wenn gesetzt, wird die Zeit darin gesendet und mit dem Inhalt signiert.</translation>
-    </message>
-    <message>
-        <source>Accept any certificate</source>
-        <translation>Jedes Zertifikat annehmen</translation>
-    </message>
-    <message>
-        <source>Client certificate</source>
-        <translation>Client-Zertifikat</translation>
-    </message>
-    <message>
-        <source>Client key</source>
-        <translation>Client-Schlüssel</translation>
-    </message>
-    <message>
-        <source>Is stored and exported, but sends nothing</source>
-        <translation>Wird gespeichert und exportiert, sendet aber nichts</translation>
-    </message>
-    <message>
-        <source>Sends messages to a Discord channel</source>
-        <translation>Sendet Nachrichten an einen Discord-Kanal</translation>
-    </message>
-    <message>
-        <source>Sends messages by the SMTP server of the node</source>
-        <translation>Sendet Nachrichten über den SMTP-Server des Knotens</translation>
-    </message>
-    <message>
-        <source>Sends messages to a Google Chat room</source>
-        <translation>Sendet Nachrichten an einen Raum in Google Chat</translation>
-    </message>
-    <message>
-        <source>Opens and closes alerts of OpsGenie</source>
-        <translation>Öffnet und schließt Alarme in OpsGenie</translation>
-    </message>
-    <message>
-        <source>Opens and resolves incidents of PagerDuty</source>
-        <translation>Öffnet und behebt Vorfälle in PagerDuty</translation>
-    </message>
-    <message>
-        <source>Hands alerts to an Alertmanager</source>
-        <translation>Übergibt Alarme an einen Alertmanager</translation>
-    </message>
-    <message>
-        <source>Sends messages by Pushover</source>
-        <translation>Sendet Nachrichten über Pushover</translation>
-    </message>
-    <message>
-        <source>Sends messages to a Slack channel</source>
-        <translation>Sendet Nachrichten an einen Slack-Kanal</translation>
-    </message>
-    <message>
-        <source>Sends messages to a channel of Microsoft Teams</source>
-        <translation>Sendet Nachrichten an einen Kanal in Microsoft Teams</translation>
-    </message>
-    <message>
-        <source>Sends messages to a Telegram chat</source>
-        <translation>Sendet Nachrichten an einen Telegram-Chat</translation>
-    </message>
-    <message>
-        <source>Sends alerts to VictorOps</source>
-        <translation>Sendet Alarme an VictorOps</translation>
-    </message>
-    <message>
-        <source>Posts messages to an address as JSON</source>
-        <translation>Sendet Nachrichten als JSON an eine Adresse</translation>
-    </message>
-    <message>
-        <source>matcher of &quot;%1&quot;: %L2</source>
-        <translation>Bedingung für „%1“: %L2</translation>
-    </message>
-    <message>
-        <source>bad matcher &quot;%1&quot;: expected a label, one of = != =~ !~ and a value, such as severity=&quot;high&quot;</source>
-        <translation>ungültige Bedingung „%1“: Erwartet werden ein Label, eines von = != =~ !~ und ein Wert, etwa severity=&quot;high&quot;</translation>
-    </message>
-    <message>
-        <source>a matcher has no label: expected its name, such as severity</source>
-        <translation>eine Bedingung hat kein Label: Erwartet wird sein Name, etwa severity</translation>
-    </message>
-    <message>
-        <source>matcher of %1: &quot;%2&quot; is no regular expression: %L3</source>
-        <translation>Bedingung für %1: „%2“ ist kein regulärer Ausdruck: %L3</translation>
-    </message>
-    <message>
-        <source>there is no contact point &quot;%1&quot;</source>
-        <translation>es gibt keinen Kontaktpunkt „%1“</translation>
-    </message>
-    <message>
-        <source>expected each label once, got &quot;%1&quot; again or empty</source>
-        <translation>jedes Label wird nur einmal erwartet; „%1“ ist doppelt oder leer</translation>
-    </message>
-    <message>
-        <source>&quot;...&quot; means all labels and stands alone</source>
-        <translation>„...“ bedeutet alle Labels und steht allein</translation>
-    </message>
-    <message>
-        <source>%1there is no mute timing &quot;%2&quot;</source>
-        <translation>%1es gibt keinen Zeitplan „%2“</translation>
-    </message>
-    <message>
-        <source>contact point &quot;%1&quot; has fallbackTo &quot;%2&quot;: expected another one that exists</source>
-        <translation>der Kontaktpunkt „%1“ hat fallbackTo „%2“: Erwartet wird ein anderer, den es gibt</translation>
-    </message>
-    <message>
-        <source>name of a %L1: expected 1 to %2 characters, got %3</source>
-        <translation>Name (%L1): Erwartet werden 1 bis %2 Zeichen; erhalten: %3</translation>
-    </message>
-    <message>
-        <source>a %L1 with this name already exists: &quot;%2&quot;</source>
-        <translation>%L1: Den Namen „%2“ gibt es schon</translation>
-    </message>
-    <message>
-        <source>a contact point with uid &quot;%1&quot; exists already</source>
-        <translation>einen Kontaktpunkt mit der uid „%1“ gibt es schon</translation>
-    </message>
-    <message>
-        <source>there are %1 integrations: at most %2 are accepted</source>
-        <translation>es sind %1 Integrationen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>the root policy needs a contact point</source>
-        <translation>die Wurzelrichtlinie braucht einen Kontaktpunkt</translation>
-    </message>
-    <message>
-        <source>the root policy takes every alert and has no matchers</source>
-        <translation>die Wurzelrichtlinie nimmt jeden Alarm an und hat keine Bedingungen</translation>
-    </message>
-    <message>
-        <source>mute timing</source>
-        <translation>Zeitplan</translation>
-    </message>
-    <message>
-        <source>expected %1, got &quot;%2&quot;: somebody has changed &quot;%3&quot; meanwhile</source>
-        <translation>erwartet wird %1; erhalten: „%2“: Jemand hat „%3“ inzwischen geändert</translation>
-    </message>
-    <message>
-        <source>there is nothing called &quot;%1&quot;</source>
-        <translation>es gibt nichts mit dem Namen „%1“</translation>
-    </message>
-    <message>
-        <source>contact point &quot;%1&quot;</source>
-        <translation>Kontaktpunkt „%1“</translation>
-    </message>
-    <message>
-        <source>the tree of notification policies</source>
-        <translation>der Baum der Benachrichtigungsrichtlinien</translation>
-    </message>
-    <message>
-        <source>mute timing &quot;%1&quot;</source>
-        <translation>Zeitplan „%1“</translation>
-    </message>
-    <message>
-        <source>object not found: contact point with uid &apos;%1&apos; not found</source>
-        <translation>es gibt keinen Kontaktpunkt mit der uid „%1“</translation>
-    </message>
-    <message>
-        <source>%L1 is used by a notification policy: change that first</source>
-        <translation>%L1 wird von einer Benachrichtigungsrichtlinie verwendet: Ändern Sie diese zuerst</translation>
-    </message>
-    <message>
-        <source>invalid object specification: a mute timing with this name already exists: &quot;%1&quot;</source>
-        <translation>ungültige Angaben: Einen Zeitplan mit dem Namen „%1“ gibt es schon</translation>
-    </message>
-    <message>
-        <source>mute timing &quot;%1&quot; is used by a notification policy: change that first</source>
-        <translation>der Zeitplan „%1“ wird von einer Benachrichtigungsrichtlinie verwendet: Ändern Sie diese zuerst</translation>
-    </message>
-    <message>
-        <source>the configuration was changed by somebody else: this edit is of version %1, and it has version %2</source>
-        <translation>jemand anderes hat die Konfiguration geändert: Diese Bearbeitung beruht auf Version %1, aktuell ist Version %2</translation>
-    </message>
-    <message>
-        <source>expected [label, operator, value] with one of = != =~ !~, got %1</source>
-        <translation>erwartet wird [Label, Operator, Wert] mit einem von = != =~ !~; erhalten: %1</translation>
-    </message>
-    <message>
-        <source>a duration above 0, such as 5m</source>
-        <translation>eine Dauer über 0, etwa 5m</translation>
-    </message>
-    <message>
-        <source>a duration such as 30s</source>
-        <translation>eine Dauer wie 30s</translation>
-    </message>
-    <message>
-        <source>invalid object specification: %1group_interval is %2, which would make a storm of messages: expected at least 1s, usual is 5m</source>
-        <translation>ungültige Angaben: %1group_interval ist %2, was eine Flut von Nachrichten ergäbe: Erwartet wird mindestens 1s, üblich sind 5m</translation>
-    </message>
-    <message>
-        <source>%L1 follows a panel&apos;s alert: change it in the dashboard, or import it as a rule of its own</source>
-        <translation>%L1 folgt dem Alarm eines Panels: Ändern Sie ihn im Dashboard, oder importieren Sie ihn als eigene Regel</translation>
-    </message>
-    <message>
-        <source>%L1 was provisioned by the API and can only be changed there</source>
-        <translation>%L1 wurde über die API provisioniert und lässt sich nur dort ändern</translation>
-    </message>
-    <message>
-        <source>%L1 was provisioned by a file and can only be changed there</source>
-        <translation>%L1 wurde aus einer Datei provisioniert und lässt sich nur dort ändern</translation>
-    </message>
-    <message>
-        <source>expected %L1, not %2</source>
-        <translation>erwartet wird %L1, nicht %2</translation>
-    </message>
-    <message>
-        <source>&quot;sunday&quot; by itself, since weeks begin with it</source>
-        <translation>„sunday“ für sich allein, da die Woche damit beginnt</translation>
-    </message>
-    <message>
-        <source>start_time before end_time, both as &quot;HH:MM&quot;</source>
-        <translation>start_time vor end_time, beide als „HH:MM“</translation>
-    </message>
-    <message>
-        <source>one value or &quot;first:last&quot;</source>
-        <translation>ein Wert oder „erster:letzter“</translation>
-    </message>
-    <message>
-        <source>rulegroup not found</source>
-        <translation>Regelgruppe nicht gefunden</translation>
-    </message>
-    <message>
-        <source>invalid alert rule: %L1</source>
-        <translation>ungültige Alarmregel: %L1</translation>
-    </message>
-    <message>
-        <source>expected text that is not empty</source>
-        <translation>erwartet wird ein Text, der nicht leer ist</translation>
-    </message>
-    <message>
-        <source>%1 has %2 characters: at most %3 are accepted</source>
-        <translation>%1 hat %2 Zeichen: Erlaubt sind höchstens %3</translation>
-    </message>
-    <message>
-        <source>expected text that begins with no control character</source>
-        <translation>erwartet wird ein Text, der nicht mit einem Steuerzeichen beginnt</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 queries and expressions, got %2</source>
-        <translation>erwartet werden 1 bis %1 Abfragen und Ausdrücke; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>condition %1 does not exist, expected one of %2</source>
-        <translation>die Bedingung %1 gibt es nicht; erwartet wird eine von %2</translation>
-    </message>
-    <message>
-        <source>two queries are called %1, expected a refId of its own for each</source>
-        <translation>zwei Abfragen heißen %1; jede braucht eine eigene refId</translation>
-    </message>
-    <message>
-        <source>expected a name of letters, digits, _ and : that begins with no digit, got &quot;%1&quot;</source>
-        <translation>erwartet wird ein Name aus Buchstaben, Ziffern, _ und :, der nicht mit einer Ziffer beginnt; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>expected the refId of one of the rule&apos;s queries, got &quot;%1&quot;</source>
-        <translation>erwartet wird die refId einer Abfrage der Regel; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>__dashboardUid__ has %1 characters: at most %2 are accepted</source>
-        <translation>__dashboardUid__ hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>it has %1 bytes: at most %2 are accepted</source>
-        <translation>sie hat %1 Bytes: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>expected a multiple of %1 seconds above 0, got %2</source>
-        <translation>erwartet wird ein Vielfaches von %1 Sekunden über 0; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>expected at most %1 seconds, got %2</source>
-        <translation>erwartet werden höchstens %1 Sekunden; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>name of the rule group</source>
-        <translation>Name der Regelgruppe</translation>
-    </message>
-    <message>
-        <source>the group has %1 rules: at most %2 are accepted</source>
-        <translation>die Gruppe hat %1 Regeln: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>uid %1 is in the group twice</source>
-        <translation>die uid %1 kommt in der Gruppe zweimal vor</translation>
-    </message>
-    <message>
-        <source>expected seconds before the evaluation with from ≥ to ≥ 0, got %1</source>
-        <translation>erwartet werden Sekunden vor der Auswertung mit from ≥ to ≥ 0; erhalten: %1</translation>
-    </message>
-    <message>
-        <source>one of NoData, Alerting, OK, KeepLast</source>
-        <translation>NoData, Alerting, OK oder KeepLast</translation>
-    </message>
-    <message>
-        <source>one of Error, Alerting, OK, KeepLast</source>
-        <translation>Error, Alerting, OK oder KeepLast</translation>
-    </message>
-    <message>
-        <source>names with texts</source>
-        <translation>eine Zuordnung von Namen zu Texten</translation>
-    </message>
-    <message>
-        <source>whole seconds</source>
-        <translation>eine ganze Zahl von Sekunden</translation>
-    </message>
-    <message>
-        <source>failed to update rule group: %L1</source>
-        <translation>die Regelgruppe wurde nicht geändert: %L1</translation>
-    </message>
-    <message>
-        <source>alert rule &quot;%1&quot;</source>
-        <translation>Alarmregel „%1“</translation>
-    </message>
-    <message>
-        <source>alert rule with uid &quot;%1&quot; not found</source>
-        <translation>es gibt keine Alarmregel mit der uid „%1“</translation>
-    </message>
-    <message>
-        <source>invalid alert rule: folderUID: %L1</source>
-        <translation>ungültige Alarmregel: folderUID: %L1</translation>
-    </message>
-    <message>
-        <source>the interval is the group&apos;s, and its %L1</source>
-        <translation>das Intervall gilt für die ganze Gruppe, und deren %L1</translation>
-    </message>
-    <message>
-        <source>a rule with uid &quot;%1&quot; exists already</source>
-        <translation>eine Regel mit der uid „%1“ gibt es schon</translation>
-    </message>
-    <message>
-        <source>%L1 was changed by somebody else: this edit is of version %2, and it has version %3</source>
-        <translation>%L1 wurde von jemand anderem geändert: Diese Bearbeitung beruht auf Version %2, aktuell ist Version %3</translation>
-    </message>
-    <message>
-        <source>Access denied: %1 of the rules lie where you may not edit</source>
-        <translation>Kein Zugriff: %1 der Regeln liegen dort, wo Sie nicht bearbeiten dürfen</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 uids of rules, got %2</source>
-        <translation>erwartet werden 1 bis %1 uids von Regeln; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>there is no folder &quot;%1&quot;</source>
-        <translation>es gibt keinen Ordner „%1“</translation>
-    </message>
-    <message>
-        <source>Access denied</source>
-        <translation>Kein Zugriff</translation>
-    </message>
-    <message>
-        <source>invalid alert rule: &quot;%1&quot;: notification_settings.%L2</source>
-        <translation>ungültige Alarmregel: „%1“: notification_settings.%L2</translation>
-    </message>
-    <message>
-        <source>%1 not named here</source>
-        <translation>%1 hier nicht genannte</translation>
-    </message>
-    <message>
-        <source>%L1 is used by alert rules (%2): change them first</source>
-        <translation>%L1 wird von Alarmregeln verwendet (%2): Ändern Sie diese zuerst</translation>
-    </message>
-    <message>
-        <source>expected the name of a contact point, got none</source>
-        <translation>erwartet wird der Name eines Kontaktpunkts; erhalten: nichts</translation>
-    </message>
-    <message>
-        <source>a duration such as 1h30m</source>
-        <translation>eine Dauer wie 1h30m</translation>
-    </message>
-    <message>
-        <source>a time zone such as Europe/Berlin</source>
-        <translation>eine Zeitzone wie Europe/Berlin</translation>
-    </message>
-    <message>
-        <source>two texts or two numbers</source>
-        <translation>ein Paar von Texten oder von Zahlen</translation>
-    </message>
-    <message>
-        <source>%L1 and %L2</source>
-        <translation>%L1 und %L2</translation>
-    </message>
-    <message>
-        <source>a text, a list or a map</source>
-        <translation>ein Text, eine Liste oder eine Map</translation>
-    </message>
-    <message>
-        <source>a position from %1 to below %2</source>
-        <translation>eine Position von %1 bis unter %2</translation>
-    </message>
-    <message>
-        <source>a text or a list</source>
-        <translation>ein Text oder eine Liste</translation>
-    </message>
-    <message>
-        <source>a map</source>
-        <translation>eine Map</translation>
-    </message>
-    <message>
-        <source>a function</source>
-        <translation>eine Funktion</translation>
-    </message>
-    <message>
-        <source>expected %L1, got %L2</source>
-        <translation>erwartet wird %L1; erhalten: %L2</translation>
-    </message>
-    <message>
-        <source>%1 arguments</source>
-        <translation>%1 Argumente</translation>
-    </message>
-    <message>
-        <source>a number</source>
-        <translation>eine Zahl</translation>
-    </message>
-    <message>
-        <source>a time</source>
-        <translation>eine Zeit</translation>
-    </message>
-    <message>
-        <source>a list or a map</source>
-        <translation>eine Liste oder eine Map</translation>
-    </message>
-    <message>
-        <source>\%1 is no escape: write \\ for a backslash</source>
-        <translation>\%1 ist keine Escape-Sequenz: Schreiben Sie \\ für einen Backslash</translation>
-    </message>
-    <message>
-        <source>expected */}} at the end of the comment</source>
-        <translation>am Ende des Kommentars wird */}} erwartet</translation>
-    </message>
-    <message>
-        <source>{{ is not closed: expected }}</source>
-        <translation>{{ ist nicht geschlossen: Erwartet wird }}</translation>
-    </message>
-    <message>
-        <source>a text is not closed: expected %1</source>
-        <translation>ein Text ist nicht geschlossen: Erwartet wird %1</translation>
-    </message>
-    <message>
-        <source>expected one character between &apos; and &apos;: texts stand between &quot; and &quot;</source>
-        <translation>zwischen &apos; und &apos; wird ein Zeichen erwartet: Texte stehen zwischen &quot; und &quot;</translation>
-    </message>
-    <message>
-        <source>no arguments</source>
-        <translation>kein Argument</translation>
-    </message>
-    <message>
-        <source>there is no .%1 in %L2 at this place</source>
-        <translation>an dieser Stelle steht %L2; darin gibt es kein .%1</translation>
-    </message>
-    <message>
-        <source>%1 belongs to no if, with, range or define</source>
-        <translation>%1 gehört zu keinem if, with, range oder define</translation>
-    </message>
-    <message>
-        <source>it is nested more than %1 deep</source>
-        <translation>sie ist tiefer als %1 Ebenen verschachtelt</translation>
-    </message>
-    <message>
-        <source>%1 is not closed: expected {{ end }}</source>
-        <translation>%1 ist nicht geschlossen: Erwartet wird {{ end }}</translation>
-    </message>
-    <message>
-        <source>the name of a template in quotes</source>
-        <translation>der Name einer Vorlage in Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>%1 stands outside a range</source>
-        <translation>%1 steht außerhalb von range</translation>
-    </message>
-    <message>
-        <source>there is no variable %1</source>
-        <translation>es gibt keine Variable %1</translation>
-    </message>
-    <message>
-        <source>there are more than %1 variables</source>
-        <translation>es sind mehr als %1 Variablen</translation>
-    </message>
-    <message>
-        <source>expected a function after |</source>
-        <translation>nach | wird eine Funktion erwartet</translation>
-    </message>
-    <message>
-        <source>a value</source>
-        <translation>ein Wert</translation>
-    </message>
-    <message>
-        <source>there is no function &quot;%1&quot;</source>
-        <translation>es gibt keine Funktion „%1“</translation>
-    </message>
-    <message>
-        <source>expected at most 1 MiB, got %1 bytes</source>
-        <translation>erwartet wird höchstens 1 MiB; erhalten: %1 Bytes</translation>
-    </message>
-    <message>
-        <source>a regular expression</source>
-        <translation>ein regulärer Ausdruck</translation>
-    </message>
-    <message>
-        <source>a text of at most 64 KiB</source>
-        <translation>ein Text von höchstens 64 KiB</translation>
-    </message>
-    <message>
-        <source>%1 bytes</source>
-        <translation>%1 Bytes</translation>
-    </message>
-    <message>
-        <source>it makes a text of more than 4 MiB</source>
-        <translation>sie erzeugt einen Text von mehr als 4 MiB</translation>
-    </message>
-    <message>
-        <source>expected at least %1 arguments, got %2</source>
-        <translation>erwartet werden mindestens %1 Argumente; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>expected %1 arguments, got %2</source>
-        <translation>erwartet werden %1 Argumente; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>it takes more than %1 steps</source>
-        <translation>sie braucht mehr als %1 Schritte</translation>
-    </message>
-    <message>
-        <source>it takes too long</source>
-        <translation>sie dauert zu lange</translation>
-    </message>
-    <message>
-        <source>templates call each other more than %1 deep</source>
-        <translation>Vorlagen rufen einander tiefer als %1 Ebenen auf</translation>
-    </message>
-    <message>
-        <source>there is no template &quot;%1&quot;</source>
-        <translation>es gibt keine Vorlage „%1“</translation>
-    </message>
-    <message>
-        <source>expected a list, a map or a whole number, got %L1</source>
-        <translation>erwartet wird eine Liste, eine Map oder eine ganze Zahl; erhalten: %L1</translation>
-    </message>
-    <message>
-        <source>%1 makes a value of more than 4 MiB or 32 levels</source>
-        <translation>%1 erzeugt einen Wert von mehr als 4 MiB oder 32 Ebenen</translation>
-    </message>
-    <message>
-        <source>%1line %2: %L3</source>
-        <translation>%1Zeile %2: %L3</translation>
-    </message>
-    <message>
-        <source>%1, line %2: %L3</source>
-        <translation>%1, Zeile %2: %L3</translation>
-    </message>
-    <message>
-        <source>a list</source>
-        <translation>eine Liste</translation>
-    </message>
-    <message>
-        <source>a record</source>
-        <translation>ein Datensatz</translation>
-    </message>
-    <message>
-        <source>no value</source>
-        <translation>kein Wert</translation>
-    </message>
-    <message>
-        <source>a truth value</source>
-        <translation>ein Wahrheitswert</translation>
-    </message>
-    <message>
-        <source>a whole number</source>
-        <translation>eine ganze Zahl</translation>
-    </message>
-    <message>
-        <source>a text</source>
-        <translation>ein Text</translation>
-    </message>
-    <message>
-        <source>a duration</source>
-        <translation>eine Dauer</translation>
-    </message>
-    <message>
-        <source>no trial has this address</source>
-        <translation>kein Probebetrieb hat diese Adresse</translation>
-    </message>
-    <message>
-        <source>Failed to save Graphite annotation</source>
-        <translation>Die Graphite-Annotation wurde nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>an id, or panelId with dashboardUID or dashboardId</source>
-        <translation>eine id oder panelId mit dashboardUID oder dashboardId</translation>
-    </message>
-    <message>
-        <source>Failed to save annotation</source>
-        <translation>Die Annotation wurde nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>expected text, got none</source>
-        <translation>erwartet wird ein Text; erhalten: nichts</translation>
-    </message>
-    <message>
-        <source>expected milliseconds since 1970, got %1</source>
-        <translation>erwartet werden Millisekunden seit 1970; erhalten: %1</translation>
-    </message>
-    <message>
-        <source>expected at most %1 characters in each, got %2</source>
-        <translation>erwartet werden höchstens je %1 Zeichen; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>Invalid dashboard UID in annotation request</source>
-        <translation>Ungültige Dashboard-UID in der Annotation</translation>
-    </message>
-    <message>
-        <source>dashboardId %1: no such dashboard</source>
-        <translation>dashboardId %1: Dieses Dashboard gibt es nicht</translation>
-    </message>
-    <message>
-        <source>dashboardUID &quot;%1&quot;: no such dashboard</source>
-        <translation>dashboardUID „%1“: Dieses Dashboard gibt es nicht</translation>
-    </message>
-    <message>
-        <source>Access denied to this dashboard</source>
-        <translation>Kein Zugriff auf dieses Dashboard</translation>
-    </message>
-    <message>
-        <source>Annotation not found</source>
-        <translation>Annotation nicht gefunden</translation>
-    </message>
-    <message>
-        <source>expected a whole number from 0, got &quot;%1&quot;</source>
-        <translation>erwartet wird eine ganze Zahl ab 0; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>expected ok, failed or unknown, got &quot;%1&quot;</source>
-        <translation>erwartet wird ok, failed oder unknown; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>expected csv or json, got &quot;%1&quot;</source>
-        <translation>erwartet wird csv oder json; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>This session is read-only: open writing with a reason first</source>
-        <translation>Diese Sitzung darf nur lesen: Geben Sie zuerst das Schreiben mit einer Begründung frei</translation>
-    </message>
-    <message>
-        <source>only a session has a window for writing: expected its cookie or token, got a password</source>
-        <translation>nur eine Sitzung hat ein Zeitfenster zum Schreiben: Erwartet wird ihr Cookie oder Token; erhalten: ein Passwort</translation>
-    </message>
-    <message>
-        <source>expected 1 to %L1 characters, got %2</source>
-        <translation>erwartet werden 1 bis %L1 Zeichen; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>the organisation has no content number yet</source>
-        <translation>die Organisation hat noch keine Inhaltsnummer</translation>
-    </message>
-    <message>
-        <source>uid too long, max 40 characters</source>
-        <translation>die uid ist zu lang, erlaubt sind höchstens 40 Zeichen</translation>
-    </message>
-    <message>
-        <source>uid contains illegal characters</source>
-        <translation>die uid enthält unzulässige Zeichen</translation>
-    </message>
-    <message>
-        <source>query or external</source>
-        <translation>query oder external</translation>
-    </message>
-    <message>
-        <source>Correlation not found</source>
-        <translation>Korrelation nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Data source is read only</source>
-        <translation>Die Datenquelle ist schreibgeschützt</translation>
-    </message>
-    <message>
-        <source>label has %1 characters: at most %2 are accepted</source>
-        <translation>label hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>Source data source not found</source>
-        <translation>Ausgangsdatenquelle nicht gefunden</translation>
-    </message>
-    <message>
-        <source>At least one of label, description or config is required</source>
-        <translation>Mindestens eines von label, description und config ist nötig</translation>
-    </message>
-    <message>
-        <source>expected classic, upgraded, v2 or stored, got &quot;%1&quot;</source>
-        <translation>erwartet wird classic, upgraded, v2 oder stored; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>Dashboard not found</source>
-        <translation>Dashboard nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Dashboard title cannot be empty</source>
-        <translation>Der Titel des Dashboards darf nicht leer sein</translation>
-    </message>
-    <message>
-        <source>Dashboard name cannot be the same as folder</source>
-        <translation>Das Dashboard darf nicht wie der Ordner heißen</translation>
-    </message>
-    <message>
-        <source>A dashboard with the same name in the folder already exists</source>
-        <translation>Ein Dashboard mit diesem Namen gibt es im Ordner schon</translation>
-    </message>
-    <message>
-        <source>The dashboard has been changed by someone else</source>
-        <translation>Jemand anderes hat das Dashboard geändert</translation>
-    </message>
-    <message>
-        <source>the input &quot;%1&quot; has no value: expected one in inputs</source>
-        <translation>die Eingabe „%1“ hat keinen Wert: Erwartet wird einer in inputs</translation>
-    </message>
-    <message>
-        <source>Failed to save dashboard: %L1</source>
-        <translation>Das Dashboard wurde nicht gespeichert: %L1</translation>
-    </message>
-    <message>
-        <source>expected an object</source>
-        <translation>erwartet wird ein Objekt</translation>
-    </message>
-    <message>
-        <source>dashboard title has %1 characters: at most %2 are accepted</source>
-        <translation>der Titel des Dashboards hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>A dashboard with the same uid already exists</source>
-        <translation>Ein Dashboard mit dieser uid gibt es schon</translation>
-    </message>
-    <message>
-        <source>Folder not found</source>
-        <translation>Ordner nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Access denied to save dashboard</source>
-        <translation>Sie dürfen das Dashboard nicht speichern</translation>
-    </message>
-    <message>
-        <source>Cannot save provisioned dashboard</source>
-        <translation>Ein provisioniertes Dashboard lässt sich nicht speichern</translation>
-    </message>
-    <message>
-        <source>Initial save</source>
-        <translation>Erstmals gespeichert</translation>
-    </message>
-    <message>
-        <source>Dashboard must be set</source>
-        <translation>Das Dashboard muss angegeben werden</translation>
-    </message>
-    <message>
-        <source>dashboard has %1 bytes of text: at most 1 MiB is read for viewers</source>
-        <translation>das Dashboard hat %1 Bytes Text: Für Betrachter wird höchstens 1 MiB gelesen</translation>
-    </message>
-    <message>
-        <source>provisioned dashboard cannot be deleted</source>
-        <translation>ein provisioniertes Dashboard lässt sich nicht löschen</translation>
-    </message>
-    <message>
-        <source>Dashboard version not found</source>
-        <translation>Version des Dashboards nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Restored from version %1</source>
-        <translation>Wiederhergestellt aus Version %1</translation>
-    </message>
-    <message>
-        <source>the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON</source>
-        <translation>das YAML hat %1 Bytes: Erlaubt sind höchstens 8 MiB, bei JSON 16 MiB</translation>
-    </message>
-    <message>
-        <source>the YAML has %1 dashboards: expected one</source>
-        <translation>das YAML enthält %1 Dashboards: Erwartet wird eines</translation>
-    </message>
-    <message>
-        <source>a JSON object or a YAML mapping</source>
-        <translation>ein JSON-Objekt oder eine YAML-Zuordnung</translation>
-    </message>
-    <message>
-        <source>Datasource has already been updated by someone else. Please reload and try again</source>
-        <translation>Jemand anderes hat die Datenquelle inzwischen geändert. Laden Sie neu, und versuchen Sie es noch einmal</translation>
-    </message>
-    <message>
-        <source>data source with the same name already exists</source>
-        <translation>eine Datenquelle mit diesem Namen gibt es schon</translation>
-    </message>
-    <message>
-        <source>data source with the same uid already exists</source>
-        <translation>eine Datenquelle mit dieser uid gibt es schon</translation>
-    </message>
-    <message>
-        <source>Validation error, invalid URL</source>
-        <translation>Die URL ist ungültig</translation>
-    </message>
-    <message>
-        <source>expected an address such as http://prometheus:9090, got &quot;%1&quot;</source>
-        <translation>erwartet wird eine Adresse wie http://prometheus:9090; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>expected names of 1 to %1 characters</source>
-        <translation>erwartet werden Namen mit 1 bis %1 Zeichen</translation>
-    </message>
-    <message>
-        <source>Cannot update read-only data source</source>
-        <translation>Eine schreibgeschützte Datenquelle lässt sich nicht ändern</translation>
-    </message>
-    <message>
-        <source>Cannot delete read-only data source</source>
-        <translation>Eine schreibgeschützte Datenquelle lässt sich nicht löschen</translation>
-    </message>
-    <message>
-        <source>folder not found</source>
-        <translation>Ordner nicht gefunden</translation>
-    </message>
-    <message>
-        <source>the folder has been changed by someone else</source>
-        <translation>jemand anderes hat den Ordner geändert</translation>
-    </message>
-    <message>
-        <source>a folder or dashboard in the general folder with the same name already exists</source>
-        <translation>einen Ordner oder ein Dashboard mit diesem Namen gibt es dort schon</translation>
-    </message>
-    <message>
-        <source>a folder/dashboard with the same uid already exists</source>
-        <translation>einen Ordner oder ein Dashboard mit dieser uid gibt es schon</translation>
-    </message>
-    <message>
-        <source>folder title cannot be empty</source>
-        <translation>der Titel des Ordners darf nicht leer sein</translation>
-    </message>
-    <message>
-        <source>folder title has %1 characters: at most %2 are accepted</source>
-        <translation>der Titel des Ordners hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>the uid &quot;general&quot; names the root: expected another</source>
-        <translation>die uid „general“ bezeichnet die oberste Ebene: Erwartet wird eine andere</translation>
-    </message>
-    <message>
-        <source>folders may lie in each other %1 levels deep, this would make %2</source>
-        <translation>Ordner dürfen %1 Ebenen tief ineinander liegen, dies ergäbe %2</translation>
-    </message>
-    <message>
-        <source>Plugin not found, no installed plugin with that id</source>
-        <translation>Es ist kein Plugin mit dieser id installiert</translation>
-    </message>
-    <message>
-        <source>Viewer, Editor, Admin or None</source>
-        <translation>Viewer, Editor, Admin oder None</translation>
-    </message>
-    <message>
-        <source>SMTP not configured, check [smtp] in the configuration, or pass the link on yourself</source>
-        <translation>SMTP ist nicht eingerichtet: Prüfen Sie [smtp] in der Konfiguration, oder geben Sie den Link selbst weiter</translation>
-    </message>
-    <message>
-        <source>The invitation is made, but not sent: %L1</source>
-        <translation>Die Einladung ist angelegt, aber nicht gesendet: %L1</translation>
-    </message>
-    <message>
-        <source>Password is missing or too short</source>
-        <translation>Das Passwort fehlt oder ist zu kurz</translation>
-    </message>
-    <message>
-        <source>Invite not found</source>
-        <translation>Einladung nicht gefunden</translation>
-    </message>
-    <message>
-        <source>expected a user, or an e-mail address of at most %1 characters</source>
-        <translation>erwartet wird ein Benutzer oder eine E-Mail-Adresse mit höchstens %1 Zeichen</translation>
-    </message>
-    <message>
-        <source>name must have at most %1 characters</source>
-        <translation>der Name darf höchstens %1 Zeichen haben</translation>
-    </message>
-    <message>
-        <source>1 for a panel or 2 for a variable</source>
-        <translation>1 für ein Panel oder 2 für eine Variable</translation>
-    </message>
-    <message>
-        <source>library element could not be found</source>
-        <translation>Bibliothekselement nicht gefunden</translation>
-    </message>
-    <message>
-        <source>library element with that name or UID already exists</source>
-        <translation>ein Bibliothekselement mit diesem Namen oder dieser UID gibt es schon</translation>
-    </message>
-    <message>
-        <source>at most %1 characters</source>
-        <translation>ein Text mit höchstens %1 Zeichen</translation>
-    </message>
-    <message>
-        <source>folderUid &quot;%1&quot;</source>
-        <translation>folderUid „%1“</translation>
-    </message>
-    <message>
-        <source>failed to get folder</source>
-        <translation>der Ordner ließ sich nicht lesen</translation>
-    </message>
-    <message>
-        <source>no such folder</source>
-        <translation>diesen Ordner gibt es nicht</translation>
-    </message>
-    <message>
-        <source>the library element has been changed by someone else</source>
-        <translation>jemand anderes hat das Bibliothekselement geändert</translation>
-    </message>
-    <message>
-        <source>the library element has connections</source>
-        <translation>das Bibliothekselement wird verwendet</translation>
-    </message>
-    <message>
-        <source>dashboards that show it: %1</source>
-        <translation>Dashboards, die es zeigen: %1</translation>
-    </message>
-    <message>
-        <source>Folder could not be deleted because it contains library elements in use</source>
-        <translation>Der Ordner wurde nicht gelöscht, da er Bibliothekselemente enthält, die verwendet werden</translation>
-    </message>
-    <message>
-        <source>dashboards show &quot;%1&quot;</source>
-        <translation>Dashboards zeigen „%1“</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; cannot be read: %2</source>
-        <translation>„%1“ ist nicht lesbar: %2</translation>
-    </message>
-    <message>
-        <source>The licence of [enterprise] %1 is not used: %L2</source>
-        <translation>Die Lizenz aus [enterprise] %1 wird nicht verwendet: %L2</translation>
-    </message>
-    <message>
-        <source>That is no request file: expected what the console saves, or GET /api/licensing/request.</source>
-        <translation>Das ist keine Anfragedatei: Erwartet wird, was die Konsole speichert oder GET /api/licensing/request liefert.</translation>
-    </message>
-    <message>
-        <source>&quot;for&quot; of the request is &quot;%1&quot;: expected an address such as https://metrics.example.org/</source>
-        <translation>„for“ der Anfrage ist „%1“: Erwartet wird eine Adresse wie https://metrics.example.org/</translation>
-    </message>
-    <message>
-        <source>The request was changed, or the licence that it names was not signed by this key.</source>
-        <translation>Die Anfrage wurde verändert, oder die Lizenz, die sie nennt, ist nicht mit diesem Schlüssel signiert.</translation>
-    </message>
-    <message>
-        <source>The history of active users needs a valid licence.</source>
-        <translation>Der Verlauf der aktiven Benutzer braucht eine gültige Lizenz.</translation>
-    </message>
-    <message>
-        <source>instance is &quot;%1&quot;: expected the address of this installation, %2</source>
-        <translation>instance ist „%1“: Erwartet wird die Adresse dieser Installation, %2</translation>
-    </message>
-    <message>
-        <source>No licence is installed</source>
-        <translation>Es ist keine Lizenz installiert</translation>
-    </message>
-    <message>
-        <source>That is no licence for this product.</source>
-        <translation>Das ist keine Lizenz für dieses Produkt.</translation>
-    </message>
-    <message>
-        <source>The licence lacks what this release needs: an id, an address, or one of its times.</source>
-        <translation>Der Lizenz fehlt, was dieses Release braucht: eine id, eine Adresse oder eine ihrer Zeitangaben.</translation>
-    </message>
-    <message>
-        <source>The licence cannot be read: it was changed, or is not complete.</source>
-        <translation>Die Lizenz ist nicht lesbar: Sie wurde verändert oder ist unvollständig.</translation>
-    </message>
-    <message>
-        <source>%1 is no public key: expected 43 characters as &quot;metrics-dashboard-licence make-key&quot; prints them</source>
-        <translation>%1 ist kein öffentlicher Schlüssel: Erwartet werden 43 Zeichen, wie „metrics-dashboard-licence make-key“ sie ausgibt</translation>
-    </message>
-    <message>
-        <source>invalid channel ID</source>
-        <translation>ungültige Kanal-ID</translation>
-    </message>
-    <message>
-        <source>the server is too busy</source>
-        <translation>der Server ist überlastet</translation>
-    </message>
-    <message>
-        <source>already subscribed</source>
-        <translation>schon abonniert</translation>
-    </message>
-    <message>
-        <source>too many subscriptions</source>
-        <translation>zu viele Abonnements</translation>
-    </message>
-    <message>
-        <source>permission denied</source>
-        <translation>keine Berechtigung</translation>
-    </message>
-    <message>
-        <source>member of the channel&apos;s organisation</source>
-        <translation>Mitglied der Organisation des Kanals</translation>
-    </message>
-    <message>
-        <source>expected a dashboard&apos;s channel</source>
-        <translation>erwartet wird der Kanal eines Dashboards</translation>
-    </message>
-    <message>
-        <source>the dashboard was made anew</source>
-        <translation>das Dashboard wurde neu angelegt</translation>
-    </message>
-    <message>
-        <source>the session has ended</source>
-        <translation>die Sitzung ist beendet</translation>
-    </message>
-    <message>
-        <source>the role has changed</source>
-        <translation>die Rolle hat sich geändert</translation>
-    </message>
-    <message>
-        <source>Live messages are off: [live] max_connections is 0</source>
-        <translation>Live-Nachrichten sind ausgeschaltet: [live] max_connections ist 0</translation>
-    </message>
-    <message>
-        <source>gf_live_frame_format is &quot;%1&quot;: expected labels_column or wide</source>
-        <translation>gf_live_frame_format ist „%1“: Erwartet wird labels_column oder wide</translation>
-    </message>
-    <message>
-        <source>Info is not supported for this channel</source>
-        <translation>Zu diesem Kanal gibt es keine Informationen</translation>
-    </message>
-    <message>
-        <source>expected a channel grafana/dashboard/uid/…, grafana/broadcast/… or stream/…</source>
-        <translation>erwartet wird ein Kanal grafana/dashboard/uid/…, grafana/broadcast/… oder stream/…</translation>
-    </message>
-    <message>
-        <source>bad request</source>
-        <translation>ungültige Anfrage</translation>
-    </message>
-    <message>
-        <source>administrator of the organisation</source>
-        <translation>Administrator der Organisation</translation>
-    </message>
-    <message>
-        <source>the connection to the old database was lost</source>
-        <translation>die Verbindung zur alten Datenbank ging verloren</translation>
-    </message>
-    <message>
-        <source>the move was cancelled</source>
-        <translation>der Umzug wurde abgebrochen</translation>
-    </message>
-    <message>
-        <source>triggers in the old database</source>
-        <translation>Trigger in der alten Datenbank</translation>
-    </message>
-    <message>
-        <source>for 10 minutes rows were written faster than the new database took them; move when it is quieter</source>
-        <translation>10 Minuten lang wurden Zeilen schneller geschrieben, als die neue Datenbank sie annahm; ziehen Sie um, wenn weniger los ist</translation>
-    </message>
-    <message>
-        <source>the node that copied was stopped</source>
-        <translation>der Knoten, der kopierte, wurde angehalten</translation>
-    </message>
-    <message>
-        <source>%1 is moving the database to %2; wait for the end, or a minute if that was interrupted</source>
-        <translation>%1 zieht die Datenbank nach %2 um; warten Sie das Ende ab, oder eine Minute, falls das unterbrochen wurde</translation>
-    </message>
-    <message>
-        <source>the move to %1 has to end first: start a node</source>
-        <translation>der Umzug nach %1 muss erst enden: Starten Sie einen Knoten</translation>
-    </message>
-    <message>
-        <source>the database is of another release than this program; upgrade all nodes first</source>
-        <translation>die Datenbank gehört zu einem anderen Release als dieses Programm; aktualisieren Sie zuerst alle Knoten</translation>
-    </message>
-    <message>
-        <source>[security] secret_key is not the cluster&apos;s; expected the settings of a node</source>
-        <translation>[security] secret_key ist nicht der des Clusters; erwartet werden die Einstellungen eines Knotens</translation>
-    </message>
-    <message>
-        <source>the clocks of the two databases differ by %1 s; expected at most 5, since sessions and alerts are timed by them</source>
-        <translation>die Uhren der beiden Datenbanken weichen um %1 s voneinander ab; erlaubt sind höchstens 5, da sich Sitzungen und Alarme nach ihnen richten</translation>
-    </message>
-    <message>
-        <source>url is empty, expected postgres://… or mysql://…</source>
-        <translation>url ist leer; erwartet wird postgres://… oder mysql://…</translation>
-    </message>
-    <message>
-        <source>url has no known scheme, expected postgres://… or mysql://…</source>
-        <translation>url hat kein bekanntes Schema; erwartet wird postgres://… oder mysql://…</translation>
-    </message>
-    <message>
-        <source>url names an SQLite file, expected postgres://… or mysql://…</source>
-        <translation>url nennt eine SQLite-Datei; erwartet wird postgres://… oder mysql://…</translation>
-    </message>
-    <message>
-        <source>somebody else has just begun a move</source>
-        <translation>jemand anderes hat gerade einen Umzug begonnen</translation>
-    </message>
-    <message>
-        <source>the database %1 was left for %2, under another secret key than this node has; set [database] url to the new one</source>
-        <translation>die Datenbank %1 wurde zugunsten von %2 verlassen, mit einem anderen geheimen Schlüssel als dem dieses Knotens; setzen Sie [database] url auf die neue</translation>
-    </message>
-    <message>
-        <source>[database] move_by_api is false; run metrics-dashboard-server move on a node&apos;s machine</source>
-        <translation>[database] move_by_api ist false; führen Sie metrics-dashboard-server move auf dem Rechner eines Knotens aus</translation>
-    </message>
-    <message>
-        <source>No move is under way</source>
-        <translation>Es läuft kein Umzug</translation>
-    </message>
-    <message>
-        <source>%1 cancelled it</source>
-        <translation>%1 hat ihn abgebrochen</translation>
-    </message>
-    <message>
-        <source>The move has just ended</source>
-        <translation>Der Umzug ist gerade zu Ende gegangen</translation>
-    </message>
-    <message>
-        <source>another move has just begun to fill the new database</source>
-        <translation>ein anderer Umzug hat gerade begonnen, die neue Datenbank zu füllen</translation>
-    </message>
-    <message>
-        <source>the new database holds data already; expected an empty one</source>
-        <translation>die neue Datenbank enthält schon Daten; erwartet wird eine leere</translation>
-    </message>
-    <message>
-        <source>the new database</source>
-        <translation>die neue Datenbank</translation>
-    </message>
-    <message>
-        <source>table %1 has no primary key, which a move needs</source>
-        <translation>die Tabelle %1 hat keinen Primärschlüssel, den ein Umzug braucht</translation>
-    </message>
-    <message>
-        <source>only one of the two databases has the column %1; expected the schema of this release, unchanged</source>
-        <translation>nur eine der beiden Datenbanken hat die Spalte %1; erwartet wird das unveränderte Schema dieses Releases</translation>
-    </message>
-    <message>
-        <source>table %1 differs in the new database: %2 rows with the checksum %3, expected %4 with %5</source>
-        <translation>die Tabelle %1 weicht in der neuen Datenbank ab: %2 Zeilen mit der Prüfsumme %3; erwartet werden %4 mit %5</translation>
-    </message>
-    <message>
-        <source>table %1 of the new database</source>
-        <translation>Tabelle %1 der neuen Datenbank</translation>
-    </message>
-    <message>
-        <source>another move has taken the new database</source>
-        <translation>ein anderer Umzug hat die neue Datenbank übernommen</translation>
-    </message>
-    <message>
-        <source>level is &quot;%1&quot;, expected debug, info, warn or error</source>
-        <translation>level ist „%1“; erwartet wird debug, info, warn oder error</translation>
-    </message>
-    <message>
-        <source>query is &quot;%1&quot;, expected the id of one that still runs on this node</source>
-        <translation>query ist „%1“; erwartet wird die id einer Abfrage, die auf diesem Knoten noch läuft</translation>
-    </message>
-    <message>
-        <source>step is &quot;%1&quot;, expected a duration of at least 1s that makes at most %2 points</source>
-        <translation>step ist „%1“; erwartet wird eine Dauer von mindestens 1s, die höchstens %2 Punkte ergibt</translation>
-    </message>
-    <message>
-        <source>names has %1 names, expected 1 to %2 of metrics such as md_up, separated by commas</source>
-        <translation>names hat %1 Namen; erwartet werden 1 bis %2 Metriken wie md_up, durch Kommas getrennt</translation>
-    </message>
-    <message>
-        <source>names has &quot;%1&quot;, expected key figures of nodes such as md_up</source>
-        <translation>names enthält „%1“; erwartet werden Kennzahlen von Knoten wie md_up</translation>
-    </message>
-    <message>
-        <source>The node will drain.</source>
-        <translation>Der Knoten wird entlastet.</translation>
-    </message>
-    <message>
-        <source>The node will serve again.</source>
-        <translation>Der Knoten wird wieder bedienen.</translation>
-    </message>
-    <message>
-        <source>The job will run.</source>
-        <translation>Der Job wird ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Node &quot;%1&quot; not found</source>
-        <translation>Knoten „%1“ nicht gefunden</translation>
-    </message>
-    <message>
-        <source>%1 is %2; expected a node that is ready or draining</source>
-        <translation>%1 hat den Zustand %2; erwartet wird ein Knoten, der bereit ist oder entlastet wird</translation>
-    </message>
-    <message>
-        <source>Job &quot;%1&quot; not found</source>
-        <translation>Job „%1“ nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Job &quot;%1&quot; is running on %2</source>
-        <translation>Der Job „%1“ läuft auf %2</translation>
-    </message>
-    <message>
-        <source>%1 is &quot;%2&quot;, expected a number from %3 to %4</source>
-        <translation>%1 ist „%2“; erwartet wird eine Zahl von %3 bis %4</translation>
-    </message>
-    <message>
-        <source>The node did not answer: it is busy, cut off, or of an older release.</source>
-        <translation>Der Knoten hat nicht geantwortet: Er ist beschäftigt, abgeschnitten oder von einem älteren Release.</translation>
-    </message>
-    <message>
-        <source>server administrator</source>
-        <translation>Serveradministrator</translation>
-    </message>
-    <message>
-        <source>name must have 1 to %1 characters</source>
-        <translation>der Name muss 1 bis %1 Zeichen haben</translation>
-    </message>
-    <message>
-        <source>Organization not found</source>
-        <translation>Organisation nicht gefunden</translation>
-    </message>
-    <message>
-        <source>%1 must have at most %2 characters</source>
-        <translation>%1 darf höchstens %2 Zeichen haben</translation>
-    </message>
-    <message>
-        <source>Can not delete org for current user</source>
-        <translation>Die Organisation, in der Sie gerade arbeiten, lässt sich nicht löschen</translation>
-    </message>
-    <message>
-        <source>Failed to delete organization. ID not found</source>
-        <translation>Die Organisation wurde nicht gelöscht: ID nicht gefunden</translation>
-    </message>
-    <message>
-        <source>dashboard is missing: expected the JSON of a dashboard</source>
-        <translation>dashboard fehlt: Erwartet wird das JSON eines Dashboards</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; for &quot;%2&quot; of type &quot;%3&quot;: expected a data source of that type for one that the dashboard lacks</source>
-        <translation>„%1“ für „%2“ vom Typ „%3“: Erwartet wird eine Datenquelle dieses Typs für eine, die dem Dashboard fehlt</translation>
-    </message>
-    <message>
-        <source>Variable not found</source>
-        <translation>Variable nicht gefunden</translation>
-    </message>
-    <message>
-        <source>today so far</source>
-        <translation>heute bisher</translation>
-    </message>
-    <message>
-        <source>this week so far</source>
-        <translation>diese Woche bisher</translation>
-    </message>
-    <message>
-        <source>this month so far</source>
-        <translation>dieser Monat bisher</translation>
-    </message>
-    <message>
-        <source>this year so far</source>
-        <translation>dieses Jahr bisher</translation>
-    </message>
-    <message>
-        <source>shifted by %1</source>
-        <translation>verschoben um %1</translation>
-    </message>
-    <message>
-        <source>%L1, shifted by %2</source>
-        <translation>%L1, verschoben um %2</translation>
-    </message>
-    <message>
-        <source>This node is shutting down: send the request again.</source>
-        <translation>Dieser Knoten fährt herunter: Senden Sie die Anfrage noch einmal.</translation>
-    </message>
-    <message>
-        <source>%1 is %2: expected %L3</source>
-        <translation>%1 ist %2: erwartet wird %L3</translation>
-    </message>
-    <message>
-        <source>the id of a panel</source>
-        <translation>die id eines Panels</translation>
-    </message>
-    <message>
-        <source>panels has %1 entries: at most %2 are accepted</source>
-        <translation>panels hat %1 Einträge: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>an object</source>
-        <translation>ein Objekt</translation>
-    </message>
-    <message>
-        <source>milliseconds since 1970, before the year 2200</source>
-        <translation>eine Zeit in Millisekunden seit 1970, vor dem Jahr 2200</translation>
-    </message>
-    <message>
-        <source>timezone is %1: expected a name like Europe/Berlin</source>
-        <translation>timezone ist %1: erwartet wird ein Name wie Europe/Berlin</translation>
-    </message>
-    <message>
-        <source>New password is too short</source>
-        <translation>Das neue Passwort ist zu kurz</translation>
-    </message>
-    <message>
-        <source>Invalid or expired reset password code</source>
-        <translation>Der Code für das neue Passwort ist ungültig oder abgelaufen</translation>
-    </message>
-    <message>
-        <source>SMTP not configured, check [smtp] in the configuration</source>
-        <translation>SMTP ist nicht eingerichtet: Prüfen Sie [smtp] in der Konfiguration</translation>
-    </message>
-    <message>
-        <source>Too many e-mails were asked for, try again in some minutes</source>
-        <translation>Es wurden zu viele E-Mails angefordert; versuchen Sie es in einigen Minuten noch einmal</translation>
-    </message>
-    <message>
-        <source>id is invalid</source>
-        <translation>die id ist ungültig</translation>
-    </message>
-    <message>
-        <source>a permission needs exactly one of userId, teamId and role</source>
-        <translation>eine Berechtigung braucht genau eines von userId, teamId und role</translation>
-    </message>
-    <message>
-        <source>the role Admin always has the permission Admin</source>
-        <translation>die Rolle Admin hat immer die Berechtigung Admin</translation>
-    </message>
-    <message>
-        <source>user %1 is no member of this organization</source>
-        <translation>Benutzer %1 ist kein Mitglied dieser Organisation</translation>
-    </message>
-    <message>
-        <source>team %1 does not exist</source>
-        <translation>das Team %1 gibt es nicht</translation>
-    </message>
-    <message>
-        <source>permission already exists</source>
-        <translation>diese Berechtigung gibt es schon</translation>
-    </message>
-    <message>
-        <source>expected a duration from 1s on, such as 5m, got &quot;%1&quot;</source>
-        <translation>erwartet wird eine Dauer ab 1s, etwa 5m; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>The playlist has been changed by someone else</source>
-        <translation>Jemand anderes hat die Playlist geändert</translation>
-    </message>
-    <message>
-        <source>Playlist not found</source>
-        <translation>Playlist nicht gefunden</translation>
-    </message>
-    <message>
-        <source>A playlist with the uid %1 already exists</source>
-        <translation>Eine Playlist mit der uid %1 gibt es schon</translation>
-    </message>
-    <message>
-        <source>Invalid theme</source>
-        <translation>Ungültiges Design</translation>
-    </message>
-    <message>
-        <source>Invalid timezone &quot;%1&quot;: expected utc, browser or a name such as Europe/Berlin</source>
-        <translation>Ungültige Zeitzone „%1“: Erwartet wird utc, browser oder ein Name wie Europe/Berlin</translation>
-    </message>
-    <message>
-        <source>expected the key %1, got only %2</source>
-        <translation>erwartet wird der Schlüssel %1; erhalten: nur %2</translation>
-    </message>
-    <message>
-        <source>a file is left out: %L1</source>
-        <translation>eine Datei wird ausgelassen: %L1</translation>
-    </message>
-    <message>
-        <source>Another node is applying the provisioning files</source>
-        <translation>Ein anderer Knoten wendet gerade die Provisionierungsdateien an</translation>
-    </message>
-    <message>
-        <source>Most nodes have other provisioning files than this one</source>
-        <translation>Die meisten Knoten haben andere Provisionierungsdateien als dieser</translation>
-    </message>
-    <message>
-        <source>%1 is not made the default data source: %2 is it already</source>
-        <translation>%1 wird nicht zur Standard-Datenquelle: Das ist schon %2</translation>
-    </message>
-    <message>
-        <source>there is no organisation %1</source>
-        <translation>es gibt keine Organisation %1</translation>
-    </message>
-    <message>
-        <source>another provider is called so too, expected one of its own</source>
-        <translation>ein anderer Provider heißt ebenso; erwartet wird ein eigener Name</translation>
-    </message>
-    <message>
-        <source>dashboard provider %1</source>
-        <translation>Dashboard-Provider %1</translation>
-    </message>
-    <message>
-        <source>there is no folder %1</source>
-        <translation>es gibt keinen Ordner %1</translation>
-    </message>
-    <message>
-        <source>its path has %1 characters: at most %2 are accepted</source>
-        <translation>der Pfad hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>it cannot be read or is larger than 16 MiB</source>
-        <translation>die Datei ist nicht lesbar oder größer als 16 MiB</translation>
-    </message>
-    <message>
-        <source>%1 has the same title, and neither has a uid: expected one of its own</source>
-        <translation>%1 hat denselben Titel, und keines von beiden hat eine uid: Erwartet wird ein eigener</translation>
-    </message>
-    <message>
-        <source>%1 has the same uid: expected one of its own</source>
-        <translation>%1 hat dieselbe uid: Erwartet wird eine eigene</translation>
-    </message>
-    <message>
-        <source>Provisioned from a file</source>
-        <translation>Aus einer Datei provisioniert</translation>
-    </message>
-    <message>
-        <source>share is &quot;%1&quot;: expected public</source>
-        <translation>share ist „%1“: Erwartet wird public</translation>
-    </message>
-    <message>
-        <source>Public dashboard not found</source>
-        <translation>Öffentliches Dashboard nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Invalid access token: expected 32 hexadecimal digits</source>
-        <translation>Ungültiges Zugriffstoken: Erwartet werden 32 Hexadezimalziffern</translation>
-    </message>
-    <message>
-        <source>Public dashboard paused</source>
-        <translation>Das öffentliche Dashboard ist pausiert</translation>
-    </message>
-    <message>
-        <source>Public dashboards are switched off by [public_dashboards] enabled</source>
-        <translation>Öffentliche Dashboards sind durch [public_dashboards] enabled ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>Dashboard is already public</source>
-        <translation>Das Dashboard ist schon öffentlich</translation>
-    </message>
-    <message>
-        <source>Another public dashboard has this uid or accessToken</source>
-        <translation>Ein anderes öffentliches Dashboard hat diese uid oder dieses accessToken</translation>
-    </message>
-    <message>
-        <source>Invalid panel id</source>
-        <translation>Ungültige Panel-id</translation>
-    </message>
-    <message>
-        <source>a number from 0</source>
-        <translation>eine Zahl ab 0</translation>
-    </message>
-    <message>
-        <source>Public dashboard panel not found</source>
-        <translation>Panel des öffentlichen Dashboards nicht gefunden</translation>
-    </message>
-    <message>
-        <source>The answer is larger than the 64 MiB that are accepted</source>
-        <translation>Die Antwort ist größer als die erlaubten 64 MiB</translation>
-    </message>
-    <message>
-        <source>The answer is larger than 64 MiB, so only its beginning is shown: choose a shorter time range or fewer series.</source>
-        <translation>Die Antwort ist größer als 64 MiB, daher wird nur ihr Anfang gezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
-    </message>
-    <message>
-        <source>The answer has more than the %1 series that are accepted</source>
-        <translation>Die Antwort hat mehr als die erlaubten %1 Serien</translation>
-    </message>
-    <message>
-        <source>unknown query type &quot;%1&quot;: expected randomWalk or snapshot</source>
-        <translation>unbekannter Abfragetyp „%1“: Erwartet wird randomWalk oder snapshot</translation>
-    </message>
-    <message>
-        <source>The built-in data source has no values for variables</source>
-        <translation>Die eingebaute Datenquelle hat keine Werte für Variablen</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot; has no URL: expected one like http://localhost:9090</source>
-        <translation>Die Datenquelle „%1“ hat keine URL: Erwartet wird eine wie http://localhost:9090</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot;</source>
-        <translation>Die Datenquelle „%1“</translation>
-    </message>
-    <message>
-        <source>%1 refused our credentials (HTTP status %2)</source>
-        <translation>%1 hat unsere Zugangsdaten abgelehnt (HTTP-Status %2)</translation>
-    </message>
-    <message>
-        <source>%1 failed with HTTP status %2: its log may say why</source>
-        <translation>%1 ist mit HTTP-Status %2 gescheitert: Der Grund steht vielleicht im dortigen Log</translation>
-    </message>
-    <message>
-        <source>Unable to find datasource</source>
-        <translation>Datenquelle nicht gefunden</translation>
-    </message>
-    <message>
-        <source>expected a data source of type prometheus or loki, got one of type %1</source>
-        <translation>erwartet wird eine Datenquelle vom Typ prometheus oder loki; erhalten: eine vom Typ %1</translation>
-    </message>
-    <message>
-        <source>non allow-listed %1s not allowed on proxied %2 datasource</source>
-        <translation>%1-Anfragen, die nicht freigegeben sind, werden an eine Datenquelle vom Typ %2 nicht weitergeleitet</translation>
-    </message>
-    <message>
-        <source>expected one without . and .. parts</source>
-        <translation>erwartet wird ein Pfad ohne die Teile . und ..</translation>
-    </message>
-    <message>
-        <source>Calls that change a data source need the role Editor</source>
-        <translation>Aufrufe, die eine Datenquelle ändern, brauchen die Rolle Bearbeiter</translation>
-    </message>
-    <message>
-        <source>Query does not contain a valid data source identifier</source>
-        <translation>Die Abfrage nennt keine gültige Datenquelle</translation>
-    </message>
-    <message>
-        <source>No queries found</source>
-        <translation>Keine Abfragen gefunden</translation>
-    </message>
-    <message>
-        <source>%1 queries: at most %2 are accepted</source>
-        <translation>%1 Abfragen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>Data sources of type &quot;%1&quot; cannot be queried by this server</source>
-        <translation>Datenquellen vom Typ „%1“ kann dieser Server nicht abfragen</translation>
-    </message>
-    <message>
-        <source>%1 queries in one request: at most %2 are accepted</source>
-        <translation>%1 Abfragen in einer Anfrage: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>An administrator cancelled the query</source>
-        <translation>Ein Administrator hat die Abfrage abgebrochen</translation>
-    </message>
-    <message>
-        <source>Only the first 1,000 columns and 2,000,000 cells are shown.</source>
-        <translation>Nur die ersten 1.000 Spalten und 2.000.000 Zellen werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>%1 would make more buckets than its search.max_buckets: choose a longer interval or fewer terms</source>
-        <translation>%1 müsste mehr Buckets bilden, als search.max_buckets erlaubt: Wählen Sie ein längeres Intervall oder weniger Terme</translation>
-    </message>
-    <message>
-        <source>The answer is partial: some shards did not answer.</source>
-        <translation>Die Antwort ist unvollständig: Einige Shards haben nicht geantwortet.</translation>
-    </message>
-    <message>
-        <source>The answer is partial: %L1</source>
-        <translation>Die Antwort ist unvollständig: %L1</translation>
-    </message>
-    <message>
-        <source>%1 answers, but has no index %2</source>
-        <translation>%1 antwortet, hat aber keinen Index %2</translation>
-    </message>
-    <message>
-        <source>%1 data source is healthy.</source>
-        <translation>Die %1-Datenquelle funktioniert.</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query: expected {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} or {&quot;find&quot;: &quot;fields&quot;}</source>
-        <translation>Die Abfrage der Variablen: Erwartet wird {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} oder {&quot;find&quot;: &quot;fields&quot;}</translation>
-    </message>
-    <message>
-        <source>Only the first 2,000,000 points or 100,000 series are shown.</source>
-        <translation>Nur die ersten 2.000.000 Punkte oder 100.000 Serien werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>Query %1: PPL, ES|QL, raw DSL and traces are not supported: expected a Lucene query</source>
-        <translation>Abfrage %1: PPL, ES|QL, rohes DSL und Traces werden nicht unterstützt: Erwartet wird eine Lucene-Abfrage</translation>
-    </message>
-    <message>
-        <source>Query %1: expected at most %2 metrics and %3 bucketAggs</source>
-        <translation>Abfrage %1: erwartet werden höchstens %2 metrics und %3 bucketAggs</translation>
-    </message>
-    <message>
-        <source>Query %1: bucketAggs is empty: expected at least one, such as a date_histogram</source>
-        <translation>Abfrage %1: bucketAggs ist leer: Erwartet wird mindestens ein Eintrag, etwa ein date_histogram</translation>
-    </message>
-    <message>
-        <source>failed to parse expression &apos;%1&apos;: %L2</source>
-        <translation>der Ausdruck „%1“ ist nicht lesbar: %L2</translation>
-    </message>
-    <message>
-        <source>unable to find dependent node &apos;%1&apos;</source>
-        <translation>die benötigte Abfrage „%1“ gibt es nicht</translation>
-    </message>
-    <message>
-        <source>expression &apos;%1&apos; cannot reference itself. Must be query or another expression</source>
-        <translation>der Ausdruck „%1“ darf nicht auf sich selbst verweisen, nur auf eine Abfrage oder einen anderen Ausdruck</translation>
-    </message>
-    <message>
-        <source>[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]</source>
-        <translation>der Ausdruck [%1] wurde nicht ausgeführt, da [%2] gescheitert ist, wovon er abhängt</translation>
-    </message>
-    <message>
-        <source>an operator or the end</source>
-        <translation>ein Operator oder das Ende</translation>
-    </message>
-    <message>
-        <source>a number, a variable such as $A, a function or (</source>
-        <translation>eine Zahl, eine Variable wie $A, eine Funktion oder (</translation>
-    </message>
-    <message>
-        <source>the name of a query after $</source>
-        <translation>der Name einer Abfrage nach $</translation>
-    </message>
-    <message>
-        <source>a function that exists, not &quot;%1&quot;</source>
-        <translation>eine Funktion, die es gibt, nicht „%1“</translation>
-    </message>
-    <message>
-        <source>at character %1: expected %L2</source>
-        <translation>bei Zeichen %1: erwartet wird %L2</translation>
-    </message>
-    <message>
-        <source>at character %1: nested more than %2 levels deep</source>
-        <translation>bei Zeichen %1: tiefer als %2 Ebenen verschachtelt</translation>
-    </message>
-    <message>
-        <source>the expression has %1 characters: at most %2 are accepted</source>
-        <translation>der Ausdruck hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>The data of query %1 has no number column, so it cannot be used in an expression</source>
-        <translation>Die Daten der Abfrage %1 haben keine Zahlenspalte und lassen sich daher in keinem Ausdruck verwenden</translation>
-    </message>
-    <message>
-        <source>%1 and %2 series cannot be combined: at most %3 pairs are tried</source>
-        <translation>%1 und %2 Serien lassen sich nicht verknüpfen: Versucht werden höchstens %3 Paare</translation>
-    </message>
-    <message>
-        <source>the series cannot be sampled further; the time range is shorter than the interval</source>
-        <translation>die Serie lässt sich nicht weiter abtasten; der Zeitraum ist kürzer als das Intervall</translation>
-    </message>
-    <message>
-        <source>a window of %1 ms gives more than %2 points</source>
-        <translation>ein Fenster von %1 ms ergibt mehr als %2 Punkte</translation>
-    </message>
-    <message>
-        <source>Reduce operation is not needed. Input query or expression %1 is already reduced data.</source>
-        <translation>Das Reduzieren ist unnötig: Die Daten von %1 sind schon reduziert.</translation>
-    </message>
-    <message>
-        <source>can only resample type series, got a number</source>
-        <translation>neu abtasten lassen sich nur Serien; erhalten: eine Zahl</translation>
-    </message>
-    <message>
-        <source>Only the first 100,000 series are shown.</source>
-        <translation>Nur die ersten 100.000 Serien werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>Query %1: target is empty: expected a path such as servers.*.load, or a function</source>
-        <translation>Abfrage %1: target ist leer: Erwartet wird ein Pfad wie servers.*.load oder eine Funktion</translation>
-    </message>
-    <message>
-        <source>Successfully connected to Graphite.</source>
-        <translation>Die Verbindung zu Graphite steht.</translation>
-    </message>
-    <message>
-        <source>InfluxDB refused our token (HTTP status %1)</source>
-        <translation>InfluxDB hat unser Token abgelehnt (HTTP-Status %1)</translation>
-    </message>
-    <message>
-        <source>InfluxDB refused our credentials (HTTP status %1)</source>
-        <translation>InfluxDB hat unsere Zugangsdaten abgelehnt (HTTP-Status %1)</translation>
-    </message>
-    <message>
-        <source>datasource is working. %1 %2 found</source>
-        <translation>Die Datenquelle funktioniert. Gefunden: %1 %2</translation>
-    </message>
-    <message>
-        <source>Query %1: expected query text, or a measurement and what to select</source>
-        <translation>Abfrage %1: erwartet wird ein Abfragetext oder ein Measurement mit einer Auswahl</translation>
-    </message>
-    <message>
-        <source>Query %1: expr is empty: expected a LogQL expression</source>
-        <translation>Abfrage %1: expr ist leer: Erwartet wird ein LogQL-Ausdruck</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query: expected label_names(), label_values(label) or label_values({…}, label)</source>
-        <translation>Die Abfrage der Variablen: Erwartet wird label_names(), label_values(label) oder label_values({…}, label)</translation>
-    </message>
-    <message>
-        <source>The answer has more than the %1 points that are accepted</source>
-        <translation>Die Antwort hat mehr als die erlaubten %1 Punkte</translation>
-    </message>
-    <message>
-        <source>Successfully queried the Prometheus API.</source>
-        <translation>Die Prometheus-API hat geantwortet.</translation>
-    </message>
-    <message>
-        <source>Only the first %1 rows are shown: choose a shorter time range or fewer series.</source>
-        <translation>Nur die ersten %1 Zeilen werden gezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
-    </message>
-    <message>
-        <source>Query %1: expr is empty: expected a PromQL expression</source>
-        <translation>Abfrage %1: expr ist leer: Erwartet wird ein PromQL-Ausdruck</translation>
-    </message>
-    <message>
-        <source>expected a label, or a selector and a label, got &quot;%1&quot;</source>
-        <translation>erwartet wird ein Label oder ein Selektor mit einem Label; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query is empty: expected label_values(…), label_names(), metrics(…), query_result(…) or a selector</source>
-        <translation>Die Abfrage der Variablen ist leer: Erwartet wird label_values(…), label_names(), metrics(…), query_result(…) oder ein Selektor</translation>
-    </message>
-    <message>
-        <source>the client library does not start</source>
-        <translation>die Client-Bibliothek startet nicht</translation>
-    </message>
-    <message>
-        <source>COPY from or to the client is not possible</source>
-        <translation>COPY vom oder zum Client ist nicht möglich</translation>
-    </message>
-    <message>
-        <source>the connection was lost</source>
-        <translation>die Verbindung ging verloren</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot; could not be reached</source>
-        <translation>Die Datenquelle „%1“ war nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot;: failed to connect: %2</source>
-        <translation>Datenquelle „%1“: Verbindung gescheitert: %2</translation>
-    </message>
-    <message>
-        <source>db query error: %1</source>
-        <translation>Fehler der Datenbankabfrage: %1</translation>
-    </message>
-    <message>
-        <source>db has no time column: no time column found; expected times in a column named time, or the format table</source>
-        <translation>keine Zeitspalte gefunden; erwartet werden Zeiten in einer Spalte namens time oder das Format Tabelle</translation>
-    </message>
-    <message>
-        <source>Only the first 10,000 series are shown: each combination of the text columns is one.</source>
-        <translation>Nur die ersten 10.000 Serien werden gezeigt: Jede Kombination der Textspalten ist eine.</translation>
-    </message>
-    <message>
-        <source>Gaps are not filled, since that would make more than 2,000,000 points: choose a longer interval.</source>
-        <translation>Lücken werden nicht gefüllt, da das mehr als 2.000.000 Punkte ergäbe: Wählen Sie ein längeres Intervall.</translation>
-    </message>
-    <message>
-        <source>interpolation failed: %L1</source>
-        <translation>das Einsetzen ist gescheitert: %L1</translation>
-    </message>
-    <message>
-        <source>macro __%1 stands within three others</source>
-        <translation>das Makro __%1 steht in drei anderen</translation>
-    </message>
-    <message>
-        <source>macro __%1 lacks its closing bracket</source>
-        <translation>dem Makro __%1 fehlt die schließende Klammer</translation>
-    </message>
-    <message>
-        <source>unknown macro &quot;__%1&quot;</source>
-        <translation>unbekanntes Makro „__%1“</translation>
-    </message>
-    <message>
-        <source>missing time column argument for macro __%1</source>
-        <translation>dem Makro __%1 fehlt die Zeitspalte als Argument</translation>
-    </message>
-    <message>
-        <source>macro __%1 needs time column and interval and optional fill value</source>
-        <translation>das Makro __%1 braucht Zeitspalte und Intervall, wahlweise einen Füllwert</translation>
-    </message>
-    <message>
-        <source>error parsing interval %1: expected one like 5m</source>
-        <translation>das Intervall %1 ist nicht lesbar: Erwartet wird eines wie 5m</translation>
-    </message>
-    <message>
-        <source>error parsing fill value %1: expected NULL, previous or a number</source>
-        <translation>der Füllwert %1 ist nicht lesbar: Erwartet wird NULL, previous oder eine Zahl</translation>
-    </message>
-    <message>
-        <source>The answer is larger than the %1 MiB that are accepted</source>
-        <translation>Die Antwort ist größer als die erlaubten %1 MiB</translation>
-    </message>
-    <message>
-        <source>The query was cancelled</source>
-        <translation>Die Abfrage wurde abgebrochen</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot; did not answer within %2 s</source>
-        <translation>Die Datenquelle „%1“ hat nicht innerhalb von %2 s geantwortet</translation>
-    </message>
-    <message>
-        <source>%1 queries wait for data source &quot;%2&quot; already</source>
-        <translation>%1 Abfragen warten schon auf die Datenquelle „%2“</translation>
-    </message>
-    <message>
-        <source>%L1 The transaction was rolled back.</source>
-        <translation>%L1 Die Transaktion wurde zurückgerollt.</translation>
-    </message>
-    <message>
-        <source>the SQL row limit</source>
-        <translation>die SQL-Zeilengrenze</translation>
-    </message>
-    <message>
-        <source>the limit of 64 MiB</source>
-        <translation>die Grenze von 64 MiB</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot;: %L2</source>
-        <translation>Datenquelle „%1“: %L2</translation>
-    </message>
-    <message>
-        <source>sslmode is &quot;%1&quot;: expected one of %2</source>
-        <translation>sslmode ist „%1“: Erwartet wird eines von %2</translation>
-    </message>
-    <message>
-        <source>%1 names a file of the server: expected its content in secureJsonData.%2</source>
-        <translation>%1 nennt eine Datei des Servers: Erwartet wird ihr Inhalt in secureJsonData.%2</translation>
-    </message>
-    <message>
-        <source>url has no host: expected host:port, and no socket of the server</source>
-        <translation>url hat keinen Host: Erwartet wird host:port, kein Socket des Servers</translation>
-    </message>
-    <message>
-        <source>user is empty: expected the name of an account of the database</source>
-        <translation>user ist leer: Erwartet wird der Name eines Kontos der Datenbank</translation>
-    </message>
-    <message>
-        <source>rawSql has the character U+0000: expected text</source>
-        <translation>rawSql enthält das Zeichen U+0000: Erwartet wird Text</translation>
-    </message>
-    <message>
-        <source>CSV row %1 has %2 cells: expected at most %3, as the first row has</source>
-        <translation>CSV-Zeile %1 hat %2 Zellen: Erwartet werden höchstens %3, wie in der ersten Zeile</translation>
-    </message>
-    <message>
-        <source>The CSV text has more than %1 rows</source>
-        <translation>Der CSV-Text hat mehr als %1 Zeilen</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number: expected numbers and null, separated by commas</source>
-        <translation>„%1“ ist keine Zahl: Erwartet werden Zahlen und null, durch Kommas getrennt</translation>
-    </message>
-    <message>
-        <source>timeStep and the number of values must be above 0</source>
-        <translation>timeStep und die Zahl der Werte müssen über 0 liegen</translation>
-    </message>
-    <message>
-        <source>a list of queries</source>
-        <translation>eine Liste von Abfragen</translation>
-    </message>
-    <message>
-        <source>at most 40 characters</source>
-        <translation>ein Text mit höchstens 40 Zeichen</translation>
-    </message>
-    <message>
-        <source>Query in query history not found</source>
-        <translation>Abfrage im Verlauf nicht gefunden</translation>
-    </message>
-    <message>
-        <source>a whole number from 0, or -1 for no limit</source>
-        <translation>eine ganze Zahl ab 0 oder -1 für unbegrenzt</translation>
-    </message>
-    <message>
-        <source>Quotas not enabled</source>
-        <translation>Kontingente sind nicht eingeschaltet</translation>
-    </message>
-    <message>
-        <source>user not found</source>
-        <translation>Benutzer nicht gefunden</translation>
-    </message>
-    <message>
-        <source>quota target &quot;%1&quot; is not known: expected one of %2</source>
-        <translation>das Kontingent „%1“ ist unbekannt: Erwartet wird eines von %2</translation>
-    </message>
-    <message>
-        <source>%1 Quota reached</source>
-        <translation>Das Kontingent %1 ist ausgeschöpft</translation>
-    </message>
-    <message>
-        <source>the renderer could not be started: %1</source>
-        <translation>der Renderer ließ sich nicht starten: %1</translation>
-    </message>
-    <message>
-        <source>the renderer ended without a picture: see the node&apos;s standard error</source>
-        <translation>der Renderer endete ohne Bild: Sehen Sie in der Fehlerausgabe des Knotens nach</translation>
-    </message>
-    <message>
-        <source>the picture was broken off</source>
-        <translation>das Bild wurde abgebrochen</translation>
-    </message>
-    <message>
-        <source>the panels hold more than %1 MiB: draw fewer of them</source>
-        <translation>die Panels enthalten mehr als %1 MiB: Zeichnen Sie weniger davon</translation>
-    </message>
-    <message>
-        <source>this node draws %1 pictures already: try again in a moment</source>
-        <translation>dieser Knoten zeichnet schon %1 Bilder: Versuchen Sie es gleich noch einmal</translation>
-    </message>
-    <message>
-        <source>this node draws no pictures: expected metrics-dashboard-renderer beside its program</source>
-        <translation>dieser Knoten zeichnet keine Bilder: Neben seinem Programm wird metrics-dashboard-renderer erwartet</translation>
-    </message>
-    <message>
-        <source>the picture was not drawn</source>
-        <translation>das Bild wurde nicht gezeichnet</translation>
-    </message>
-    <message>
-        <source>the data sources have not answered</source>
-        <translation>die Datenquellen haben nicht geantwortet</translation>
-    </message>
-    <message>
-        <source>%L1 within the timeout of %2 s</source>
-        <translation>%L1 (Zeitlimit: %2 s)</translation>
-    </message>
-    <message>
-        <source>%1 is &quot;%2&quot;: expected %L3</source>
-        <translation>%1 ist „%2“: Erwartet wird %L3</translation>
-    </message>
-    <message>
-        <source>a number from %1 to %2</source>
-        <translation>eine Zahl von %1 bis %2</translation>
-    </message>
-    <message>
-        <source>the id of a panel, such as 2 or panel-2</source>
-        <translation>die id eines Panels, etwa 2 oder panel-2</translation>
-    </message>
-    <message>
-        <source>Limit is above maximum allowed (5000), use page parameter to access hits beyond limit</source>
-        <translation>limit liegt über dem Höchstwert (5000); weitere Treffer erreichen Sie mit dem Parameter page</translation>
-    </message>
-    <message>
-        <source>search supports UIDs or IDs, not both</source>
-        <translation>die Suche nimmt UIDs oder IDs, nicht beides</translation>
-    </message>
-    <message>
-        <source>Query %1, %L2</source>
-        <translation>Abfrage %1, %L2</translation>
-    </message>
-    <message>
-        <source>The nodes write their key figures every 15 s.</source>
-        <translation>Die Knoten schreiben ihre Kennzahlen alle 15 s.</translation>
-    </message>
-    <message>
-        <source>expected a selector such as md_up</source>
-        <translation>erwartet wird ein Selektor wie md_up</translation>
-    </message>
-    <message>
-        <source>The range has more than %1 samples of nodes</source>
-        <translation>Der Zeitraum hat mehr als %1 Messwerte von Knoten</translation>
-    </message>
-    <message>
-        <source>a metric, a function, a number or (</source>
-        <translation>eine Metrik, eine Funktion, eine Zahl oder (</translation>
-    </message>
-    <message>
-        <source>a function of the self metrics (%1)</source>
-        <translation>eine Funktion der eigenen Metriken (%1)</translation>
-    </message>
-    <message>
-        <source>a selector without a window</source>
-        <translation>ein Selektor ohne Fenster</translation>
-    </message>
-    <message>
-        <source>a selector with a window such as x[5m]</source>
-        <translation>ein Selektor mit einem Fenster wie x[5m]</translation>
-    </message>
-    <message>
-        <source>a label or )</source>
-        <translation>ein Label oder )</translation>
-    </message>
-    <message>
-        <source>a metric or a matcher</source>
-        <translation>eine Metrik oder eine Bedingung</translation>
-    </message>
-    <message>
-        <source>a label or }</source>
-        <translation>ein Label oder }</translation>
-    </message>
-    <message>
-        <source>a duration such as 5m and ]</source>
-        <translation>eine Dauer wie 5m und ]</translation>
-    </message>
-    <message>
-        <source>a text in quotes</source>
-        <translation>ein Text in Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>the closing quote</source>
-        <translation>das schließende Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>%L1, not &quot;%2&quot;</source>
-        <translation>%L1, nicht „%2“</translation>
-    </message>
-    <message>
-        <source>at most %1 levels of nesting</source>
-        <translation>eine Verschachtelung von höchstens %1 Ebenen</translation>
-    </message>
-    <message>
-        <source>the query has %1 characters: at most %2 are accepted</source>
-        <translation>die Abfrage hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>%1 series at %2 times: at most %3 points are calculated</source>
-        <translation>%1 Serien zu %2 Zeiten: Berechnet werden höchstens %3 Punkte</translation>
-    </message>
-    <message>
-        <source>a selector with a window needs a function such as rate around it</source>
-        <translation>ein Selektor mit Fenster muss in einer Funktion wie rate stehen</translation>
-    </message>
-    <message>
-        <source>%1 needs series, not a number</source>
-        <translation>%1 braucht Serien, keine Zahl</translation>
-    </message>
-    <message>
-        <source>Invalid role specified</source>
-        <translation>Die angegebene Rolle ist ungültig</translation>
-    </message>
-    <message>
-        <source>Number of seconds before expiration should be set</source>
-        <translation>Die Gültigkeitsdauer in Sekunden muss angegeben werden</translation>
-    </message>
-    <message>
-        <source>Number of seconds before expiration is greater than the global limit</source>
-        <translation>Die Gültigkeitsdauer liegt über der allgemeinen Grenze</translation>
-    </message>
-    <message>
-        <source>invalid SecondsToLive value</source>
-        <translation>ungültiger Wert für SecondsToLive</translation>
-    </message>
-    <message>
-        <source>service account token with given name already exists in the organization</source>
-        <translation>ein Dienstkonto-Token mit diesem Namen gibt es in der Organisation schon</translation>
-    </message>
-    <message>
-        <source>negative value for SecondsToLive</source>
-        <translation>negativer Wert für SecondsToLive</translation>
-    </message>
-    <message>
-        <source>API key, organization ID and name must be unique</source>
-        <translation>Einen API-Schlüssel mit diesem Namen gibt es in der Organisation schon</translation>
-    </message>
-    <message>
-        <source>Failed to delete service account token</source>
-        <translation>Das Token des Dienstkontos wurde nicht gelöscht</translation>
-    </message>
-    <message>
-        <source>Failed to delete API key</source>
-        <translation>Der API-Schlüssel wurde nicht gelöscht</translation>
-    </message>
-    <message>
-        <source>invalid role specified</source>
-        <translation>die angegebene Rolle ist ungültig</translation>
-    </message>
-    <message>
-        <source>Failed to retrieve service account</source>
-        <translation>Dienstkonto nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Failed to create service account: service account already exists</source>
-        <translation>Das Dienstkonto wurde nicht angelegt: Es existiert schon</translation>
-    </message>
-    <message>
-        <source>Too many unknown tokens: try again in 10 seconds</source>
-        <translation>Zu viele unbekannte Tokens: Versuchen Sie es in 10 Sekunden noch einmal</translation>
-    </message>
-    <message>
-        <source>Invalid username or password</source>
-        <translation>Benutzername oder Passwort ist falsch</translation>
-    </message>
-    <message>
-        <source>bad login data</source>
-        <translation>ungültige Anmeldedaten</translation>
-    </message>
-    <message>
-        <source>Invalid or expired sign-in code</source>
-        <translation>Der Anmeldecode ist ungültig oder abgelaufen</translation>
-    </message>
-    <message>
-        <source>the counters of failed sign-ins are deleted as fast as they are made</source>
-        <translation>die Zähler gescheiterter Anmeldungen werden so schnell gelöscht, wie sie entstehen</translation>
-    </message>
-    <message>
-        <source>invalid API key</source>
-        <translation>ungültiger API-Schlüssel</translation>
-    </message>
-    <message>
-        <source>Revoked token</source>
-        <translation>Das Token ist widerrufen</translation>
-    </message>
-    <message>
-        <source>Expired API key</source>
-        <translation>Der API-Schlüssel ist abgelaufen</translation>
-    </message>
-    <message>
-        <source>Service account is disabled</source>
-        <translation>Das Dienstkonto ist deaktiviert</translation>
-    </message>
-    <message>
-        <source>Invalid Basic Auth Header</source>
-        <translation>Ungültiger Basic-Auth-Header</translation>
-    </message>
-    <message>
-        <source>You cannot logout yourself</source>
-        <translation>Sie können sich hier nicht selbst abmelden</translation>
-    </message>
-    <message>
-        <source>Cannot revoke active user auth token</source>
-        <translation>Die Sitzung, die Sie gerade nutzen, lässt sich nicht widerrufen</translation>
-    </message>
-    <message>
-        <source>Token revoked</source>
-        <translation>Das Token wurde widerrufen</translation>
-    </message>
-    <message>
-        <source>the new session is gone</source>
-        <translation>die neue Sitzung ist verschwunden</translation>
-    </message>
-    <message>
-        <source>User auth token not found</source>
-        <translation>Sitzung nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Path should be relative</source>
-        <translation>Der Pfad muss relativ sein</translation>
-    </message>
-    <message>
-        <source>Invalid short URL path</source>
-        <translation>Ungültiger Pfad für einen Kurzlink</translation>
-    </message>
-    <message>
-        <source>The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series.</source>
-        <translation>Der Snapshot wäre größer als %1 MiB: Nehmen Sie ihn von einem Panel auf, oder wählen Sie weniger Serien.</translation>
-    </message>
-    <message>
-        <source>External dashboard creation is disabled</source>
-        <translation>Externe Snapshots sind ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>seconds, or 0 for never</source>
-        <translation>eine Zahl von Sekunden oder 0 für nie</translation>
-    </message>
-    <message>
-        <source>expected at most %1 letters, digits, hyphens or underscores</source>
-        <translation>erwartet werden höchstens %1 Buchstaben, Ziffern, Bindestriche oder Unterstriche</translation>
-    </message>
-    <message>
-        <source>Snapshot not found</source>
-        <translation>Snapshot nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Dashboard Snapshots are disabled</source>
-        <translation>Snapshots von Dashboards sind ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>A snapshot with this key or deleteKey already exists</source>
-        <translation>Einen Snapshot mit diesem key oder deleteKey gibt es schon</translation>
-    </message>
-    <message>
-        <source>Access denied to this snapshot</source>
-        <translation>Kein Zugriff auf diesen Snapshot</translation>
-    </message>
-    <message>
-        <source>Invalid dashboard ID</source>
-        <translation>Ungültige Dashboard-ID</translation>
-    </message>
-    <message>
-        <source>Team not found</source>
-        <translation>Team nicht gefunden</translation>
-    </message>
-    <message>
-        <source>email must have at most %1 characters</source>
-        <translation>die E-Mail-Adresse darf höchstens %1 Zeichen haben</translation>
-    </message>
-    <message>
-        <source>Team member not found.</source>
-        <translation>Teammitglied nicht gefunden.</translation>
-    </message>
-    <message>
-        <source>Failed to delete Team. ID not found</source>
-        <translation>Das Team wurde nicht gelöscht: ID nicht gefunden</translation>
-    </message>
-    <message>
-        <source>failed to set user permission: user %1 is no member of this organization</source>
-        <translation>Berechtigung nicht gesetzt: Benutzer %1 ist kein Mitglied dieser Organisation</translation>
-    </message>
-    <message>
-        <source>%1 is no member of this organization</source>
-        <translation>%1 ist kein Mitglied dieser Organisation</translation>
-    </message>
-    <message>
-        <source>New password too short</source>
-        <translation>Das neue Passwort ist zu kurz</translation>
-    </message>
-    <message>
-        <source>Invalid old password</source>
-        <translation>Das alte Passwort ist falsch</translation>
-    </message>
-    <message>
-        <source>Validation error, need to specify either username or email</source>
-        <translation>Benutzername oder E-Mail-Adresse muss angegeben werden</translation>
-    </message>
-    <message>
-        <source>the password has %1 bytes: at most %2 are accepted</source>
-        <translation>das Passwort hat %1 Bytes: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>expected at least %1 characters</source>
-        <translation>erwartet werden mindestens %1 Zeichen</translation>
-    </message>
-    <message>
-        <source>there is an organization &quot;%1&quot; already, so the user cannot have one of that name</source>
-        <translation>eine Organisation „%1“ gibt es schon, daher kann der Benutzer keine mit diesem Namen bekommen</translation>
-    </message>
-    <message>
-        <source>organization not found</source>
-        <translation>Organisation nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Update would result in user login conflict</source>
-        <translation>Dieser Benutzername oder diese E-Mail-Adresse gehört schon jemand anderem</translation>
-    </message>
-    <message>
-        <source>Not a valid organization</source>
-        <translation>Keine gültige Organisation</translation>
-    </message>
-    <message>
-        <source>cannot remove last grafana admin</source>
-        <translation>der letzte Serveradministrator lässt sich nicht entfernen</translation>
-    </message>
-    <message>
-        <source>the integration was deleted</source>
-        <translation>die Integration wurde gelöscht</translation>
-    </message>
-    <message>
-        <source>no contact point has an integration with uid &quot;%1&quot;</source>
-        <translation>kein Kontaktpunkt hat eine Integration mit der uid „%1“</translation>
-    </message>
-    <message>
-        <source>%L1; the file begins with the ``` of Markdown</source>
-        <translation>%L1; die Datei beginnt mit dem ``` von Markdown</translation>
-    </message>
-    <message>
-        <source>%L1; lines are indented with tabs, expected spaces</source>
-        <translation>%L1; Zeilen sind mit Tabulatoren eingerückt, erwartet werden Leerzeichen</translation>
-    </message>
-    <message>
-        <source>%L1; the file has no-break spaces (U+00A0), expected plain ones</source>
-        <translation>%L1; die Datei enthält geschützte Leerzeichen (U+00A0), erwartet werden gewöhnliche</translation>
-    </message>
-    <message>
-        <source>expected at most 64 levels, and aliases that make the file at most ten times as large</source>
-        <translation>erwartet werden höchstens 64 Ebenen und Aliase, die die Datei höchstens verzehnfachen</translation>
-    </message>
-    <message>
-        <source>%1 line %2: %L3</source>
-        <translation>%1 Zeile %2: %L3</translation>
-    </message>
-    <message>
-        <source>%1the file: expected %L2, got %L3</source>
-        <translation>%1die Datei: Erwartet wird %L2; erhalten: %L3</translation>
-    </message>
-    <message>
-        <source>at most %1 MiB and 64 levels</source>
-        <translation>eine Datei mit höchstens %1 MiB und 64 Ebenen</translation>
-    </message>
-    <message>
-        <source>the start was given up</source>
-        <translation>der Start wurde aufgegeben</translation>
-    </message>
-    <message>
-        <source>the lease %1 has another holder by now</source>
-        <translation>die Lease %1 hat inzwischen einen anderen Inhaber</translation>
-    </message>
-    <message>
-        <source>the database does not answer</source>
-        <translation>die Datenbank antwortet nicht</translation>
-    </message>
-    <message>
-        <source>Too many sign-ins at once, please try again</source>
-        <translation>Zu viele Anmeldungen auf einmal; bitte versuchen Sie es noch einmal</translation>
-    </message>
-    <message>
-        <source>any of %1</source>
-        <translation>eines von %1</translation>
-    </message>
-    <message>
-        <source>origin not allowed</source>
-        <translation>diese Herkunft ist nicht erlaubt</translation>
-    </message>
-    <message>
-        <source>malformed request header</source>
-        <translation>fehlerhafter Header der Anfrage</translation>
-    </message>
-    <message>
-        <source>request line is too long</source>
-        <translation>die Anfragezeile ist zu lang</translation>
-    </message>
-    <message>
-        <source>request header is too large</source>
-        <translation>der Header der Anfrage ist zu groß</translation>
-    </message>
-    <message>
-        <source>request body is too large: at most %1 bytes are accepted here</source>
-        <translation>der Inhalt der Anfrage ist zu groß: Erlaubt sind hier höchstens %1 Bytes</translation>
-    </message>
-    <message>
-        <source>too many request bodies at once</source>
-        <translation>zu viele Anfragen mit Inhalt auf einmal</translation>
-    </message>
-    <message>
-        <source>malformed request body</source>
-        <translation>fehlerhafter Inhalt der Anfrage</translation>
-    </message>
-    <message>
-        <source>the request took too long</source>
-        <translation>die Anfrage hat zu lange gedauert</translation>
-    </message>
-    <message>
-        <source>the request did not come in time</source>
-        <translation>die Anfrage kam nicht rechtzeitig an</translation>
-    </message>
-    <message>
-        <source>the server is stopping</source>
-        <translation>der Server fährt herunter</translation>
-    </message>
-    <message>
-        <source>malformed request target</source>
-        <translation>fehlerhaftes Ziel der Anfrage</translation>
-    </message>
-    <message>
-        <source>the server is starting</source>
-        <translation>der Server startet</translation>
-    </message>
-    <message>
-        <source>request bodies must not be compressed</source>
-        <translation>der Inhalt einer Anfrage darf nicht komprimiert sein</translation>
-    </message>
-    <message>
-        <source>a WebSocket needs HTTP/1.1</source>
-        <translation>ein WebSocket braucht HTTP/1.1</translation>
-    </message>
-    <message>
-        <source>%1 is invalid</source>
-        <translation>%1 ist ungültig</translation>
-    </message>
-    <message>
-        <source>expected application/json, got nothing</source>
-        <translation>erwartet wird application/json; erhalten: nichts</translation>
-    </message>
-    <message>
-        <source>expected application/json, got %1</source>
-        <translation>erwartet wird application/json; erhalten: %1</translation>
-    </message>
-    <message>
-        <source>the body: %L1</source>
-        <translation>der Inhalt der Anfrage: %L1</translation>
-    </message>
-    <message>
-        <source>Internal Server Error</source>
-        <translation>Interner Serverfehler</translation>
-    </message>
-    <message>
-        <source>Not Found</source>
-        <translation>Nicht gefunden</translation>
-    </message>
-    <message>
-        <source>expected a WebSocket of version 13</source>
-        <translation>erwartet wird ein WebSocket der Version 13</translation>
-    </message>
-    <message>
-        <source>The request could not be started</source>
-        <translation>Die Anfrage ließ sich nicht starten</translation>
-    </message>
-    <message>
-        <source>The request was cancelled</source>
-        <translation>Die Anfrage wurde abgebrochen</translation>
-    </message>
-    <message>
-        <source>The node is stopping</source>
-        <translation>Der Knoten fährt herunter</translation>
-    </message>
-    <message>
-        <source>The server</source>
-        <translation>Der Server</translation>
-    </message>
-    <message>
-        <source>too many e-mails wait for the mail server</source>
-        <translation>zu viele E-Mails warten auf den Mailserver</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;: expected an e-mail address such as ada@example.org</source>
-        <translation>„%1“: Erwartet wird eine E-Mail-Adresse wie ada@example.org</translation>
-    </message>
-    <message>
-        <source>the node is stopping</source>
-        <translation>der Knoten fährt herunter</translation>
-    </message>
-    <message>
-        <source>out of memory</source>
-        <translation>kein Speicher mehr frei</translation>
-    </message>
-    <message>
-        <source>the mail server cannot be reached</source>
-        <translation>der Mailserver ist nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>the mail server offers no encryption, which [smtp] startTLS_policy or a password demands</source>
-        <translation>der Mailserver bietet keine Verschlüsselung an, die [smtp] startTLS_policy oder ein Passwort verlangt</translation>
-    </message>
-    <message>
-        <source>the mail server did not say whether it took the message</source>
-        <translation>der Mailserver hat nicht gesagt, ob er die Nachricht angenommen hat</translation>
-    </message>
-    <message>
-        <source>the mail server does not answer</source>
-        <translation>der Mailserver antwortet nicht</translation>
-    </message>
-    <message>
-        <source>%L1 could not be reached</source>
-        <translation>%L1 war nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>Out of memory</source>
-        <translation>Kein Speicher mehr frei</translation>
-    </message>
-    <message>
-        <source>header &quot;%1&quot;: expected a name without &apos;:&apos; and a value of one line</source>
-        <translation>Header „%1“: Erwartet werden ein Name ohne „:“ und ein einzeiliger Wert</translation>
-    </message>
-    <message>
-        <source>%L1 did not answer within %2 s</source>
-        <translation>%L1 hat nicht innerhalb von %2 s geantwortet</translation>
-    </message>
-    <message>
-        <source>%L1 gave an answer that is not valid HTTP</source>
-        <translation>%L1 gab eine Antwort, die kein gültiges HTTP ist</translation>
-    </message>
-    <message>
-        <source>The TLS certificates do not fit: check CA certificate, server name, client certificate and key</source>
-        <translation>Die TLS-Zertifikate passen nicht: Prüfen Sie CA-Zertifikat, Servernamen, Client-Zertifikat und Schlüssel</translation>
-    </message>
-    <message>
-        <source>%L1 broke off, or its answer is not valid HTTP</source>
-        <translation>%L1 hat abgebrochen, oder die Antwort ist kein gültiges HTTP</translation>
-    </message>
-    <message>
-        <source>there is no such file that the user who runs this may read</source>
-        <translation>es gibt keine solche Datei, die der ausführende Benutzer lesen darf</translation>
-    </message>
-    <message>
-        <source>%1 at %2 cannot be used: %L3</source>
-        <translation>%1 unter %2 ist nicht nutzbar: %L3</translation>
-    </message>
-    <message>
-        <source>no database host is configured</source>
-        <translation>es ist kein Datenbank-Host eingestellt</translation>
-    </message>
-    <message>
-        <source>text must not contain the character U+0000</source>
-        <translation>Text darf das Zeichen U+0000 nicht enthalten</translation>
-    </message>
-    <message>
-        <source>unknown parameter &quot;%1&quot;, expected sslmode, sslrootcert, sslcert, sslkey or host</source>
-        <translation>unbekannter Parameter „%1“; erwartet wird sslmode, sslrootcert, sslcert, sslkey oder host</translation>
-    </message>
-    <message>
-        <source>database type &quot;%1&quot; is unknown, expected sqlite3, postgres or mysql</source>
-        <translation>der Datenbanktyp „%1“ ist unbekannt; erwartet wird sqlite3, postgres oder mysql</translation>
-    </message>
-    <message>
-        <source>ssl_mode &quot;%1&quot; is unknown, expected disable, allow, prefer, require, verify-ca or verify-full</source>
-        <translation>ssl_mode „%1“ ist unbekannt; erwartet wird disable, allow, prefer, require, verify-ca oder verify-full</translation>
-    </message>
-    <message>
-        <source>expected postgres://…, mysql://… or sqlite3:///path</source>
-        <translation>erwartet wird postgres://…, mysql://… oder sqlite3:///pfad</translation>
-    </message>
-    <message>
-        <source>expected the path of a file after sqlite3://</source>
-        <translation>nach sqlite3:// wird der Pfad einer Datei erwartet</translation>
-    </message>
-    <message>
-        <source>expected the database&apos;s name after the host, as in …@host:port/name</source>
-        <translation>nach dem Host wird der Name der Datenbank erwartet, wie in …@host:port/name</translation>
-    </message>
-    <message>
-        <source>the database holds tables of another program, such as &quot;%1&quot;; expected an empty database</source>
-        <translation>die Datenbank enthält Tabellen eines anderen Programms, etwa „%1“; erwartet wird eine leere Datenbank</translation>
-    </message>
-    <message>
-        <source>%1 holds the migration lock of the database, and nothing moved for %2 s</source>
-        <translation>%1 hält die Migrationssperre der Datenbank, und seit %2 s geht nichts voran</translation>
-    </message>
-    <message>
-        <source>waits for %1, which migrates the database</source>
-        <translation>wartet auf %1, wo die Datenbank migriert wird</translation>
-    </message>
-    <message>
-        <source>%1 still runs; upgrade it to release %2, or stop it, before release %3 changes the schema</source>
-        <translation>%1 läuft noch; aktualisieren Sie den Knoten auf Release %2, oder halten Sie ihn an, bevor Release %3 das Schema ändert</translation>
-    </message>
-    <message>
-        <source>An entry with these values exists already</source>
-        <translation>Einen Eintrag mit diesen Werten gibt es schon</translation>
-    </message>
-    <message>
-        <source>The database is busy</source>
-        <translation>Die Datenbank ist beschäftigt</translation>
-    </message>
-    <message>
-        <source>The database does not answer</source>
-        <translation>Die Datenbank antwortet nicht</translation>
-    </message>
-    <message>
-        <source>The database accepts no writes at present</source>
-        <translation>Die Datenbank nimmt zurzeit keine Änderungen an</translation>
-    </message>
-    <message>
-        <source>The database did not finish a statement in time</source>
-        <translation>Die Datenbank hat eine Anweisung nicht rechtzeitig beendet</translation>
-    </message>
-    <message>
-        <source>The disk of the database is full or cannot be written; free some space there</source>
-        <translation>Die Platte der Datenbank ist voll oder nicht beschreibbar; schaffen Sie dort Platz</translation>
-    </message>
-    <message>
-        <source>The database does not confirm commits: its synchronous standby may be gone, or the disk of its log stalls. A change that was under way may still take effect</source>
-        <translation>Die Datenbank bestätigt keine Commits: Vielleicht fehlt ihr synchrones Standby, oder die Platte ihres Logs stockt. Eine laufende Änderung kann noch wirksam werden</translation>
-    </message>
-    <message>
-        <source>The tables of the database are gone, as if it was dropped and made anew. Restore a backup, or run &quot;metrics-dashboard-server migrate&quot; to begin with an empty database; the nodes then serve again by themselves</source>
-        <translation>Die Tabellen der Datenbank sind weg, als wäre sie gelöscht und neu angelegt worden. Spielen Sie eine Sicherung ein, oder beginnen Sie durch „metrics-dashboard-server migrate“ mit einer leeren Datenbank; die Knoten bedienen dann von selbst wieder</translation>
-    </message>
-    <message>
-        <source>The database has no connections or memory left</source>
-        <translation>Die Datenbank hat keine Verbindungen oder keinen Speicher mehr frei</translation>
-    </message>
-    <message>
-        <source>This is more than the database takes at once; raise its setting max_allowed_packet</source>
-        <translation>Das ist mehr, als die Datenbank auf einmal annimmt; erhöhen Sie ihre Einstellung max_allowed_packet</translation>
-    </message>
-    <message>
-        <source>The file of the database is damaged; stop the node and restore a backup</source>
-        <translation>Die Datei der Datenbank ist beschädigt; halten Sie den Knoten an, und spielen Sie eine Sicherung ein</translation>
-    </message>
-    <message>
-        <source>The file of the database was deleted or replaced while the node used it; stop the node, delete the files -wal and -shm beside it, and start the node again</source>
-        <translation>Die Datei der Datenbank wurde gelöscht oder ersetzt, während der Knoten sie nutzte; halten Sie ihn an, löschen Sie die Dateien -wal und -shm daneben, und starten Sie ihn wieder</translation>
-    </message>
-    <message>
-        <source>The database refuses access</source>
-        <translation>Die Datenbank verweigert den Zugriff</translation>
-    </message>
-    <message>
-        <source>The database has forgotten a prepared statement</source>
-        <translation>Die Datenbank hat eine vorbereitete Anweisung vergessen</translation>
-    </message>
-    <message>
-        <source>ssl_mode verify-full is not possible with MySQL, whose Qt driver cannot check the server&apos;s name; use verify-ca with the certificate of an authority of your own</source>
-        <translation>ssl_mode verify-full ist mit MySQL nicht möglich, da dessen Qt-Treiber den Namen des Servers nicht prüfen kann; nutzen Sie verify-ca mit dem Zertifikat einer eigenen Zertifizierungsstelle</translation>
-    </message>
-    <message>
-        <source>it is a Galera cluster (wsrep_on), whose nodes do not share locks; use one primary</source>
-        <translation>es ist ein Galera-Cluster (wsrep_on), dessen Knoten keine Sperren teilen; nutzen Sie einen einzigen Primärserver</translation>
-    </message>
-    <message>
-        <source>it is a multi-primary group (group_replication_single_primary_mode=OFF); use one primary</source>
-        <translation>es ist eine Gruppe mit mehreren Primärservern (group_replication_single_primary_mode=OFF); nutzen Sie einen einzigen</translation>
-    </message>
-    <message>
-        <source>its binlog_format is STATEMENT, which cannot log what nodes write; set binlog_format=ROW</source>
-        <translation>binlog_format ist STATEMENT, womit sich nicht protokollieren lässt, was Knoten schreiben; setzen Sie binlog_format=ROW</translation>
-    </message>
-    <message>
-        <source>it is a replica or read-only</source>
-        <translation>es ist ein Replikat oder schreibgeschützt</translation>
-    </message>
-    <message>
-        <source>it runs with --sysdate-is-now, which makes SYSDATE() stand still; remove that option</source>
-        <translation>der Server läuft mit --sysdate-is-now, wodurch SYSDATE() stillsteht; entfernen Sie diese Option</translation>
-    </message>
-    <message>
-        <source>it offers no TLS, which ssl_mode %1 demands</source>
-        <translation>der Server bietet kein TLS an, das ssl_mode %1 verlangt</translation>
-    </message>
-    <message>
-        <source>the connection is closed</source>
-        <translation>die Verbindung ist geschlossen</translation>
-    </message>
-    <message>
-        <source>larger than max_allowed_packet</source>
-        <translation>größer als max_allowed_packet</translation>
-    </message>
-    <message>
-        <source>the encoding of the database %1 is %2, which cannot hold every character; expected one made with ENCODING &apos;UTF8&apos;</source>
-        <translation>die Kodierung der Datenbank %1 ist %2 und fasst nicht jedes Zeichen; erwartet wird eine, die mit ENCODING &apos;UTF8&apos; angelegt ist</translation>
-    </message>
-    <message>
-        <source>an earlier statement failed</source>
-        <translation>eine frühere Anweisung ist gescheitert</translation>
-    </message>
-    <message>
-        <source>the user that runs this may not read and write %1; make it that user&apos;s file</source>
-        <translation>der ausführende Benutzer darf %1 nicht lesen und schreiben; übereignen Sie ihm die Datei</translation>
-    </message>
-    <message>
-        <source>%L1; put a backup in its place, or move it away to begin with an empty database</source>
-        <translation>%L1; setzen Sie eine Sicherung an ihre Stelle, oder verschieben Sie sie, um mit einer leeren Datenbank zu beginnen</translation>
-    </message>
-    <message>
-        <source>%L1; free some space on its disk</source>
-        <translation>%L1; schaffen Sie Platz auf ihrer Platte</translation>
-    </message>
-    <message>
-        <source>width, height and scale make %1 × %2 pixels: expected at most %3 million, and %4 a side</source>
-        <translation>width, height und scale ergeben %1 × %2 Pixel: Erwartet werden höchstens %3 Millionen und %4 pro Seite</translation>
-    </message>
-    <message>
-        <source>the renderer is short of memory</source>
-        <translation>dem Renderer fehlt Speicher</translation>
-    </message>
-    <message>
-        <source>width %1 makes too many pages: expected at most %2</source>
-        <translation>width %1 ergibt zu viele Seiten: Erwartet werden höchstens %2</translation>
-    </message>
-    <message>
-        <source>panelId is %1: expected a panel that this dashboard shows</source>
-        <translation>panelId ist %1: erwartet wird ein Panel, das dieses Dashboard zeigt</translation>
-    </message>
-    <message>
-        <source>a node with the same identity is running elsewhere</source>
-        <translation>ein Knoten mit derselben Identität läuft anderswo</translation>
-    </message>
-    <message>
-        <source>the database %1 says that it was left for itself; set [database] url</source>
-        <translation>die Datenbank %1 gibt an, zu sich selbst umgezogen zu sein; setzen Sie [database] url</translation>
-    </message>
-    <message>
-        <source>the database was left for %1</source>
-        <translation>die Datenbank ist nach %1 umgezogen</translation>
-    </message>
-    <message>
-        <source>a move from %1 has not finished filling this database; start the node with that one</source>
-        <translation>ein Umzug von %1 hat diese Datenbank nicht fertig gefüllt; starten Sie den Knoten mit jener</translation>
-    </message>
-    <message>
-        <source>the program that copied has said nothing for a minute</source>
-        <translation>das Programm, das kopierte, hat sich eine Minute lang nicht gemeldet</translation>
-    </message>
-    <message>
-        <source>[security] secret_key is not set, and the one that this node has made is not the cluster&apos;s</source>
-        <translation>[security] secret_key ist nicht gesetzt, und der, den dieser Knoten erzeugt hat, ist nicht der des Clusters</translation>
-    </message>
-    <message>
-        <source>[security] secret_key differs from the one that the cluster was made with</source>
-        <translation>[security] secret_key ist nicht der, mit dem der Cluster angelegt wurde</translation>
-    </message>
-    <message>
-        <source>something else</source>
-        <translation>etwas anderes</translation>
-    </message>
-    <message>
-        <source>the body: expected an object, got %L1</source>
-        <translation>der Inhalt der Anfrage: Erwartet wird ein Objekt; erhalten: %L1</translation>
-    </message>
-    <message>
-        <source>expected an object, got %L1</source>
-        <translation>erwartet wird ein Objekt; erhalten: %L1</translation>
-    </message>
-    <message>
-        <source>text without NUL characters</source>
-        <translation>ein Text ohne NUL-Zeichen</translation>
-    </message>
-    <message>
-        <source>text that is not empty</source>
-        <translation>ein Text, der nicht leer ist</translation>
-    </message>
-    <message>
-        <source>expected text</source>
-        <translation>erwartet wird ein Text</translation>
-    </message>
-    <message>
-        <source>a positive whole number</source>
-        <translation>eine positive ganze Zahl</translation>
-    </message>
-    <message>
-        <source>a whole number from 0 to %1</source>
-        <translation>eine ganze Zahl von 0 bis %1</translation>
-    </message>
-    <message>
-        <source>a list of texts</source>
-        <translation>eine Liste von Texten</translation>
-    </message>
-    <message>
-        <source>the body: expected %L1, got %L2</source>
-        <translation>der Inhalt der Anfrage: Erwartet wird %L1; erhalten: %L2</translation>
-    </message>
-    <message>
-        <source>a whole number from %1 to %2</source>
-        <translation>eine ganze Zahl von %1 bis %2</translation>
-    </message>
-    <message>
-        <source>The answer is not as expected: %L1</source>
-        <translation>Die Antwort ist nicht wie erwartet: %L1</translation>
-    </message>
-    <message>
-        <source>another kind of value</source>
-        <translation>eine andere Art von Wert</translation>
-    </message>
-    <message>
-        <source>fields.type &quot;%1&quot;: expected time, number, string, boolean or other</source>
-        <translation>fields.type „%1“: Erwartet wird time, number, string, boolean oder other</translation>
-    </message>
-    <message>
-        <source>expected row numbers of a number field</source>
-        <translation>erwartet werden Zeilennummern eines Zahlenfelds</translation>
-    </message>
-    <message>
-        <source>data.values of field &quot;%1&quot;, row %2: expected a %3 or null</source>
-        <translation>data.values des Felds „%1“, Zeile %2: erwartet wird %3 oder null</translation>
-    </message>
-    <message>
-        <source>expected an object with the fields of a frame</source>
-        <translation>erwartet wird ein Objekt mit den Feldern eines Frames</translation>
-    </message>
-    <message>
-        <source>expected %1 columns, one for each field, got %2</source>
-        <translation>erwartet werden %1 Spalten, eine für jedes Feld; erhalten: %2</translation>
-    </message>
-    <message>
-        <source>expected columns of equal length, got %1 and %2 rows</source>
-        <translation>erwartet werden gleich lange Spalten; erhalten: %1 und %2 Zeilen</translation>
-    </message>
-    <message>
-        <source>bad request data</source>
-        <translation>Ungültige Angaben</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a duration: expected a number with a unit, such as 30s, 5m or 1h30m</source>
-        <translation>„%1“ ist keine Dauer: Erwartet wird eine Zahl mit Einheit, etwa 30s, 5m oder 1h30m</translation>
-    </message>
-    <message>
-        <source>JSON of %1 bytes: at most %2 are accepted</source>
-        <translation>JSON mit %1 Bytes: Erlaubt sind höchstens %2</translation>
-    </message>
-    <message>
-        <source>not valid JSON: %1</source>
-        <translation>kein gültiges JSON: %1</translation>
-    </message>
-    <message>
-        <source>expected a JSON object</source>
-        <translation>erwartet wird ein JSON-Objekt</translation>
-    </message>
-    <message>
-        <source>regular expression: at most %1 bytes are accepted</source>
-        <translation>regulärer Ausdruck: Erlaubt sind höchstens %1 Bytes</translation>
-    </message>
-    <message>
-        <source>regular expression, at character %1: %2</source>
-        <translation>regulärer Ausdruck, bei Zeichen %1: %2</translation>
-    </message>
-    <message>
-        <source>the text begins as %1 and does not go on so: expected it saved as UTF-8</source>
-        <translation>der Text beginnt als %1 und geht nicht so weiter: Speichern Sie ihn als UTF-8</translation>
-    </message>
-    <message>
-        <source>line %1 is not in the encoding UTF-8 but in a code page such as Windows-1252, and does not tell in which: expected it saved as UTF-8</source>
-        <translation>Zeile %1 ist nicht in UTF-8 kodiert, sondern in einer Codepage wie Windows-1252, ohne zu sagen, in welcher: Speichern Sie die Datei als UTF-8</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>%1 ist nicht lesbar: %2</translation>
-    </message>
-    <message>
-        <source>%1 is larger than %2 MiB</source>
-        <translation>%1 ist größer als %2 MiB</translation>
-    </message>
-    <message>
-        <source>Expected a time like now-6h, got &quot;%1&quot;</source>
-        <translation>Erwartet wird eine Zeit wie now-6h; erhalten: „%1“</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; does not tell day from month: expected %2</source>
-        <translation>bei „%1“ sind Tag und Monat nicht zu unterscheiden: Erwartet wird %2</translation>
-    </message>
-    <message>
-        <source>The range ends (%1) before it begins (%2)</source>
-        <translation>Der Zeitraum endet (%1), bevor er beginnt (%2)</translation>
-    </message>
-    <message>
-        <source>the gazetteer %1 is not built in, only countries.json and usa-states.json are</source>
-        <translation>das Ortsverzeichnis %1 ist nicht eingebaut, nur countries.json und usa-states.json</translation>
-    </message>
-    <message>
-        <source>no fields have latitude and longitude, a geohash or a place to look up</source>
-        <translation>kein Feld enthält Breite und Länge, einen Geohash oder einen Ort zum Nachschlagen</translation>
-    </message>
-    <message>
-        <source>it would give more than %1 cells</source>
-        <translation>sie ergäbe mehr als %1 Zellen</translation>
-    </message>
-    <message>
-        <source>Transformation %1 is left out: %L2.</source>
-        <translation>Die Transformation %1 wird ausgelassen: %L2.</translation>
-    </message>
-    <message>
-        <source>Only the first %1 transformations are carried out.</source>
-        <translation>Nur die ersten %1 Transformationen werden ausgeführt.</translation>
-    </message>
-    <message>
-        <source>Transformation %1 is unknown and left out.</source>
-        <translation>Die Transformation %1 ist unbekannt und wird ausgelassen.</translation>
-    </message>
-    <message>
-        <source>it would give %1 rows of %2 columns; at most %3 cells are possible</source>
-        <translation>sie ergäbe %1 Zeilen mit %2 Spalten; möglich sind höchstens %3 Zellen</translation>
-    </message>
-    <message>
-        <source>%1 needs numbers at two different x or more</source>
-        <translation>%1 braucht Zahlen bei mindestens zwei verschiedenen x</translation>
-    </message>
-    <message>
-        <source>no frame has both xFieldName &quot;%1&quot; and yFieldName &quot;%2&quot;</source>
-        <translation>kein Frame hat sowohl xFieldName „%1“ als auch yFieldName „%2“</translation>
-    </message>
-    <message>
-        <source>it needs the name of the label whose values become columns</source>
-        <translation>sie braucht den Namen des Labels, dessen Werte zu Spalten werden</translation>
-    </message>
-    <message>
-        <source>%1 is not possible, only prepare, heading and distance are</source>
-        <translation>%1 ist nicht möglich, nur prepare, heading und distance</translation>
-    </message>
-    <message>
-        <source>You&apos;ll need additional permissions to perform this action. Permissions needed: %L1</source>
-        <translation>Dafür brauchen Sie weitere Berechtigungen. Nötig: %L1</translation>
-    </message>
-    <message>
-        <source>An override is left out: %L1</source>
-        <translation>Eine Überschreibung wird ausgelassen: %L1</translation>
-    </message>
-    <message>
-        <source>Tab &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
-        <translation>Der Tab „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
-    </message>
-    <message>
-        <source>Row &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
-        <translation>Die Zeile „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
-    </message>
-    <message>
-        <source>Panel &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
-        <translation>Das Panel „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
-    </message>
-    <message>
-        <source>Data source not found: %1</source>
-        <translation>Datenquelle nicht gefunden: %1</translation>
-    </message>
-    <message>
-        <source>target refers to #%1: expected the refId of another query</source>
-        <translation>target verweist auf #%1: Erwartet wird die refId einer anderen Abfrage</translation>
-    </message>
-    <message>
-        <source>target refers to #%1 in a circle, or to more than 200 queries or 1 MiB</source>
-        <translation>target verweist im Kreis auf #%1 oder auf mehr als 200 Abfragen oder 1 MiB</translation>
-    </message>
-    <message>
-        <source>Filter: expected %L1, got &quot;%2&quot;</source>
-        <translation>Filter: Erwartet wird %L1; erhalten: „%2“</translation>
-    </message>
-    <message>
-        <source>the name of a label</source>
-        <translation>der Name eines Labels</translation>
-    </message>
-    <message>
-        <source>one of = != =~ !~</source>
-        <translation>eines von = != =~ !~</translation>
-    </message>
-    <message>
-        <source>variable %1: expected one of its options, because it is used as it is</source>
-        <translation>Variable %1: erwartet wird eine ihrer Optionen, da sie unverändert eingesetzt wird</translation>
-    </message>
-    <message>
-        <source>The query is longer than 4 MiB with the values of its variables: choose fewer.</source>
-        <translation>Die Abfrage ist mit den Werten ihrer Variablen länger als 4 MiB: Wählen Sie weniger.</translation>
-    </message>
-    <message>
-        <source>The dashboard is stored in schema v2, and its rows and tabs cannot be rearranged in the classic view: read it with ?apiVersion=v2, change that and save it</source>
-        <translation>Das Dashboard ist in Schema v2 gespeichert, und seine Zeilen und Tabs lassen sich in der klassischen Ansicht nicht umordnen: Lesen Sie es mit ?apiVersion=v2, ändern Sie das, und speichern Sie es</translation>
-    </message>
-    <message>
-        <source>The legacy alert of panel &quot;%1&quot; is left out.</source>
-        <translation>Der alte Alarm des Panels „%1“ entfällt.</translation>
-    </message>
-    <message>
-        <source>The variable &quot;%1&quot; has a type that schema v2 lacks.</source>
-        <translation>Die Variable „%1“ hat einen Typ, den Schema v2 nicht kennt.</translation>
-    </message>
-    <message>
-        <source>Panels that the layout does not place are left out.</source>
-        <translation>Panels, die im Layout keinen Platz haben, entfallen.</translation>
-    </message>
-    <message>
-        <source>Variables of rows and tabs become those of the dashboard; of equal names the first counts.</source>
-        <translation>Variablen von Zeilen und Tabs werden zu denen des Dashboards; bei gleichen Namen zählt die erste.</translation>
-    </message>
-    <message>
-        <source>Rules that show or hide are left out.</source>
-        <translation>Regeln zum Ein- und Ausblenden entfallen.</translation>
-    </message>
-    <message>
-        <source>Tabs become rows.</source>
-        <translation>Tabs werden zu Zeilen.</translation>
-    </message>
-    <message>
-        <source>Rows and tabs within others stand one after another.</source>
-        <translation>Verschachtelte Zeilen und Tabs stehen nacheinander.</translation>
-    </message>
-    <message>
-        <source>Rows without a heading get one.</source>
-        <translation>Zeilen ohne Überschrift bekommen eine.</translation>
-    </message>
-    <message>
-        <source>Automatic grids become fixed ones.</source>
-        <translation>Automatische Raster werden zu festen.</translation>
-    </message>
-    <message>
-        <source>%L1 (line %2; JSON has no comments, and no comma before a closing bracket)</source>
-        <translation>%L1 (Zeile %2; JSON kennt keine Kommentare und kein Komma vor einer schließenden Klammer)</translation>
-    </message>
-    <message>
-        <source>apiVersion is &quot;%1&quot;: expected v0alpha1, v1beta1, v1, v2alpha1, v2beta1 or v2</source>
-        <translation>apiVersion ist „%1“: Erwartet wird v0alpha1, v1beta1, v1, v2alpha1, v2beta1 oder v2</translation>
-    </message>
-    <message>
-        <source>queries in one panel</source>
-        <translation>Abfragen in einem Panel</translation>
-    </message>
-    <message>
-        <source>conditions in one rule</source>
-        <translation>Bedingungen in einer Regel</translation>
-    </message>
-    <message>
-        <source>panels in one row</source>
-        <translation>Panels in einer Zeile</translation>
-    </message>
-    <message>
-        <source>quick ranges</source>
-        <translation>Schnellzeiträume</translation>
-    </message>
-    <message>
-        <source>annotation queries</source>
-        <translation>Annotationsabfragen</translation>
-    </message>
-    <message>
-        <source>The library panel &quot;%1&quot; was not found.</source>
-        <translation>Das Bibliothekspanel „%1“ wurde nicht gefunden.</translation>
-    </message>
-    <message>
-        <source>The library panel &quot;%1&quot; is left out: those of one dashboard have at most 16 MiB.</source>
-        <translation>Das Bibliothekspanel „%1“ wird ausgelassen: Die eines Dashboards haben zusammen höchstens 16 MiB.</translation>
-    </message>
-    <message>
-        <source>The variable refers to itself by way of others</source>
-        <translation>Die Variable verweist über andere auf sich selbst</translation>
-    </message>
-    <message>
-        <source>Variables of type %1 are not supported</source>
-        <translation>Variablen vom Typ %1 werden nicht unterstützt</translation>
-    </message>
-    <message>
-        <source>label is &quot;%1&quot;: expected the name of a label</source>
-        <translation>label ist „%1“: Erwartet wird der Name eines Labels</translation>
-    </message>
-    <message>
-        <source>%L1; the data is shown as a table.</source>
-        <translation>%L1; die Daten werden als Tabelle gezeigt.</translation>
-    </message>
-    <message>
-        <source>No row has a place on the map: %L1</source>
-        <translation>Keine Zeile hat einen Ort auf der Karte: %L1</translation>
-    </message>
-    <message>
-        <source>Some of the data is not on the map: %L1.</source>
-        <translation>Ein Teil der Daten ist nicht auf der Karte: %L1.</translation>
-    </message>
-    <message>
-        <source>%L1: %L2</source>
-        <extracomment>%L1: the name of a field, or what failed; %L2: why</extracomment>
-        <translation>%L1: %L2</translation>
-    </message>
-    <message>
-        <source>%L1.</source>
-        <translation>%L1.</translation>
-    </message>
-    <message>
-        <source>expected %L1</source>
-        <translation>erwartet wird %L1</translation>
-    </message>
-    <message>
-        <source>text</source>
-        <translation>ein Text</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <translation>nichts</translation>
-    </message>
-    <message>
-        <source>user</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>team</source>
-        <translation>Team</translation>
-    </message>
-    <message>
-        <source>not taken over: %L1</source>
-        <translation>nicht übernommen: %L1</translation>
-    </message>
-    <message>
-        <source>there is no data source with the uid &quot;%1&quot;: its rules %L2</source>
-        <translation>es gibt keine Datenquelle mit der uid „%1“: Ihre Regeln %L2</translation>
-    </message>
-    <message>
-        <source>invalid alert: %L1</source>
-        <translation>ungültiger Alarm: %L1</translation>
-    </message>
-    <message>
-        <source>The template of &quot;%1&quot; failed, so the built-in text is used (%L2).</source>
-        <translation>Die Vorlage für „%1“ ist gescheitert, daher wird der eingebaute Text verwendet (%L2).</translation>
-    </message>
-    <message>
-        <source>Results have been limited to %1 rows because %L2 was reached.</source>
-        <translation>Das Ergebnis wurde auf %1 Zeilen begrenzt, da %L2 erreicht war.</translation>
-    </message>
-    <message>
-        <source>There are %1 %L2; the first %3 are read</source>
-        <translation>Es sind %1 %L2; die ersten %3 werden gelesen</translation>
-    </message>
-    <message>
-        <source>links</source>
-        <translation>Links</translation>
-    </message>
-    <message>
-        <source>panels</source>
-        <translation>Panels</translation>
-    </message>
-    <message>
-        <source>variables</source>
-        <translation>Variablen</translation>
-    </message>
-    <message>
-        <source>1 alert</source>
-        <translation>1 Alarm</translation>
-    </message>
-    <message>
-        <source>The data source answered HTTP status %1: %2</source>
-        <translation>Die Datenquelle antwortete mit HTTP-Status %1: %2</translation>
-    </message>
-    <message>
-        <source>The layout &quot;%1&quot; is not known; its panels are left out.</source>
-        <translation>Das Layout „%1“ ist unbekannt; seine Panels entfallen.</translation>
-    </message>
-    <message>
-        <source>The element &quot;%1&quot; has a place in the layout, but does not exist.</source>
-        <translation>Das Element „%1“ hat einen Platz im Layout, existiert aber nicht.</translation>
-    </message>
-    <message>
-        <source>The element &quot;%1&quot; is placed too often.</source>
-        <translation>Das Element „%1“ ist zu oft platziert.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 elements are shown.</source>
-        <translation>Die ersten %1 von %2 Elementen werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 connections are shown.</source>
-        <translation>Die ersten %1 von %2 Verbindungen werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 layers are shown.</source>
-        <translation>Die ersten %1 von %2 Ebenen werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 places are shown.</source>
-        <translation>Die ersten %1 von %2 Orten werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 nodes are shown.</source>
-        <translation>Die ersten %1 von %2 Knoten werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 edges are shown.</source>
-        <translation>Die ersten %1 von %2 Kanten werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 points are shown.</source>
-        <translation>Die ersten %1 von %2 Punkten werden gezeigt.</translation>
-    </message>
-    <message>
-        <source>last second</source>
-        <translation>letzte Sekunde</translation>
-    </message>
-    <message>
-        <source>last minute</source>
-        <translation>letzte Minute</translation>
-    </message>
-    <message>
-        <source>last hour</source>
-        <translation>letzte Stunde</translation>
-    </message>
-    <message>
-        <source>last day</source>
-        <translation>letzter Tag</translation>
-    </message>
-    <message>
-        <source>last week</source>
-        <translation>letzte Woche</translation>
-    </message>
-    <message>
-        <source>last month</source>
-        <translation>letzter Monat</translation>
-    </message>
-    <message>
-        <source>last year</source>
-        <translation>letztes Jahr</translation>
-    </message>
-    <message>
-        <source>last %1 seconds</source>
-        <translation>letzte %1 Sekunden</translation>
-    </message>
-    <message>
-        <source>last %1 minutes</source>
-        <translation>letzte %1 Minuten</translation>
-    </message>
-    <message>
-        <source>last %1 hours</source>
-        <translation>letzte %1 Stunden</translation>
-    </message>
-    <message>
-        <source>last %1 days</source>
-        <translation>letzte %1 Tage</translation>
-    </message>
-    <message>
-        <source>last %1 weeks</source>
-        <translation>letzte %1 Wochen</translation>
-    </message>
-    <message>
-        <source>last %1 months</source>
-        <translation>letzte %1 Monate</translation>
-    </message>
-    <message>
-        <source>last %1 years</source>
-        <translation>letzte %1 Jahre</translation>
-    </message>
-    <message>
-        <source>since now%1</source>
-        <translation>seit now%1</translation>
-    </message>
-    <message>
-        <source>until now%1</source>
-        <translation>bis now%1</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>Adressen</translation>
-    </message>
-    <message>
-        <source>Class</source>
-        <translation>Klasse</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>Client</translation>
-    </message>
-    <message>
-        <source>Colour</source>
-        <translation>Farbe</translation>
-    </message>
-    <message>
-        <source>Component</source>
-        <translation>Komponente</translation>
-    </message>
-    <message>
-        <source>Delivery</source>
-        <translation>Zustellung</translation>
-    </message>
-    <message>
-        <source>Description</source>
-        <translation>Beschreibung</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>Details</translation>
-    </message>
-    <message>
-        <source>Devices</source>
-        <translation>Geräte</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>Gruppe</translation>
-    </message>
-    <message>
-        <source>Markup</source>
-        <translation>Auszeichnung</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>Nachricht</translation>
-    </message>
-    <message>
-        <source>Password</source>
-        <translation>Passwort</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <translation>Priorität</translation>
-    </message>
-    <message>
-        <source>Recipient</source>
-        <translation>Empfänger</translation>
-    </message>
-    <message>
-        <source>Responders</source>
-        <translation>Zuständige</translation>
-    </message>
-    <message>
-        <source>Severity</source>
-        <translation>Schweregrad</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>Quelle</translation>
-    </message>
-    <message>
-        <source>Subject</source>
-        <translation>Betreff</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>Zusammenfassung</translation>
-    </message>
-    <message>
-        <source>Text</source>
-        <translation>Text</translation>
-    </message>
-    <message>
-        <source>Title</source>
-        <translation>Titel</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>Token</translation>
-    </message>
+    <name>SearchProviderTexts</name>
     <message>
         <source>User</source>
         <translation>Benutzer</translation>
     </message>
     <message>
-        <source>CA certificate</source>
-        <translation>CA-Zertifikat</translation>
+        <source>Dashboard</source>
+        <translation>Dashboard</translation>
     </message>
     <message>
-        <source>API key</source>
-        <translation>API-Schlüssel</translation>
+        <source>Rule</source>
+        <translation>Regel</translation>
     </message>
     <message>
-        <source>API token</source>
-        <translation>API-Token</translation>
+        <source>Team</source>
+        <translation>Team</translation>
     </message>
     <message>
-        <source>API URL</source>
-        <translation>API-URL</translation>
+        <source>Data source</source>
+        <translation>Datenquelle</translation>
     </message>
     <message>
-        <source>HTTP method</source>
-        <translation>HTTP-Methode</translation>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
     </message>
     <message>
-        <source>template &quot;%1&quot;</source>
-        <translation>Vorlage „%1“</translation>
+        <source>Node</source>
+        <translation>Knoten</translation>
     </message>
+</context>
+<context>
+    <name>Server</name>
     <message>
-        <source>query %1</source>
-        <translation>Abfrage %1</translation>
+        <source>items[%1]: expected exactly one of user, team and role</source>
+        <comment>access.ambiguousSubject</comment>
+        <translation>items[%1] nennt einen Benutzer, ein Team oder eine Rolle: Erwartet wird genau eines davon</translation>
     </message>
     <message>
-        <source>expression %1</source>
-        <translation>Ausdruck %1</translation>
+        <source>any of %1</source>
+        <comment>access.anyOf</comment>
+        <translation>eines von %1</translation>
     </message>
     <message>
-        <source>a series has %1 bytes of labels: at most %2 are accepted</source>
-        <translation>eine Serie hat %1 Bytes an Labels: Erlaubt sind höchstens %2</translation>
+        <source>any user</source>
+        <comment>access.anyUser</comment>
+        <translation>jeder Benutzer</translation>
     </message>
     <message>
-        <source>there are two series with the labels %1</source>
-        <translation>es gibt zwei Serien mit den Labels %1</translation>
+        <source>builtin role</source>
+        <comment>access.builtinRole</comment>
+        <translation>Rolle</translation>
     </message>
     <message>
-        <source>condition %1</source>
-        <translation>Bedingung %1</translation>
+        <source>Access denied</source>
+        <comment>access.denied</comment>
+        <translation>Kein Zugriff</translation>
     </message>
     <message>
-        <source>The state of the rule cannot be stored: %L1</source>
-        <translation>Der Zustand der Regel kann nicht gespeichert werden: %L1</translation>
+        <source>failed to set builtin role permission: expected the role Viewer, Editor or Admin, got &quot;%1&quot;</source>
+        <comment>access.invalidBuiltinRole</comment>
+        <translation>Berechtigung der Rolle nicht gesetzt: Erwartet wird die Rolle Viewer, Editor oder Admin; erhalten: „%1“</translation>
     </message>
     <message>
-        <source>%L1 (contact point %2)</source>
-        <translation>%L1 (Kontaktpunkt %2)</translation>
+        <source>failed to set %1 permission: expected %2 or nothing, got &quot;%3&quot;</source>
+        <comment>access.invalidPermission</comment>
+        <translation>Berechtigung (%1) nicht gesetzt: Erwartet wird %2 oder nichts; erhalten: „%3“</translation>
     </message>
     <message>
-        <source>contact points</source>
-        <translation>Kontaktpunkte</translation>
-    </message>
-    <message>
-        <source>expected a mapping, got text with a no-break space (U+00A0)</source>
-        <translation>erwartet wird eine Zuordnung; erhalten: Text mit einem geschützten Leerzeichen (U+00A0)</translation>
-    </message>
-    <message>
-        <source>expected a mapping</source>
-        <translation>erwartet wird eine Zuordnung</translation>
-    </message>
-    <message>
-        <source>the timing &quot;%1&quot; is missing or was refused, so this route notifies without it</source>
-        <translation>der Zeitplan „%1“ fehlt oder wurde abgelehnt, daher benachrichtigt diese Route ohne ihn</translation>
-    </message>
-    <message>
-        <source>The OAuth2 server</source>
-        <translation>Der OAuth2-Server</translation>
-    </message>
-    <message>
-        <source>The OAuth2 server returned status %1 without an access token: %2</source>
-        <translation>Der OAuth2-Server antwortete mit Status %1 ohne Zugriffstoken: %2</translation>
-    </message>
-    <message>
-        <source>The OAuth2 server returned status %1 without an access token</source>
-        <translation>Der OAuth2-Server antwortete mit Status %1 ohne Zugriffstoken</translation>
-    </message>
-    <message>
-        <source>the template of the URL must give at most 16 KiB that begin with http:// or https://</source>
-        <translation>die Vorlage der URL muss höchstens 16 KiB ergeben, die mit http:// oder https:// beginnen</translation>
-    </message>
-    <message>
-        <source>expected text, got %L1</source>
-        <translation>erwartet wird Text; erhalten: %L1</translation>
-    </message>
-    <message>
-        <source>an id, a name or a username</source>
-        <translation>eine id, ein name oder ein username</translation>
-    </message>
-    <message>
-        <source>a URL that begins with http://, https:// or socks5://</source>
-        <translation>eine URL, die mit http://, https:// oder socks5:// beginnt</translation>
-    </message>
-    <message>
-        <source>an address that begins with http:// or https://</source>
-        <translation>eine Adresse, die mit http:// oder https:// beginnt</translation>
-    </message>
-    <message>
-        <source>expected an object of names and values</source>
-        <translation>erwartet wird ein Objekt aus Namen und Werten</translation>
-    </message>
-    <message>
-        <source>expected a single value, got an object or a list</source>
-        <translation>erwartet wird ein einzelner Wert; erhalten: ein Objekt oder eine Liste</translation>
-    </message>
-    <message>
-        <source>an address such as https://example.org/hook</source>
-        <translation>eine Adresse wie https://example.org/hook</translation>
-    </message>
-    <message>
-        <source>expected a fixed host and a / before the first template, because the integration has secrets</source>
-        <translation>erwartet werden ein fester Host und ein / vor der ersten Vorlage, da die Integration Geheimnisse hat</translation>
-    </message>
-    <message>
-        <source>expected the credentials in place of [REDACTED]</source>
-        <translation>erwartet werden die Zugangsdaten anstelle von [REDACTED]</translation>
-    </message>
-    <message>
-        <source>only administrators may set a proxy</source>
-        <translation>nur Administratoren dürfen einen Proxy festlegen</translation>
-    </message>
-    <message>
-        <source>invalid object specification: type: expected one of %1, got &quot;%2&quot;</source>
-        <translation>ungültige Angaben: type: Erwartet wird eines von %1; erhalten: „%2“</translation>
-    </message>
-    <message>
-        <source>Matchers from match_re</source>
-        <translation>Bedingungen aus match_re</translation>
-    </message>
-    <message>
-        <source>One label=regex a line. Alertmanager spells these differently in its group keys.</source>
-        <translation>Ein Label=Regex pro Zeile. Alertmanager schreibt diese in seinen Gruppenschlüsseln anders.</translation>
-    </message>
-    <message>
-        <source>Proxy URL</source>
-        <translation>Proxy-URL</translation>
-    </message>
-    <message>
-        <source>Only administrators may set a proxy.</source>
-        <translation>Nur Administratoren dürfen einen Proxy festlegen.</translation>
-    </message>
-    <message>
-        <source>Hosts without proxy</source>
-        <translation>Hosts ohne Proxy</translation>
-    </message>
-    <message>
-        <source>Proxy headers</source>
-        <translation>Proxy-Header</translation>
-    </message>
-    <message>
-        <source>Follow redirects</source>
-        <translation>Umleitungen folgen</translation>
-    </message>
-    <message>
-        <source>Put the message into the embed</source>
-        <translation>Nachricht in das Embed setzen</translation>
-    </message>
-    <message>
-        <source>Hide the link button</source>
-        <translation>Link-Schaltfläche ausblenden</translation>
-    </message>
-    <message>
-        <source>Show the message as HTML</source>
-        <translation>Nachricht als HTML anzeigen</translation>
-    </message>
-    <message>
-        <source>Attach the image</source>
-        <translation>Bild anhängen</translation>
-    </message>
-    <message>
-        <source>Escape values in HTML templates</source>
-        <translation>Werte in HTML-Vorlagen maskieren</translation>
-    </message>
-    <message>
-        <source>Payload format</source>
-        <translation>Format des Inhalts</translation>
-    </message>
-    <message>
-        <source>OAuth2 token URL</source>
-        <translation>OAuth2-Token-URL</translation>
-    </message>
-    <message>
-        <source>OAuth2 client ID</source>
-        <translation>OAuth2-Client-ID</translation>
-    </message>
-    <message>
-        <source>OAuth2 client secret</source>
-        <translation>OAuth2-Client-Geheimnis</translation>
-    </message>
-    <message>
-        <source>Separated by spaces or lines.</source>
-        <translation>Durch Leerzeichen oder Zeilen getrennt.</translation>
-    </message>
-    <message>
-        <source>OAuth2: accept any certificate</source>
-        <translation>OAuth2: jedes Zertifikat annehmen</translation>
-    </message>
-    <message>
-        <source>OAuth2 client certificate</source>
-        <translation>OAuth2-Client-Zertifikat</translation>
-    </message>
-    <message>
-        <source>OAuth2 client key</source>
-        <translation>OAuth2-Client-Schlüssel</translation>
-    </message>
-    <message>
-        <source>OAuth2 proxy URL</source>
-        <translation>OAuth2-Proxy-URL</translation>
-    </message>
-    <message>
-        <source>OAuth2 hosts without proxy</source>
-        <translation>OAuth2-Hosts ohne Proxy</translation>
-    </message>
-    <message>
-        <source>OAuth2 proxy headers</source>
-        <translation>OAuth2-Proxy-Header</translation>
-    </message>
-    <message>
-        <source>OAuth2: use the proxy of the node</source>
-        <translation>OAuth2: Proxy des Knotens verwenden</translation>
-    </message>
-    <message>
-        <source>%1 integration: the setting &quot;%2&quot; is unknown and has no effect</source>
-        <translation>Integration %1: Die Einstellung „%2“ ist unbekannt und hat keine Wirkung</translation>
-    </message>
-    <message>
-        <source>expected a list, got %L1</source>
-        <translation>erwartet wird eine Liste; erhalten: %L1</translation>
-    </message>
-    <message>
-        <source>the regular expression &quot;%1&quot; is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit</source>
-        <translation>der reguläre Ausdruck „%1“ ist in Grafana und Alertmanager ungültig; er läuft mit PCRE2 und begrenztem Suchaufwand</translation>
-    </message>
-    <message>
-        <source>the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted</source>
-        <translation>die Konfiguration ist zu tief verschachtelt: Erlaubt sind höchstens 55 Ebenen von Richtlinien und 110 Ebenen von Einstellungen</translation>
-    </message>
-    <message>
-        <source>A matcher or mute timing could not be applied to an alert: %1</source>
-        <translation>Eine Bedingung oder ein Zeitplan konnte nicht auf einen Alarm angewendet werden: %1</translation>
-    </message>
-    <message>
-        <source>Correct it. Until then it suppresses no notification.</source>
-        <translation>Korrigieren Sie das. Bis dahin wird dadurch keine Benachrichtigung unterdrückt.</translation>
-    </message>
-    <message>
-        <source>the stored matchers cannot be read</source>
-        <translation>die gespeicherten Bedingungen sind nicht lesbar</translation>
-    </message>
-    <message>
-        <source>unknown field, expected times, weekdays, days_of_month, months, years or location</source>
-        <translation>unbekanntes Feld; erwartet wird times, weekdays, days_of_month, months, years oder location</translation>
-    </message>
-    <message>
-        <source>a negative last day after a negative first day</source>
-        <translation>ein negativer letzter Tag nach einem negativen ersten Tag</translation>
-    </message>
-    <message>
-        <source>invalid object specification: time_intervals[%1]: %L2</source>
-        <translation>ungültige Angaben: time_intervals[%1]: %L2</translation>
-    </message>
-    <message>
-        <source>expected a number, got %L1</source>
-        <translation>erwartet wird eine Zahl; erhalten: %L1</translation>
-    </message>
-    <message>
-        <source>upgrade or stop these nodes first: %1</source>
-        <translation>aktualisieren oder beenden Sie zuerst diese Knoten: %1</translation>
-    </message>
-    <message>
-        <source>expected seconds since 1970, before the year 2262, got %1</source>
-        <translation>erwartet werden Sekunden seit 1970, vor dem Jahr 2262; erhalten: %1</translation>
-    </message>
-    <message>
-        <source>a time like &quot;%1&quot;</source>
-        <translation>eine Zeit wie „%1“</translation>
-    </message>
-    <message>
-        <source>Base64 with the alphabet for URLs</source>
-        <translation>Base64 mit dem Alphabet für URLs</translation>
-    </message>
-    <message>
-        <source>a URL with the parameter g0.expr</source>
-        <translation>eine URL mit dem Parameter g0.expr</translation>
-    </message>
-    <message>
-        <source>seconds or milliseconds since 1970</source>
-        <translation>eine Zeit in Sekunden oder Millisekunden seit 1970</translation>
-    </message>
-    <message>
-        <source>the item is not in the trash, or its uid is in use again</source>
-        <translation>das Element ist nicht im Papierkorb, oder seine uid ist wieder vergeben</translation>
-    </message>
-    <message>
-        <source>uid &quot;%1&quot; belongs to an item in the trash: expected another one</source>
-        <translation>die uid „%1“ gehört zu einem Element im Papierkorb: Erwartet wird eine andere</translation>
-    </message>
-    <message>
-        <source>a string</source>
-        <translation>eine Zeichenkette</translation>
-    </message>
-    <message>
-        <source>a duration such as 15s</source>
-        <translation>eine Dauer wie 15s</translation>
-    </message>
-    <message>
-        <source>jsonData.%1 is not supported and has no effect</source>
-        <translation>jsonData.%1 wird nicht unterstützt und hat keine Wirkung</translation>
-    </message>
-    <message>
-        <source>dashboard provider %1: the file %2</source>
-        <translation>Dashboard-Provider %1: die Datei %2</translation>
-    </message>
-    <message>
-        <source>Correct the files. The log lists every item.</source>
-        <translation>Korrigieren Sie die Dateien. Das Log nennt jeden Eintrag.</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query: the result has no column &quot;%1&quot;</source>
-        <translation>Die Abfrage der Variablen: Das Ergebnis hat keine Spalte „%1“</translation>
-    </message>
-    <message>
-        <source>Query %1: %2: expected %L3, got %L4</source>
-        <translation>Abfrage %1: %2: Erwartet wird %L3; erhalten: %L4</translation>
-    </message>
-    <message>
-        <source>a metric such as count or avg</source>
-        <translation>eine Metrik wie count oder avg</translation>
-    </message>
-    <message>
-        <source>_term, _count or the id of a metric</source>
-        <translation>_term, _count oder die id einer Metrik</translation>
-    </message>
-    <message>
-        <source>a filter with one of = != &lt; &gt; =~ !~</source>
-        <translation>ein Filter mit einem von = != &lt; &gt; =~ !~</translation>
-    </message>
-    <message>
-        <source>the name of a query</source>
-        <translation>der Name einer Abfrage</translation>
-    </message>
-    <message>
-        <source>%1 needs two numbers</source>
-        <translation>%1 braucht zwei Zahlen</translation>
-    </message>
-    <message>
-        <source>%1 needs a number</source>
-        <translation>%1 braucht eine Zahl</translation>
-    </message>
-    <message>
-        <source>the name of a query or expression</source>
-        <translation>der Name einer Abfrage oder eines Ausdrucks</translation>
-    </message>
-    <message>
-        <source>a formula such as $A &gt; 1</source>
-        <translation>eine Formel wie $A &gt; 1</translation>
-    </message>
-    <message>
-        <source>a duration such as 10s</source>
-        <translation>eine Dauer wie 10s</translation>
-    </message>
-    <message>
-        <source>expected exactly one condition, got %1</source>
-        <translation>erwartet wird genau eine Bedingung; erhalten: %1</translation>
-    </message>
-    <message>
-        <source>expected math, reduce, resample, threshold or classic_conditions</source>
-        <translation>erwartet wird math, reduce, resample, threshold oder classic_conditions</translation>
-    </message>
-    <message>
-        <source>SQL expressions are not supported</source>
-        <translation>SQL-Ausdrücke werden nicht unterstützt</translation>
-    </message>
-    <message>
-        <source>no expression command type in query: %L1</source>
-        <translation>die Abfrage nennt keinen Ausdruckstyp: %L1</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a recognized expression type: %L2</source>
-        <translation>„%1“ ist kein bekannter Ausdruckstyp: %L2</translation>
-    </message>
-    <message>
-        <source>%1 series were dropped: no labels on the other side match</source>
-        <translation>%1 Serien wurden verworfen: Auf der anderen Seite passen keine Labels</translation>
-    </message>
-    <message>
-        <source>The table would have more than 20,000,000 cells: select fewer series or columns</source>
-        <translation>Die Tabelle hätte mehr als 20.000.000 Zellen: Wählen Sie weniger Serien oder Spalten</translation>
-    </message>
-    <message>
-        <source>InfluxDB returned only a part of the result, because of its max-row-limit.</source>
-        <translation>InfluxDB hat wegen seines max-row-limit nur einen Teil des Ergebnisses geliefert.</translation>
-    </message>
-    <message>
-        <source>the name of a function</source>
-        <translation>der Name einer Funktion</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot;: the query language SQL is not supported: expected InfluxQL or Flux</source>
-        <translation>Datenquelle „%1“: Die Abfragesprache SQL wird nicht unterstützt: Erwartet wird InfluxQL oder Flux</translation>
-    </message>
-    <message>
-        <source>Only the first 5,000 lines are shown.</source>
-        <translation>Nur die ersten 5.000 Zeilen werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query: expected type 0 (label names), or type 1 with a label</source>
-        <translation>Die Abfrage der Variablen: Erwartet wird type 0 (Namen der Labels) oder type 1 mit einem Label</translation>
-    </message>
-    <message>
-        <source>Min step (interval) &quot;%1&quot; is not applied: expected a duration such as 1m.</source>
-        <translation>Der kleinste Schritt (interval) „%1“ wird nicht angewendet: Erwartet wird eine Dauer wie 1m.</translation>
-    </message>
-    <message>
-        <source>connection refused, or no route to the host</source>
-        <translation>Verbindung abgelehnt oder keine Route zum Host</translation>
-    </message>
-    <message>
-        <source>TLS: the server does not offer it</source>
-        <translation>TLS: Der Server bietet es nicht an</translation>
-    </message>
-    <message>
-        <source>connection refused</source>
-        <translation>Verbindung abgelehnt</translation>
-    </message>
-    <message>
-        <source>unknown host: %L1</source>
-        <translation>unbekannter Host: %L1</translation>
-    </message>
-    <message>
-        <source>CSV column &quot;%1&quot; is read as text, since its dates are ambiguous: expected dates such as 2024-05-31</source>
-        <translation>Die CSV-Spalte „%1“ wird als Text gelesen, da ihre Datumsangaben mehrdeutig sind: Erwartet wird ein Datum wie 2024-05-31</translation>
-    </message>
-    <message>
-        <source>the first CSV row looks like a title: expected the names of the columns</source>
-        <translation>die erste CSV-Zeile sieht wie ein Titel aus: Erwartet werden die Namen der Spalten</translation>
-    </message>
-    <message>
-        <source>the CSV text has a double quote that is never closed</source>
-        <translation>der CSV-Text hat ein doppeltes Anführungszeichen, das nicht geschlossen wird</translation>
-    </message>
-    <message>
-        <source>folder &quot;%1&quot; would give more people access to &quot;%2&quot;: restore it to the top level, then move it</source>
-        <translation>der Ordner „%1“ gäbe mehr Personen Zugriff auf „%2“: Stellen Sie es auf der obersten Ebene wieder her und verschieben Sie es dann</translation>
-    </message>
-    <message>
-        <source>a public link or library panel of &quot;%1&quot; was not restored: its uid or token is in use</source>
-        <translation>ein öffentlicher Link oder ein Bibliothekspanel von „%1“ wurde nicht wiederhergestellt: uid oder Token ist vergeben</translation>
+        <source>organisation administrator</source>
+        <comment>access.orgAdmin</comment>
+        <translation>Administrator der Organisation</translation>
     </message>
     <message>
         <source>member of the organisation</source>
+        <comment>access.orgMember</comment>
         <translation>Mitglied der Organisation</translation>
     </message>
     <message>
-        <source>the mail server requires [smtp] user and password, or encryption</source>
-        <translation>der Mailserver verlangt [smtp] user und password oder Verschlüsselung</translation>
+        <source>You&apos;ll need additional permissions to perform this action. Permissions needed: %1</source>
+        <comment>access.permissionsNeeded</comment>
+        <translation>Dafür brauchen Sie weitere Berechtigungen. Nötig: %1</translation>
     </message>
     <message>
-        <source>the mail server refused the message</source>
-        <translation>der Mailserver hat die Nachricht abgelehnt</translation>
+        <source>server administrator</source>
+        <comment>access.serverAdmin</comment>
+        <translation>Serveradministrator</translation>
     </message>
     <message>
-        <source>the mail server does not take the message now</source>
-        <translation>der Mailserver nimmt die Nachricht gerade nicht an</translation>
+        <source>server administrators</source>
+        <comment>access.serverAdmins</comment>
+        <translation>Serveradministratoren</translation>
     </message>
     <message>
-        <source>the mail server does not accept [smtp] user and password</source>
-        <translation>der Mailserver nimmt [smtp] user und password nicht an</translation>
+        <source>a permission on a service account needs a userId or a teamId</source>
+        <comment>access.serviceAccountNeedsSubject</comment>
+        <translation>eine Berechtigung für ein Dienstkonto braucht eine userId oder eine teamId</translation>
     </message>
     <message>
-        <source>no supported authentication mechanism</source>
-        <translation>kein unterstütztes Anmeldeverfahren</translation>
+        <source>signed in</source>
+        <comment>access.signedIn</comment>
+        <translation>angemeldet</translation>
     </message>
     <message>
-        <source>unknown host</source>
-        <translation>unbekannter Host</translation>
+        <source>team</source>
+        <comment>access.team</comment>
+        <translation>Team</translation>
     </message>
     <message>
-        <source>no encrypted connection to the mail server</source>
-        <translation>keine verschlüsselte Verbindung zum Mailserver</translation>
+        <source>a permission on a team needs a userId</source>
+        <comment>access.teamNeedsUser</comment>
+        <translation>eine Berechtigung für ein Team braucht eine userId</translation>
     </message>
     <message>
-        <source>expected a URL that begins with http://, https:// or socks5://</source>
-        <translation>erwartet wird eine URL, die mit http://, https:// oder socks5:// beginnt</translation>
+        <source>user</source>
+        <comment>access.user</comment>
+        <translation>Benutzer</translation>
     </message>
     <message>
-        <source>regular expression: %L1</source>
-        <translation>regulärer Ausdruck: %L1</translation>
+        <source>requires dashboard_uid</source>
+        <comment>alerts.dashboardUidRequired</comment>
+        <translation>dazu wird dashboard_uid erwartet</translation>
     </message>
     <message>
-        <source>the end of the text</source>
-        <translation>das Ende des Textes</translation>
+        <source>invalid alert: %1</source>
+        <comment>alerts.invalid</comment>
+        <translation>ungültiger Alarm: %1</translation>
     </message>
     <message>
-        <source>a comma or %1</source>
-        <translation>ein Komma oder %1</translation>
+        <source>%1 new alerts were rejected: %2 are already firing</source>
+        <comment>alerts.limitReached</comment>
+        <translation>%1 neue Alarme werden abgelehnt: %2 sind schon ausgelöst</translation>
     </message>
     <message>
-        <source>a field name in double quotes</source>
-        <translation>ein Feldname in doppelten Anführungszeichen</translation>
+        <source>expected a list of at most %1 alerts, got something else</source>
+        <comment>alerts.notAList</comment>
+        <translation>erwartet wird eine Liste mit höchstens %1 Alarmen; erhalten: keine Liste</translation>
     </message>
     <message>
-        <source>a colon</source>
-        <translation>ein Doppelpunkt</translation>
+        <source>expected at most %1 KiB, got %2 bytes</source>
+        <comment>alerts.tooLarge</comment>
+        <translation>erwartet werden höchstens %1 KiB; erhalten: %2 Bytes</translation>
     </message>
     <message>
-        <source>a digit</source>
-        <translation>eine Ziffer</translation>
+        <source>expected a list of at most %1 alerts, got %2</source>
+        <comment>alerts.tooMany</comment>
+        <translation>erwartet wird eine Liste mit höchstens %1 Alarmen; erhalten: %2</translation>
     </message>
     <message>
-        <source>a number below 1.8e308</source>
-        <translation>eine Zahl unter 1.8e308</translation>
+        <source>%1 (alerts received: %2)</source>
+        <comment>alerts.withReceivedCount</comment>
+        <translation>%1 (empfangene Alarme: %2)</translation>
     </message>
     <message>
-        <source>a closing double quote, or an escaped control character</source>
-        <translation>ein schließendes doppeltes Anführungszeichen oder ein maskiertes Steuerzeichen</translation>
+        <source>dashboardId %1: no such dashboard</source>
+        <comment>annotations.dashboardIdNotFound</comment>
+        <translation>dashboardId %1: Dieses Dashboard gibt es nicht</translation>
     </message>
     <message>
-        <source>a valid escape sequence</source>
-        <translation>eine gültige Escape-Sequenz</translation>
+        <source>dashboardUID &quot;%1&quot;: no such dashboard</source>
+        <comment>annotations.dashboardUidNotFound</comment>
+        <translation>dashboardUID „%1“: Dieses Dashboard gibt es nicht</translation>
     </message>
     <message>
-        <source>text in UTF-8</source>
-        <translation>Text in UTF-8</translation>
+        <source>Failed to save Graphite annotation</source>
+        <comment>annotations.graphiteSaveFailed</comment>
+        <translation>Die Graphite-Annotation wurde nicht gespeichert</translation>
     </message>
     <message>
-        <source>line %1, column %2: expected %L3</source>
-        <translation>Zeile %1, Spalte %2: Erwartet wird %L3</translation>
+        <source>Invalid dashboard UID in annotation request</source>
+        <comment>annotations.invalidDashboardUid</comment>
+        <translation>Ungültige Dashboard-UID in der Annotation</translation>
     </message>
     <message>
-        <source>More than %1 MiB of memory are needed ([memory] request_limit_mb): use less data</source>
-        <translation>Es werden mehr als %1 MiB Speicher benötigt ([memory] request_limit_mb): Verwenden Sie weniger Daten</translation>
+        <source>expected Unix time in milliseconds, got %1</source>
+        <comment>annotations.invalidTime</comment>
+        <translation>erwartet werden Millisekunden seit 1970; erhalten: %1</translation>
     </message>
     <message>
-        <source>The node has no memory left for this at present ([memory] node_limit_mb): try again</source>
-        <translation>Der Knoten hat dafür gerade keinen Speicher frei ([memory] node_limit_mb): Versuchen Sie es erneut</translation>
+        <source>Annotation not found</source>
+        <comment>annotations.notFound</comment>
+        <translation>Annotation nicht gefunden</translation>
     </message>
     <message>
-        <source>the regular expression &quot;%1&quot; exceeds the matching limit: simplify it</source>
-        <translation>der reguläre Ausdruck „%1“ überschreitet den erlaubten Suchaufwand: Vereinfachen Sie ihn</translation>
+        <source>Failed to save annotation</source>
+        <comment>annotations.saveFailed</comment>
+        <translation>Die Annotation wurde nicht gespeichert</translation>
     </message>
     <message>
-        <source>expected a time zone such as Europe/Berlin or UTC, got &quot;%1&quot;</source>
-        <translation>erwartet wird eine Zeitzone wie Europe/Berlin oder UTC; erhalten: „%1“</translation>
+        <source>expected at most %1 characters each, got %2</source>
+        <comment>annotations.tagTooLong</comment>
+        <translation>erwartet werden höchstens je %1 Zeichen; erhalten: %2</translation>
     </message>
     <message>
-        <source>%1 is &quot;%2&quot;, expected a calculation such as last, mean or max</source>
-        <translation>%1 ist „%2“; erwartet wird eine Berechnung wie last, mean oder max</translation>
+        <source>expected text, got none</source>
+        <comment>annotations.textMissing</comment>
+        <translation>erwartet wird ein Text; erhalten: nichts</translation>
     </message>
     <message>
-        <source>%1 is &quot;%2&quot;, expected one of %3</source>
-        <translation>%1 ist „%2“; erwartet wird eines von %3</translation>
+        <source>Failed to delete API key</source>
+        <comment>apiKeys.deleteFailed</comment>
+        <translation>Der API-Schlüssel wurde nicht gelöscht</translation>
     </message>
     <message>
-        <source>the joined strings would be longer than 64 MiB</source>
-        <translation>die verbundenen Zeichenketten wären länger als 64 MiB</translation>
+        <source>Invalid role specified</source>
+        <comment>apiKeys.invalidRole</comment>
+        <translation>Die angegebene Rolle ist ungültig</translation>
     </message>
     <message>
-        <source>window.windowSize is %1, expected a number above 0</source>
-        <translation>window.windowSize ist %1; erwartet wird eine Zahl über 0</translation>
+        <source>API key, organization ID and name must be unique</source>
+        <comment>apiKeys.nameExists</comment>
+        <translation>Einen API-Schlüssel mit diesem Namen gibt es in der Organisation schon</translation>
     </message>
     <message>
-        <source>%1 is &quot;%2&quot;, expected a number</source>
-        <translation>%1 ist „%2“; erwartet wird eine Zahl</translation>
+        <source>negative value for SecondsToLive</source>
+        <comment>apiKeys.negativeSecondsToLive</comment>
+        <translation>negativer Wert für SecondsToLive</translation>
     </message>
     <message>
-        <source>no series has the label %1</source>
-        <translation>keine Serie hat das Label %1</translation>
+        <source>expected csv or json, got &quot;%1&quot;</source>
+        <comment>audit.invalidFormat</comment>
+        <translation>erwartet wird csv oder json; erhalten: „%1“</translation>
     </message>
     <message>
-        <source>too many rows are equal in the fields that all frames have</source>
-        <translation>zu viele Zeilen sind in den Feldern gleich, die alle Frames haben</translation>
+        <source>expected a whole number of 0 or more, got &quot;%1&quot;</source>
+        <comment>audit.invalidNumber</comment>
+        <translation>erwartet wird eine ganze Zahl ab 0; erhalten: „%1“</translation>
     </message>
     <message>
-        <source>An option is ignored: %L1.</source>
-        <translation>Eine Option wird ignoriert: %L1.</translation>
+        <source>expected 1 to %1 characters, got %2</source>
+        <comment>audit.invalidReasonLength</comment>
+        <translation>erwartet werden 1 bis %1 Zeichen; erhalten: %2</translation>
     </message>
     <message>
-        <source>The series cannot be joined: %L1</source>
-        <translation>Die Serien können nicht verbunden werden: %L1</translation>
+        <source>expected ok, failed or unknown, got &quot;%1&quot;</source>
+        <comment>audit.invalidResult</comment>
+        <translation>erwartet wird ok, failed oder unknown; erhalten: „%1“</translation>
     </message>
     <message>
-        <source>The first %1 series are shown.</source>
-        <translation>Die ersten %1 Serien werden angezeigt.</translation>
-    </message>
-    <message>
-        <source>The values cannot be counted: %L1</source>
-        <translation>Die Werte können nicht gezählt werden: %L1</translation>
-    </message>
-    <message>
-        <source>contact point %1: %L2</source>
-        <translation>Kontaktpunkt %1: %L2</translation>
-    </message>
-    <message>
-        <source>alert rule &quot;%1&quot; was not restored: %L2</source>
-        <translation>die Alarmregel „%1“ wurde nicht wiederhergestellt: %L2</translation>
-    </message>
-    <message>
-        <source>No notification could be created: %L1</source>
-        <translation>Es konnte keine Benachrichtigung erstellt werden: %L1</translation>
-    </message>
-    <message>
-        <source>the template of the URL failed: %L1</source>
-        <translation>die Vorlage der URL ist fehlgeschlagen: %L1</translation>
-    </message>
-    <message>
-        <source>Items of the provisioning files were not applied (%1): %L2</source>
-        <translation>Einträge der Provisionierungsdateien wurden nicht angewendet (%1): %L2</translation>
-    </message>
-    <message>
-        <source>OAuth2 CA certificate</source>
-        <translation>OAuth2-CA-Zertifikat</translation>
-    </message>
-    <message>
-        <source>OAuth2 parameters</source>
-        <translation>OAuth2-Parameter</translation>
-    </message>
-    <message>
-        <source>OAuth2 scopes</source>
-        <translation>OAuth2-Scopes</translation>
-    </message>
-    <message>
-        <source>%L1 via proxy %2:%3</source>
-        <translation>%L1 über den Proxy %2:%3</translation>
-    </message>
-    <message>
-        <source>unknown host of the proxy</source>
-        <translation>unbekannter Host des Proxys</translation>
-    </message>
-    <message>
-        <source>no field is named &quot;%1&quot;</source>
-        <translation>kein Feld heißt „%1“</translation>
-    </message>
-    <message>
-        <source>The annotations &quot;%1&quot; could not be loaded: %L2</source>
-        <translation>Die Annotationen „%1“ konnten nicht geladen werden: %L2</translation>
-    </message>
-    <message>
-        <source>Some annotations could not be loaded.</source>
-        <translation>Einige Annotationen konnten nicht geladen werden.</translation>
-    </message>
-    <message>
-        <source>the notification has already been retried or delivered</source>
-        <translation>die Benachrichtigung wurde bereits erneut versucht oder zugestellt</translation>
-    </message>
-    <message>
-        <source>only notifications about alerts can be retried</source>
-        <translation>nur Benachrichtigungen über Alarme lassen sich erneut senden</translation>
-    </message>
-    <message>
-        <source>only a failed notification can be retried, and this one is in state &quot;%1&quot;</source>
-        <translation>nur eine fehlgeschlagene Benachrichtigung lässt sich erneut senden; diese hat den Zustand „%1“</translation>
-    </message>
-    <message>
-        <source>a newer notification of this alert group has been delivered</source>
-        <translation>eine neuere Benachrichtigung dieser Alarmgruppe wurde zugestellt</translation>
-    </message>
-    <message>
-        <source>a newer notification of this alert group has replaced this one</source>
-        <translation>eine neuere Benachrichtigung dieser Alarmgruppe hat diese ersetzt</translation>
-    </message>
-    <message>
-        <source>notification not found</source>
-        <translation>Benachrichtigung nicht gefunden</translation>
-    </message>
-    <message>
-        <source>the alert group has changed since this notification was created</source>
-        <translation>die Alarmgruppe hat sich seit dem Erstellen dieser Benachrichtigung geändert</translation>
-    </message>
-    <message>
-        <source>an alert in this notification is no longer firing</source>
-        <translation>ein Alarm dieser Benachrichtigung ist nicht mehr ausgelöst</translation>
-    </message>
-    <message>
-        <source>an alert that this notification reports as resolved is firing again</source>
-        <translation>ein Alarm, den diese Benachrichtigung als behoben meldet, ist wieder ausgelöst</translation>
-    </message>
-    <message>
-        <source>%1 requested a retry</source>
-        <translation>%1 hat einen erneuten Versuch angefordert</translation>
-    </message>
-    <message>
-        <source>%1 marked it as delivered</source>
-        <translation>%1 hat sie als zugestellt markiert</translation>
-    </message>
-    <message>
-        <source>the integration was removed from its contact point</source>
-        <translation>die Integration wurde aus ihrem Kontaktpunkt entfernt</translation>
-    </message>
-    <message>
-        <source>Node %1 created it to test the contact point.</source>
-        <translation>Knoten %1 hat sie erstellt, um den Kontaktpunkt zu testen.</translation>
-    </message>
-    <message>
-        <source>Node %1 created it as the fallback for %2.</source>
-        <translation>Knoten %1 hat sie als Fallback für %2 erstellt.</translation>
-    </message>
-    <message>
-        <source>Node %1 created it because alerts were still firing after the repeat interval.</source>
-        <translation>Knoten %1 hat sie erstellt, weil nach dem Wiederholungsintervall noch Alarme ausgelöst waren.</translation>
-    </message>
-    <message>
-        <source>Node %1 created it because its alerts had resolved.</source>
-        <translation>Knoten %1 hat sie erstellt, weil ihre Alarme behoben waren.</translation>
-    </message>
-    <message>
-        <source>Node %1 created it because an alert was firing that had not been notified yet.</source>
-        <translation>Knoten %1 hat sie erstellt, weil ein noch nicht gemeldeter Alarm ausgelöst war.</translation>
-    </message>
-    <message>
-        <source>Node %1 created it because the alert group had changed: %2 firing, %3 resolved.</source>
-        <translation>Knoten %1 hat sie erstellt, weil sich die Alarmgruppe geändert hatte: %2 ausgelöst, %3 behoben.</translation>
-    </message>
-    <message>
-        <source>Node %1 delivered it on attempt %2.</source>
-        <translation>Knoten %1 hat sie mit Versuch %2 zugestellt.</translation>
-    </message>
-    <message>
-        <source>It was recorded as delivered afterwards.</source>
-        <translation>Sie wurde nachträglich als zugestellt vermerkt.</translation>
-    </message>
-    <message>
-        <source>It was not sent, because the contact point was in shadow mode.</source>
-        <translation>Sie wurde nicht gesendet, weil der Kontaktpunkt im Schattenmodus war.</translation>
-    </message>
-    <message>
-        <source>It was not sent, because %L1.</source>
-        <translation>Sie wurde nicht gesendet: %L1.</translation>
-    </message>
-    <message>
-        <source>It was dropped before delivery, because the alert group had changed.</source>
-        <translation>Sie wurde vor der Zustellung verworfen, weil sich die Alarmgruppe geändert hatte.</translation>
-    </message>
-    <message>
-        <source>Its delivery status is unknown. It is not retried automatically, because the integration delivers at most once.</source>
-        <translation>Ihr Zustellstatus ist unbekannt. Sie wird nicht automatisch wiederholt, weil die Integration höchstens einmal zustellt.</translation>
-    </message>
-    <message>
-        <source>It failed permanently: %L1.</source>
-        <translation>Sie ist endgültig fehlgeschlagen: %L1.</translation>
-    </message>
-    <message>
-        <source>Attempt %1 failed, and it will be retried: %L2.</source>
-        <translation>Versuch %1 ist fehlgeschlagen; ein weiterer folgt: %L2.</translation>
-    </message>
-    <message>
-        <source>It is queued for its first attempt.</source>
-        <translation>Sie wartet auf ihren ersten Versuch.</translation>
-    </message>
-    <message>
-        <source>Node %1 is sending it.</source>
-        <translation>Knoten %1 sendet sie gerade.</translation>
-    </message>
-    <message>
-        <source>Node %1 took over, because node %2 did not finish in time.</source>
-        <translation>Knoten %1 hat übernommen, weil Knoten %2 nicht rechtzeitig fertig wurde.</translation>
-    </message>
-    <message>
-        <source>The receiver got it %1 times, with the same key.</source>
-        <translation>Der Empfänger hat sie %1-mal erhalten, mit demselben Schlüssel.</translation>
-    </message>
-    <message>
-        <source>The receiver may get a duplicate with the same key, because attempt %1 by node %2 may have arrived: %L3.</source>
-        <translation>Der Empfänger kann ein Duplikat mit demselben Schlüssel erhalten, weil Versuch %1 von Knoten %2 angekommen sein kann: %L3.</translation>
-    </message>
-    <message>
-        <source>%1 dismissed the failure.</source>
-        <translation>%1 hat den Fehler ausgeblendet.</translation>
-    </message>
-    <message>
-        <source>A newer notification of this alert group has been delivered since.</source>
-        <translation>Seitdem wurde eine neuere Benachrichtigung dieser Alarmgruppe zugestellt.</translation>
-    </message>
-    <message>
-        <source>A notification was created: a new alert is firing.</source>
-        <translation>Eine Benachrichtigung wurde erstellt: Ein neuer Alarm ist ausgelöst.</translation>
-    </message>
-    <message>
-        <source>A notification was created: an alert has resolved.</source>
-        <translation>Eine Benachrichtigung wurde erstellt: Ein Alarm ist behoben.</translation>
-    </message>
-    <message>
-        <source>A notification was created: alerts are still firing after the repeat interval.</source>
-        <translation>Eine Benachrichtigung wurde erstellt: Nach dem Wiederholungsintervall sind noch Alarme ausgelöst.</translation>
-    </message>
-    <message>
-        <source>A resolved notification was created: the policies now route the alerts to another contact point.</source>
-        <translation>Eine Entwarnung wurde erstellt: Die Richtlinien leiten die Alarme jetzt an einen anderen Kontaktpunkt.</translation>
-    </message>
-    <message>
-        <source>No new notification: the last one is still pending.</source>
-        <translation>Keine neue Benachrichtigung: Die letzte steht noch aus.</translation>
-    </message>
-    <message>
-        <source>No notification: the mute timing &quot;%1&quot; is active.</source>
-        <translation>Keine Benachrichtigung: Der Stummschaltplan „%1“ ist aktiv.</translation>
-    </message>
-    <message>
-        <source>No notification: outside the active time interval &quot;%1&quot;.</source>
-        <translation>Keine Benachrichtigung: außerhalb des aktiven Zeitplans „%1“.</translation>
-    </message>
-    <message>
-        <source>No notification: the new alerts are silenced or inhibited (%1).</source>
-        <translation>Keine Benachrichtigung: Die neuen Alarme sind stummgeschaltet oder unterdrückt (%1).</translation>
-    </message>
-    <message>
-        <source>No notification: this is a fallback, and the integration before it has not failed.</source>
-        <translation>Keine Benachrichtigung: Dies ist ein Fallback, und die Integration davor ist nicht gescheitert.</translation>
-    </message>
-    <message>
-        <source>No notification: resolved notifications are disabled for this integration.</source>
-        <translation>Keine Benachrichtigung: Entwarnungen sind für diese Integration ausgeschaltet.</translation>
-    </message>
-    <message>
-        <source>No notification: nothing has changed since the last one.</source>
-        <translation>Keine Benachrichtigung: Seit der letzten hat sich nichts geändert.</translation>
-    </message>
-    <message>
-        <source>the notification is in state &quot;%1&quot;, expected &quot;unknown&quot;</source>
-        <translation>die Benachrichtigung hat den Zustand „%1“; erwartet wird „unknown“</translation>
-    </message>
-    <message>
-        <source>only a failed notification can be dismissed, and this one is in state &quot;%1&quot;</source>
-        <translation>nur eine fehlgeschlagene Benachrichtigung lässt sich ausblenden; diese hat den Zustand „%1“</translation>
-    </message>
-    <message>
-        <source>%L1 as the fallback for %2</source>
-        <translation>%L1 anstelle von %2</translation>
-    </message>
-    <message>
-        <source>Notified %L1 at %2 by node %3</source>
-        <translation>%L1 gesendet am %2 von Knoten %3</translation>
-    </message>
-    <message>
-        <source>Would have been notified %L1 at %2, but the contact point was in shadow mode</source>
-        <translation>%L1 wäre am %2 gesendet worden, aber der Kontaktpunkt war im Schattenmodus</translation>
-    </message>
-    <message>
-        <source>Would have been notified %L1 at %2, but %L3</source>
-        <translation>%L1 wäre am %2 gesendet worden, aber: %L3</translation>
-    </message>
-    <message>
-        <source>Possibly notified %L1: the delivery status of the notification of %2 is unknown</source>
-        <translation>%L1 vielleicht zugestellt: Der Zustellstatus der Benachrichtigung vom %2 ist unbekannt</translation>
-    </message>
-    <message>
-        <source>Not notified %L1, because the notification of %2 failed: %L3</source>
-        <translation>%L1 nicht zugestellt, da die Benachrichtigung vom %2 scheiterte: %L3</translation>
-    </message>
-    <message>
-        <source>Not yet notified %L1: the notification of %2 is pending (no attempt yet)</source>
-        <translation>%L1 noch nicht zugestellt: Die Benachrichtigung vom %2 steht aus (noch kein Versuch)</translation>
-    </message>
-    <message>
-        <source>Not yet notified %L1: the notification of %2 is pending (%L3)</source>
-        <translation>%L1 noch nicht zugestellt: Die Benachrichtigung vom %2 steht aus (%L3)</translation>
-    </message>
-    <message>
-        <source>Not yet notified %L1: node %2 is sending the notification of %3</source>
-        <translation>%L1 noch nicht zugestellt: Knoten %2 sendet die Benachrichtigung vom %3</translation>
-    </message>
-    <message>
-        <source>Not yet notified: its group is waiting for the next flush (group wait %1, group interval %2)</source>
-        <translation>Noch nicht gemeldet: Seine Gruppe wartet auf die nächste Prüfung (Gruppenwartezeit %1, Gruppenintervall %2)</translation>
-    </message>
-    <message>
-        <source>Not notified separately: the data source is unreachable, and one alert covers all its rules.</source>
-        <translation>Nicht einzeln gemeldet: Die Datenquelle ist nicht erreichbar, und ein einziger Alarm gilt für alle ihre Regeln.</translation>
-    </message>
-    <message>
-        <source>Not notified: the rule names no contact point.</source>
-        <translation>Nicht gemeldet: Die Regel nennt keinen Kontaktpunkt.</translation>
-    </message>
-    <message>
-        <source>Not notified: contact point %1 has no integration.</source>
-        <translation>Nicht gemeldet: Der Kontaktpunkt %1 hat keine Integration.</translation>
-    </message>
-    <message>
-        <source>Not notified: the policies route it to %1, not to %2.</source>
-        <translation>Nicht gemeldet: Die Richtlinien leiten ihn an %1, nicht an %2.</translation>
-    </message>
-    <message>
-        <source>muted by the time interval &quot;%1&quot;</source>
-        <translation>stumm durch den Zeitplan „%1“</translation>
-    </message>
-    <message>
-        <source>outside the active time interval &quot;%1&quot;</source>
-        <translation>außerhalb des aktiven Zeitplans „%1“</translation>
-    </message>
-    <message>
-        <source>Not notified: it is %L1</source>
-        <translation>Nicht gemeldet: Er ist %L1</translation>
-    </message>
-    <message>
-        <source>Not notified: this is a fallback, and the integration before it has not failed</source>
-        <translation>Nicht gemeldet: Dies ist ein Fallback, und die Integration davor ist nicht gescheitert</translation>
-    </message>
-    <message>
-        <source>over before a notification was delivered</source>
-        <translation>vorbei, bevor eine Benachrichtigung zugestellt wurde</translation>
-    </message>
-    <message>
-        <source>Not notified: it was %L1, and resolved at %2</source>
-        <translation>Nicht gemeldet: Er war %L1 und wurde am %2 behoben</translation>
-    </message>
-    <message>
-        <source>Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration</source>
-        <translation>Gemeldet, dass er ausgelöst, aber nicht, dass er behoben ist: Entwarnungen sind für diese Integration ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>Not yet notified that it resolved: the time interval &quot;%1&quot; suppresses notifications</source>
-        <translation>Noch nicht gemeldet, dass er behoben ist: Der Zeitplan „%1“ unterdrückt Benachrichtigungen</translation>
-    </message>
-    <message>
-        <source>Not notified: it is still pending, since %1</source>
-        <translation>Nicht gemeldet: Er ist noch ausstehend, seit %1</translation>
-    </message>
-    <message>
-        <source>Not notified: it was only pending, until %1</source>
-        <translation>Nicht gemeldet: Er war nur ausstehend, bis %1</translation>
-    </message>
-    <message>
-        <source>expected separate, merge or replace, got &quot;%1&quot;</source>
-        <translation>erwartet wird separate, merge oder replace, erhalten: &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>shadow mode needs the old system&apos;s routes: expected alertmanager.yml or exported policies. %1</source>
-        <translation>der Schattenmodus benötigt die Routen des alten Systems: erwartet wird alertmanager.yml oder exportierte Richtlinien. %1</translation>
-    </message>
-    <message>
-        <source>shadow mode has already been started: import into it, or end it first</source>
-        <translation>der Schattenmodus wurde bereits gestartet: Importieren Sie hinein oder beenden Sie ihn zuerst</translation>
-    </message>
-    <message>
-        <source>alerts that are posted to the Alertmanager API notify as before: shadow mode gets only those sent to its own URL</source>
-        <translation>an die Alertmanager-API gesendete Alarme benachrichtigen wie bisher: Der Schattenmodus erhält nur die an seine eigene URL gesendeten</translation>
-    </message>
-    <message>
-        <source>shadow mode is on: this import joins it, and sends nothing until it is promoted</source>
-        <translation>der Schattenmodus ist aktiv: Dieser Import gehört dazu und sendet nichts, bis er produktiv geschaltet wird</translation>
-    </message>
-    <message>
-        <source>it would change the notifications of all contact points: import it again after promotion</source>
-        <translation>es würde die Benachrichtigungen aller Kontaktpunkte ändern: Importieren Sie es nach dem Produktivschalten erneut</translation>
-    </message>
-    <message>
-        <source>the files have no receiver &quot;%1&quot;: it sends no notifications until it is imported or filled in</source>
-        <translation>die Dateien enthalten keinen Empfänger „%1“: Er sendet nichts, bis er importiert oder ausgefüllt ist</translation>
-    </message>
-    <message>
-        <source>these routes apply only to imported rules and received alerts; for other rules too, import them with &quot;merge&quot;</source>
-        <translation>diese Routen gelten nur für importierte Regeln und empfangene Alarme; für andere Regeln importieren Sie sie mit „merge“</translation>
-    </message>
-    <message>
-        <source>the default policy had a placeholder address and now notifies &quot;%1&quot;</source>
-        <translation>die Standardrichtlinie hatte eine Platzhalteradresse und benachrichtigt jetzt „%1“</translation>
-    </message>
-    <message>
-        <source>alerts that match no policy go to &quot;%1&quot;, not to &quot;%2&quot;</source>
-        <translation>Alarme ohne passende Richtlinie gehen an „%1“, nicht an „%2“</translation>
-    </message>
-    <message>
-        <source>the policy tree is provisioned, so routes can only be imported with &quot;separate&quot;</source>
-        <translation>der Richtlinienbaum ist provisioniert, daher lassen sich Routen nur mit „separate“ importieren</translation>
-    </message>
-    <message>
-        <source>replaces the present policy tree (policies: %1)</source>
-        <translation>ersetzt den bisherigen Richtlinienbaum (Richtlinien: %1)</translation>
-    </message>
-    <message>
-        <source>routes of shadow mode always stay separate from the other policies</source>
-        <translation>Routen des Schattenmodus bleiben immer von den anderen Richtlinien getrennt</translation>
-    </message>
-    <message>
-        <source>the function query returns nothing here: templates cannot query data sources</source>
-        <translation>die Funktion query liefert hier nichts: Vorlagen können keine Datenquellen abfragen</translation>
-    </message>
-    <message>
-        <source>the import itself will need the data source that these rules query</source>
-        <translation>der Import selbst braucht die Datenquelle, die diese Regeln abfragen</translation>
-    </message>
-    <message>
-        <source>%1 firing</source>
-        <translation>%1 ausgelöst</translation>
-    </message>
-    <message>
-        <source>%1 resolved</source>
-        <translation>%1 behoben</translation>
-    </message>
-    <message>
-        <source>%1 more not listed</source>
-        <translation>%1 weitere nicht aufgeführt</translation>
-    </message>
-    <message>
-        <source>All active alerts</source>
-        <translation>Alle aktiven Alarme</translation>
-    </message>
-    <message>
-        <source>%1All active alerts: %2</source>
-        <translation>%1Alle aktiven Alarme: %2</translation>
-    </message>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 h %2 min</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>less than a minute</source>
-        <translation>weniger als eine Minute</translation>
-    </message>
-    <message>
-        <source>View dashboard</source>
-        <translation>Dashboard ansehen</translation>
-    </message>
-    <message>
-        <source>View panel</source>
-        <translation>Panel ansehen</translation>
-    </message>
-    <message>
-        <source>View rule</source>
-        <translation>Regel ansehen</translation>
-    </message>
-    <message>
-        <source>View source</source>
-        <translation>Quelle ansehen</translation>
-    </message>
-    <message>
-        <source>the message is empty: its template gives no text for the test alert</source>
-        <translation>die Nachricht ist leer: Ihre Vorlage ergibt für den Testalarm keinen Text</translation>
-    </message>
-    <message>
-        <source>the node stopped, hung or lost its database connection during delivery</source>
-        <translation>der Knoten wurde während der Zustellung beendet, hing oder verlor die Datenbankverbindung</translation>
-    </message>
-    <message>
-        <source>the node stopped, hung or lost its database connection before delivery</source>
-        <translation>der Knoten wurde vor der Zustellung beendet, hing oder verlor die Datenbankverbindung</translation>
-    </message>
-    <message>
-        <source>delivery status unknown; not retried (at_most_once)</source>
-        <translation>Zustellstatus unbekannt; nicht wiederholt (at_most_once)</translation>
-    </message>
-    <message>
-        <source>delivered after another node had taken over</source>
-        <translation>zugestellt, nachdem ein anderer Knoten übernommen hatte</translation>
-    </message>
-    <message>
-        <source>Whether a notification is retried when its delivery status is unknown.</source>
-        <translation>Ob eine Benachrichtigung erneut gesendet wird, wenn ihr Zustellstatus unbekannt ist.</translation>
-    </message>
-    <message>
-        <source>For example 5m. The next integration is the fallback, and gets only notifications that are not delivered by then.</source>
-        <translation>Zum Beispiel 5m. Die nächste Integration ist der Ersatz und erhält nur Benachrichtigungen, die bis dahin nicht zugestellt sind.</translation>
-    </message>
-    <message>
-        <source>A contact point that is notified instead of the next integration.</source>
-        <translation>Ein Kontaktpunkt, der statt der nächsten Integration benachrichtigt wird.</translation>
-    </message>
-    <message>
-        <source>the template &quot;%1&quot; is not defined, so the built-in text is sent</source>
-        <translation>die Vorlage „%1“ ist nicht definiert, daher wird der eingebaute Text gesendet</translation>
-    </message>
-    <message>
-        <source>the template &quot;%1&quot; is empty</source>
-        <translation>die Vorlage „%1“ ist leer</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is a template group and gives no text: call a template that it defines (%2)</source>
-        <translation>„%1“ ist eine Vorlagengruppe und ergibt keinen Text: Rufen Sie eine darin definierte Vorlage auf (%2)</translation>
-    </message>
-    <message>
-        <source>someone else has started shadow mode meanwhile</source>
-        <translation>jemand anderes hat inzwischen den Schattenmodus gestartet</translation>
-    </message>
-    <message>
-        <source>shadow mode has not been started</source>
-        <translation>der Schattenmodus wurde nicht gestartet</translation>
-    </message>
-    <message>
-        <source>someone else has changed shadow mode meanwhile</source>
-        <translation>jemand anderes hat inzwischen den Schattenmodus geändert</translation>
+        <source>This session is read-only: enable write access and give a reason first</source>
+        <comment>audit.sessionReadOnly</comment>
+        <translation>Diese Sitzung darf nur lesen: Geben Sie zuerst das Schreiben mit einer Begründung frei</translation>
     </message>
     <message>
         <source>expected at most %1 words, got %2</source>
+        <comment>audit.tooManyWords</comment>
         <translation>erwartet werden höchstens %1 Wörter, erhalten: %2</translation>
     </message>
     <message>
-        <source>%1 has no dashboard with the ID %2</source>
-        <translation>%1 hat kein Dashboard mit der ID %2</translation>
+        <source>write access can be enabled only for a session: expected a session cookie or token, got a password</source>
+        <comment>audit.writeAccessNeedsSession</comment>
+        <translation>nur eine Sitzung hat ein Zeitfenster zum Schreiben: Erwartet wird ihr Cookie oder Token; erhalten: ein Passwort</translation>
     </message>
     <message>
-        <source>%1 responded with status %2</source>
-        <translation>%1 hat mit Status %2 geantwortet</translation>
+        <source>bad login data</source>
+        <comment>auth.badLoginData</comment>
+        <translation>ungültige Anmeldedaten</translation>
     </message>
     <message>
-        <source>The response of %1 is not a dashboard</source>
-        <translation>Die Antwort von %1 ist kein Dashboard</translation>
+        <source>Expired API key</source>
+        <comment>auth.expiredApiKey</comment>
+        <translation>Der API-Schlüssel ist abgelaufen</translation>
     </message>
     <message>
-        <source>Import by ID is turned off: see [grafana_com] enabled</source>
-        <translation>Der Import per ID ist ausgeschaltet: siehe [grafana_com] enabled</translation>
+        <source>invalid API key</source>
+        <comment>auth.invalidApiKey</comment>
+        <translation>ungültiger API-Schlüssel</translation>
     </message>
     <message>
-        <source>The console&apos;s Licence page shows the status of each node. Give all nodes the same root_url and [enterprise] license_public_keys.</source>
-        <translation>Die Seite „Lizenz“ der Konsole zeigt den Status jedes Knotens. Geben Sie allen Knoten dieselben Werte für root_url und [enterprise] license_public_keys.</translation>
+        <source>Invalid Basic Auth Header</source>
+        <comment>auth.invalidBasicAuth</comment>
+        <translation>Ungültiger Basic-Auth-Header</translation>
     </message>
     <message>
-        <source>No issuer key is trusted, so no licence can be used. Add the issuer&apos;s public key to [enterprise] license_public_keys on every node and restart it.</source>
-        <translation>Keinem Ausstellerschlüssel wird vertraut, daher ist keine Lizenz nutzbar. Tragen Sie den öffentlichen Schlüssel des Ausstellers auf jedem Knoten in [enterprise] license_public_keys ein und starten Sie ihn neu.</translation>
+        <source>Invalid username or password</source>
+        <comment>auth.invalidCredentials</comment>
+        <translation>Benutzername oder Passwort ist falsch</translation>
     </message>
     <message>
-        <source>The licence is not signed by a key that this program trusts. Add the issuer&apos;s public key to [enterprise] license_public_keys.</source>
-        <translation>Die Lizenz ist nicht mit einem Schlüssel signiert, dem dieses Programm vertraut. Tragen Sie den öffentlichen Schlüssel des Ausstellers in [enterprise] license_public_keys ein.</translation>
+        <source>Invalid or expired sign-in code</source>
+        <comment>auth.invalidSignInCode</comment>
+        <translation>Der Anmeldecode ist ungültig oder abgelaufen</translation>
     </message>
     <message>
-        <source>expected a public key, as &quot;metrics-dashboard-licence public-key&quot; prints it, not the private one</source>
-        <translation>erwartet wird ein öffentlicher Schlüssel, wie ihn „metrics-dashboard-licence public-key“ ausgibt, nicht der private</translation>
+        <source>You cannot logout yourself</source>
+        <comment>auth.logoutSelf</comment>
+        <translation>Sie können sich hier nicht selbst abmelden</translation>
     </message>
     <message>
-        <source>%1 restarted (%2) after it stopped unexpectedly.</source>
-        <translation>%1 wurde nach einem unerwarteten Ende neu gestartet (%2).</translation>
+        <source>the new session no longer exists</source>
+        <comment>auth.newSessionMissing</comment>
+        <translation>die neue Sitzung ist verschwunden</translation>
     </message>
     <message>
-        <source>%1 has sent no heartbeat for 15 s.</source>
-        <translation>%1 hat seit 15 s keinen Heartbeat gesendet.</translation>
+        <source>Cannot revoke active user auth token</source>
+        <comment>auth.revokeActiveToken</comment>
+        <translation>Die Sitzung, die Sie gerade nutzen, lässt sich nicht widerrufen</translation>
     </message>
     <message>
-        <source>%1 is sending heartbeats again.</source>
-        <translation>%1 sendet wieder Heartbeats.</translation>
+        <source>Revoked token</source>
+        <comment>auth.revokedToken</comment>
+        <translation>Das Token ist widerrufen</translation>
     </message>
     <message>
-        <source>%1 had the identity of another running node and was given a new one.</source>
-        <translation>%1 hatte die Identität eines anderen laufenden Knotens und hat eine neue erhalten.</translation>
+        <source>Service account is disabled</source>
+        <comment>auth.serviceAccountDisabled</comment>
+        <translation>Das Dienstkonto ist deaktiviert</translation>
     </message>
     <message>
-        <source>%1 created schema version %2.</source>
-        <translation>%1 hat Schemaversion %2 angelegt.</translation>
+        <source>failed to record the sign-in attempt, because its counter was deleted concurrently</source>
+        <comment>auth.throttleUpdateFailed</comment>
+        <translation>der Anmeldeversuch konnte nicht erfasst werden, da sein Zähler gleichzeitig gelöscht wurde</translation>
     </message>
     <message>
-        <source>%1 migrated the schema from version %2 to %3.</source>
-        <translation>%1 hat das Schema von Version %2 auf %3 migriert.</translation>
+        <source>User auth token not found</source>
+        <comment>auth.tokenNotFound</comment>
+        <translation>Sitzung nicht gefunden</translation>
     </message>
     <message>
-        <source>%1 is removing the parts of the schema that only releases before %2 need.</source>
-        <translation>%1 entfernt die Teile des Schemas, die nur Versionen vor %2 brauchen.</translation>
+        <source>Token revoked</source>
+        <comment>auth.tokenRevoked</comment>
+        <translation>Das Token wurde widerrufen</translation>
     </message>
     <message>
-        <source>the index of a frame, starting at 0</source>
-        <translation>der Index eines Frames, beginnend bei 0</translation>
+        <source>Too many sign-ins at once, please try again</source>
+        <comment>auth.tooManySignIns</comment>
+        <translation>Zu viele Anmeldungen auf einmal; bitte versuchen Sie es noch einmal</translation>
     </message>
     <message>
-        <source>milliseconds since 1970, not before loadedFrom</source>
-        <translation>Millisekunden seit 1970, nicht vor loadedFrom</translation>
-    </message>
-    <message>
-        <source>a date and time such as 2027-01-31T08:00 or 2027-01-31T08:00:00+01:00</source>
-        <translation>Datum und Uhrzeit wie 2027-01-31T08:00 oder 2027-01-31T08:00:00+01:00</translation>
-    </message>
-    <message>
-        <source>a time that daylight saving does not skip on that day</source>
-        <translation>eine Uhrzeit, die an diesem Tag nicht durch die Zeitumstellung entfällt</translation>
-    </message>
-    <message>
-        <source>a time after the start</source>
-        <translation>eine Zeit nach dem Beginn</translation>
-    </message>
-    <message>
-        <source>last, or the day of startDate</source>
-        <translation>last oder der Tag von startDate</translation>
-    </message>
-    <message>
-        <source>hours, days, weeks or months</source>
-        <translation>hours, days, weeks oder months</translation>
-    </message>
-    <message>
-        <source>a number from 1 to 1000</source>
-        <translation>eine Zahl von 1 bis 1000</translation>
-    </message>
-    <message>
-        <source>once, hourly, daily, weekly, monthly, last, custom or never</source>
-        <translation>once, hourly, daily, weekly, monthly, last, custom oder never</translation>
-    </message>
-    <message>
-        <source>it only with an hourly or daily schedule</source>
-        <translation>dies nur bei einem stündlichen oder täglichen Zeitplan</translation>
-    </message>
-    <message>
-        <source>%1 is not supported: a report is one PDF of dashboards[0], timed by schedule.startDate</source>
-        <translation>%1 wird nicht unterstützt: Ein Bericht ist ein PDF von dashboards[0], zur Zeit von schedule.startDate</translation>
-    </message>
-    <message>
-        <source>at most 10,000 characters</source>
-        <translation>höchstens 10.000 Zeichen</translation>
-    </message>
-    <message>
-        <source>dashboards has %1 entries: expected exactly one</source>
-        <translation>dashboards hat %1 Einträge: erwartet wird genau einer</translation>
-    </message>
-    <message>
-        <source>the uid of a dashboard</source>
-        <translation>die UID eines Dashboards</translation>
-    </message>
-    <message>
-        <source>a start and a later end, such as now-7d and now</source>
-        <translation>ein Beginn und ein späteres Ende, etwa now-7d und now</translation>
-    </message>
-    <message>
-        <source>an e-mail address such as ada@example.org</source>
-        <translation>eine E-Mail-Adresse wie ada@example.org</translation>
-    </message>
-    <message>
-        <source>Not sent to %1: %L2</source>
-        <translation>Nicht an %1 gesendet: %L2</translation>
-    </message>
-    <message>
-        <source>The node stopped or lost its database connection while it prepared the report.</source>
-        <translation>Der Knoten wurde beendet oder verlor die Datenbankverbindung, während er den Bericht erstellte.</translation>
-    </message>
-    <message>
-        <source>No e-mail can be sent. Set up [smtp] in the configuration.</source>
-        <translation>Es kann keine E-Mail gesendet werden. Richten Sie [smtp] in der Konfiguration ein.</translation>
-    </message>
-    <message>
-        <source>No PDF can be rendered. Install metrics-dashboard-renderer beside the server program.</source>
-        <translation>Es kann kein PDF erzeugt werden. Installieren Sie metrics-dashboard-renderer neben dem Serverprogramm.</translation>
-    </message>
-    <message>
-        <source>No node could send the report within 24 hours.</source>
-        <translation>Kein Knoten konnte den Bericht innerhalb von 24 Stunden senden.</translation>
-    </message>
-    <message>
-        <source>The node was too busy to render the report.</source>
-        <translation>Der Knoten war zu ausgelastet, um den Bericht zu erzeugen.</translation>
-    </message>
-    <message>
-        <source>expected emails, or useEmailsFromReport set to true</source>
-        <translation>erwartet wird emails oder useEmailsFromReport mit dem Wert true</translation>
-    </message>
-    <message>
-        <source>Branding of reports (/api/reports/settings) is not supported.</source>
-        <translation>Das Branding von Berichten (/api/reports/settings) wird nicht unterstützt.</translation>
-    </message>
-    <message>
-        <source>/api/reports/test-email is not supported. Save the report, then use /api/reports/email.</source>
-        <translation>/api/reports/test-email wird nicht unterstützt. Speichern Sie den Bericht und verwenden Sie dann /api/reports/email.</translation>
-    </message>
-    <message>
-        <source>Scheduled reports need a valid licence. %L1</source>
-        <translation>Geplante Berichte brauchen eine gültige Lizenz. %L1</translation>
-    </message>
-    <message>
-        <source>The dashboard %1 does not exist. Restore it, or choose another dashboard.</source>
-        <translation>Das Dashboard %1 existiert nicht. Stellen Sie es wieder her oder wählen Sie ein anderes.</translation>
-    </message>
-    <message>
-        <source>The owner, %1, has no access to the dashboard. Grant it, or save the report to become its owner.</source>
-        <translation>Der Eigentümer %1 hat keinen Zugriff auf das Dashboard. Gewähren Sie ihn oder speichern Sie den Bericht, um Eigentümer zu werden.</translation>
-    </message>
-    <message>
-        <source>The dashboard has no variable &quot;%1&quot;. Remove it from the report.</source>
-        <translation>Das Dashboard hat keine Variable „%1“. Entfernen Sie sie aus dem Bericht.</translation>
-    </message>
-    <message>
-        <source>The owner was deleted. Save the report to become its owner.</source>
-        <translation>Der Eigentümer wurde gelöscht. Speichern Sie den Bericht, um Eigentümer zu werden.</translation>
-    </message>
-    <message>
-        <source>The owner, %1, is disabled. Save the report to become its owner.</source>
-        <translation>Der Eigentümer %1 ist deaktiviert. Speichern Sie den Bericht, um Eigentümer zu werden.</translation>
-    </message>
-    <message>
-        <source>The owner, %1, has left the organisation. Save the report to become its owner.</source>
-        <translation>Der Eigentümer %1 hat die Organisation verlassen. Speichern Sie den Bericht, um Eigentümer zu werden.</translation>
-    </message>
-    <message>
-        <source>A report needs an owner: save it as a user or with a service account token.</source>
-        <translation>Ein Bericht braucht einen Eigentümer: Speichern Sie ihn als Benutzer oder mit dem Token eines Dienstkontos.</translation>
-    </message>
-    <message>
-        <source>An organisation can have at most %1 reports. Delete one first.</source>
-        <translation>Eine Organisation kann höchstens %1 Berichte haben. Löschen Sie zuerst einen.</translation>
-    </message>
-    <message>
-        <source>Someone else has changed the report. Reload it and try again.</source>
-        <translation>Jemand anderes hat den Bericht geändert. Laden Sie ihn neu und versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>%1 runs of this report are waiting already. See its history.</source>
-        <translation>%1 Läufe dieses Berichts warten bereits. Siehe den Verlauf.</translation>
-    </message>
-    <message>
-        <source>Report not found</source>
-        <translation>Bericht nicht gefunden</translation>
+        <source>Too many unknown tokens: try again in 10 seconds</source>
+        <comment>auth.tooManyUnknownTokens</comment>
+        <translation>Zu viele unbekannte Tokens: Versuchen Sie es in 10 Sekunden noch einmal</translation>
     </message>
     <message>
         <source>Nearly all users sign in through %1, which is not a trusted proxy. They count as one client, so one user&apos;s wrong passwords slow down the others.</source>
+        <comment>auth.untrustedProxy</comment>
         <translation>Fast alle Benutzer melden sich über %1 an, das kein vertrauenswürdiger Proxy ist. Sie zählen als ein Client, daher bremsen falsche Passwörter eines Benutzers die anderen.</translation>
     </message>
     <message>
         <source>If that is your load balancer, add it to [server] trusted_proxies on all nodes, and restart them.</source>
+        <comment>auth.untrustedProxyAdvice</comment>
         <translation>Wenn das Ihr Load Balancer ist, tragen Sie ihn auf allen Knoten in [server] trusted_proxies ein und starten Sie diese neu.</translation>
     </message>
     <message>
-        <source>More than one node is named %1.</source>
-        <translation>Mehrere Knoten heißen %1.</translation>
+        <source>%1 backtests are already running on this node: try again in a moment</source>
+        <comment>backtest.busy</comment>
+        <translation>auf diesem Knoten laufen bereits %1 Backtests: Versuchen Sie es gleich noch einmal</translation>
     </message>
     <message>
-        <source>Give each node a unique instance_name.</source>
-        <translation>Geben Sie jedem Knoten einen eindeutigen instance_name.</translation>
+        <source>the backtest was cancelled</source>
+        <comment>backtest.cancelled</comment>
+        <translation>der Backtest wurde abgebrochen</translation>
     </message>
     <message>
-        <source>Check the log on its machine, and restart the node if it should be running.</source>
-        <translation>Prüfen Sie das Protokoll auf seinem Rechner und starten Sie den Knoten neu, falls er laufen soll.</translation>
+        <source>expected the change to test in rule, policies or bulk, got none of them</source>
+        <comment>backtest.changeMissing</comment>
+        <translation>erwartet wird das Bearbeitete als rule, policies oder bulk; erhalten: nichts davon</translation>
     </message>
     <message>
-        <source>the node is starting</source>
-        <translation>der Knoten startet</translation>
+        <source>query %1 on data source &quot;%2&quot;: %3</source>
+        <comment>backtest.dataSourceFailed</comment>
+        <translation>Abfrage %1 fragt „%2“ ab: %3</translation>
     </message>
     <message>
-        <source>the database is read-only</source>
-        <translation>die Datenbank ist schreibgeschützt</translation>
+        <source>intervalSeconds is %1, expected a multiple of 10, up to one week</source>
+        <comment>backtest.invalidInterval</comment>
+        <translation>intervalSeconds ist %1; erwartet wird ein Vielfaches von 10 bis zu einer Woche</translation>
     </message>
     <message>
-        <source>the database is unreachable</source>
-        <translation>die Datenbank ist nicht erreichbar</translation>
+        <source>from is %1 and to is %2: expected a time range in the past of at most 7 days</source>
+        <comment>backtest.invalidTimeRange</comment>
+        <translation>from ist %1 und to ist %2: erwartet wird ein vergangener Zeitraum von höchstens 7 Tagen</translation>
     </message>
     <message>
-        <source>the node is shutting down</source>
-        <translation>der Knoten wird heruntergefahren</translation>
+        <source>The data source was queried in long time ranges. Results may differ for a query that aggregates over its whole range.</source>
+        <comment>backtest.longRangesQueried</comment>
+        <translation>Die Datenquelle wurde in langen Abschnitten abgefragt: Eine Abfrage, die ihren ganzen Zeitraum zusammenfasst, kann abweichen.</translation>
     </message>
     <message>
-        <source>the node is draining</source>
-        <translation>der Knoten wird entlastet</translation>
+        <source>Only the first %1 notifications are listed. The counts include all of them.</source>
+        <comment>backtest.notificationsTruncated</comment>
+        <translation>Nur die ersten %1 Benachrichtigungen sind aufgeführt. Gezählt werden alle.</translation>
     </message>
     <message>
-        <source>Make the directory [paths] provisioning identical on all nodes.</source>
-        <translation>Gleichen Sie das Verzeichnis [paths] provisioning auf allen Knoten an.</translation>
+        <source>Policies or contact points have changed since the start of this time range. &quot;Before&quot; uses the current ones.</source>
+        <comment>backtest.policiesChanged</comment>
+        <translation>Richtlinien oder Kontaktpunkte haben sich seit Beginn dieses Zeitraums geändert: „vorher“ gilt nach den heutigen.</translation>
     </message>
     <message>
-        <source>Set the same value on all nodes, and restart the nodes that you changed.</source>
-        <translation>Setzen Sie auf allen Knoten denselben Wert und starten Sie die geänderten Knoten neu.</translation>
+        <source>query %1: %2</source>
+        <comment>backtest.queryFailed</comment>
+        <translation>Abfrage %1: %2</translation>
     </message>
     <message>
-        <source>Set %1 to the same value on all nodes, and restart the nodes that you changed.</source>
-        <translation>Setzen Sie %1 auf allen Knoten auf denselben Wert und starten Sie die geänderten Knoten neu.</translation>
+        <source>query %1 returns no timestamps, so it must run once for each evaluation: choose a shorter time range</source>
+        <comment>backtest.queryWithoutTimes</comment>
+        <translation>Abfrage %1 liefert keine Zeiten und wird daher für jede Auswertung gestellt: Wählen Sie einen kürzeren Zeitraum</translation>
     </message>
     <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 min %2 s</translation>
+        <source>the backtest did not finish within %1 s: choose a shorter time range</source>
+        <comment>backtest.timeout</comment>
+        <translation>der Backtest war nach %1 s nicht fertig: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>alerts change state more than %1 times: choose a shorter time range</source>
+        <comment>backtest.tooManyChanges</comment>
+        <translation>Alarme ändern sich öfter als %1-mal: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>the backtest needs %1 queries, and the limit is %2: choose a shorter time range or fewer rules</source>
+        <comment>backtest.tooManyQueries</comment>
+        <translation>der Backtest braucht %1 Abfragen, das Limit ist %2: Wählen Sie einen kürzeren Zeitraum oder weniger Regeln</translation>
+    </message>
+    <message>
+        <source>alerts changed state more than %1 times: choose a shorter time range</source>
+        <comment>backtest.tooManyRecordedChanges</comment>
+        <translation>Alarme haben sich öfter als %1-mal geändert: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>the rule has too many series for %1 queries: choose a shorter time range</source>
+        <comment>backtest.tooManySeries</comment>
+        <translation>die Regel hat zu viele Serien für %1 Abfragen: Wählen Sie einen kürzeren Zeitraum</translation>
+    </message>
+    <message>
+        <source>rules cannot query data sources of type &quot;%1&quot;</source>
+        <comment>backtest.unsupportedDataSource</comment>
+        <translation>Regeln können Datenquellen vom Typ „%1“ nicht abfragen</translation>
+    </message>
+    <message>
+        <source>All %1 nodes are ready.</source>
+        <comment>cluster.allNodesReady</comment>
+        <translation>Alle %1 Knoten sind bereit.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 differs from the database clock by up to %2 ms.</source>
+        <comment>cluster.clockOffset</comment>
+        <translation>Die Uhr von %1 weicht um bis zu %2 ms von der Uhr der Datenbank ab.</translation>
+    </message>
+    <message>
+        <source>Synchronise the clocks of the nodes and the database server, for example with chrony.</source>
+        <comment>cluster.clockOffsetAdvice</comment>
+        <translation>Synchronisieren Sie die Uhren der Knoten und des Datenbankservers, zum Beispiel mit chrony.</translation>
+    </message>
+    <message>
+        <source>[security] secret_key differs from the cluster&apos;s key</source>
+        <comment>cluster.configuredKeyMismatch</comment>
+        <translation>[security] secret_key ist nicht der, mit dem der Cluster angelegt wurde</translation>
     </message>
     <message>
         <source>The data directory was copied from a running node, so this node was given a new identity.</source>
+        <comment>cluster.dataDirectoryCopied</comment>
         <translation>Das Datenverzeichnis wurde von einem laufenden Knoten kopiert, daher hat dieser Knoten eine neue Identität erhalten.</translation>
     </message>
     <message>
         <source>Give each node its own data directory. No other action is needed.</source>
+        <comment>cluster.dataDirectoryCopiedAdvice</comment>
         <translation>Geben Sie jedem Knoten ein eigenes Datenverzeichnis. Sonst ist nichts zu tun.</translation>
     </message>
     <message>
-        <source>The schema of the database needs release %1 or later, so nodes of release %2 refuse all requests.</source>
-        <translation>Das Schema der Datenbank erfordert Version %1 oder neuer, daher lehnen Knoten der Version %2 alle Anfragen ab.</translation>
+        <source>the database is not responding</source>
+        <comment>cluster.databaseNotResponding</comment>
+        <translation>die Datenbank antwortet nicht</translation>
     </message>
     <message>
-        <source>nodes of an older release are still running; upgrade or stop them (the log names them)</source>
-        <translation>Knoten einer älteren Version laufen noch; aktualisieren oder beenden Sie sie (das Protokoll nennt sie)</translation>
+        <source>the database is read-only</source>
+        <comment>cluster.databaseReadOnly</comment>
+        <translation>die Datenbank ist schreibgeschützt</translation>
     </message>
     <message>
-        <source>another node migrates the database</source>
-        <translation>ein anderer Knoten migriert die Datenbank</translation>
+        <source>the database is unreachable</source>
+        <comment>cluster.databaseUnreachable</comment>
+        <translation>die Datenbank ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>a node with the same identity is running elsewhere</source>
+        <comment>cluster.duplicateIdentity</comment>
+        <translation>ein Knoten mit derselben Identität läuft anderswo</translation>
+    </message>
+    <message>
+        <source>More than one node is named %1.</source>
+        <comment>cluster.duplicateNodeName</comment>
+        <translation>Mehrere Knoten heißen %1.</translation>
+    </message>
+    <message>
+        <source>Give each node a unique instance_name.</source>
+        <comment>cluster.duplicateNodeNameAdvice</comment>
+        <translation>Geben Sie jedem Knoten einen eindeutigen instance_name.</translation>
+    </message>
+    <message>
+        <source>[security] secret_key is not set, and the key that this node generated does not match the cluster&apos;s key</source>
+        <comment>cluster.generatedKeyMismatch</comment>
+        <translation>[security] secret_key ist nicht gesetzt, und der, den dieser Knoten erzeugt hat, ist nicht der des Clusters</translation>
+    </message>
+    <message>
+        <source>the lease %1 is now held by another node</source>
+        <comment>cluster.leaseLost</comment>
+        <translation>die Lease %1 hat inzwischen einen anderen Inhaber</translation>
+    </message>
+    <message>
+        <source>Connect the nodes to PostgreSQL directly, or through a pooler in session mode instead of transaction mode.</source>
+        <comment>cluster.listenNotifyAdvice</comment>
+        <translation>Verbinden Sie die Knoten ohne Pooler im Transaktionsmodus mit PostgreSQL oder verwenden Sie einen im Sitzungsmodus.</translation>
     </message>
     <message>
         <source>This node receives no LISTEN/NOTIFY messages from PostgreSQL, so it sees changes from other nodes up to a second later.</source>
+        <comment>cluster.listenNotifyUnavailable</comment>
         <translation>Dieser Knoten erhält keine LISTEN/NOTIFY-Nachrichten von PostgreSQL und sieht Änderungen anderer Knoten daher bis zu einer Sekunde später.</translation>
     </message>
     <message>
+        <source>A schema migration has made no progress for %1 minutes.</source>
+        <comment>cluster.migrationStalled</comment>
+        <translation>Eine Migration des Schemas kommt seit %1 Minuten nicht voran.</translation>
+    </message>
+    <message>
+        <source>Search the node logs for &quot;migration&quot;, and check the database for statements that are waiting for a lock.</source>
+        <comment>cluster.migrationStalledAdvice</comment>
+        <translation>Suchen Sie in den Logs der Knoten nach „migration“ und in der Datenbank nach Anweisungen, die auf eine Sperre warten.</translation>
+    </message>
+    <message>
+        <source>Nodes of releases %1 to %2 have run side by side for a day.</source>
+        <comment>cluster.mixedReleases</comment>
+        <translation>Knoten der Releases %1 bis %2 laufen seit einem Tag nebeneinander.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade: install the same version on all nodes.</source>
+        <comment>cluster.mixedReleasesAdvice</comment>
+        <translation>Schließen Sie das Upgrade ab: Installieren Sie auf allen Knoten dieselbe Version.</translation>
+    </message>
+    <message>
+        <source>No node is ready.</source>
+        <comment>cluster.noNodeReady</comment>
+        <translation>Kein Knoten ist bereit.</translation>
+    </message>
+    <message>
+        <source>Check the log on its machine, and restart the node if it should be running.</source>
+        <comment>cluster.nodeDownAdvice</comment>
+        <translation>Prüfen Sie das Protokoll auf seinem Rechner und starten Sie den Knoten neu, falls er laufen soll.</translation>
+    </message>
+    <message>
+        <source>the node is draining</source>
+        <comment>cluster.nodeDraining</comment>
+        <translation>der Knoten wird entlastet</translation>
+    </message>
+    <message>
+        <source>the node is shutting down</source>
+        <comment>cluster.nodeShuttingDown</comment>
+        <translation>der Knoten wird heruntergefahren</translation>
+    </message>
+    <message>
+        <source>the node is starting</source>
+        <comment>cluster.nodeStarting</comment>
+        <translation>der Knoten startet</translation>
+    </message>
+    <message>
+        <source>nodes of an older release are still running; upgrade or stop them (see the log for their names)</source>
+        <comment>cluster.olderNodesRunning</comment>
+        <translation>Knoten einer älteren Version laufen noch; aktualisieren oder beenden Sie sie (das Protokoll nennt sie)</translation>
+    </message>
+    <message>
+        <source>Make the directory [paths] provisioning identical on all nodes.</source>
+        <comment>cluster.provisioningAdvice</comment>
+        <translation>Gleichen Sie das Verzeichnis [paths] provisioning auf allen Knoten an.</translation>
+    </message>
+    <message>
+        <source>The provisioning files of %1 differ from those of %2, which are the ones applied.</source>
+        <comment>cluster.provisioningDiffers</comment>
+        <translation>Die Provisioning-Dateien von %1 sind andere als die von %2, die angewendet werden.</translation>
+    </message>
+    <message>
+        <source>The provisioning files differ between %1, so changes to them are not applied.</source>
+        <comment>cluster.provisioningUndecided</comment>
+        <translation>Die Provisioning-Dateien unterscheiden sich zwischen %1; Änderungen daran werden deshalb nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>All nodes are ready, but there are warnings.</source>
+        <comment>cluster.readyWithWarnings</comment>
+        <translation>Alle Knoten sind bereit, aber es gibt Warnungen.</translation>
+    </message>
+    <message>
+        <source>Start Redis, or correct [live] ha_engine_address. No data is lost in the meantime.</source>
+        <comment>cluster.redisAdvice</comment>
+        <translation>Starten Sie Redis oder korrigieren Sie [live] ha_engine_address; bis dahin geht nichts verloren.</translation>
+    </message>
+    <message>
         <source>Redis is unreachable from this node, so it sees changes from other nodes up to a second later.</source>
+        <comment>cluster.redisUnreachable</comment>
         <translation>Redis ist von diesem Knoten aus nicht erreichbar, daher sieht er Änderungen anderer Knoten bis zu einer Sekunde später.</translation>
     </message>
     <message>
-        <source>The first %1 of %2 values are shown.</source>
-        <translation>Die ersten %1 von %2 Werten werden angezeigt.</translation>
+        <source>another node is migrating the schema</source>
+        <comment>cluster.schemaMigrating</comment>
+        <translation>ein anderer Knoten migriert das Schema</translation>
     </message>
     <message>
-        <source>This visualization shows %1 of %2 frames. Use a table to see the others, or combine them with a transformation.</source>
-        <translation>Diese Visualisierung zeigt %1 von %2 Frames. Die übrigen sehen Sie in einer Tabelle, oder Sie führen sie mit einer Transformation zusammen.</translation>
+        <source>The database schema requires release %1 or later, so nodes of release %2 refuse all requests.</source>
+        <comment>cluster.schemaTooNew</comment>
+        <translation>Das Schema der Datenbank erfordert Version %1 oder neuer, daher lehnen Knoten der Version %2 alle Anfragen ab.</translation>
     </message>
     <message>
-        <source>Resolved: %L1</source>
-        <translation>Behoben: %L1</translation>
+        <source>Upgrade the node to release %1 or later.</source>
+        <comment>cluster.schemaTooNewAdvice</comment>
+        <translation>Aktualisieren Sie den Knoten auf Release %1 oder neuer.</translation>
     </message>
     <message>
-        <source>The first %1 of %2 columns are shown.</source>
-        <translation>Die ersten %1 von %2 Spalten werden angezeigt.</translation>
+        <source>secret_key of %1 differs from the cluster&apos;s key, so the node refuses requests.</source>
+        <comment>cluster.secretKeyMismatch</comment>
+        <translation>Der secret_key von %1 weicht vom Schlüssel des Clusters ab, daher lehnt der Knoten Anfragen ab.</translation>
     </message>
     <message>
-        <source>%1 was shut down.</source>
-        <extracomment>%1: a node</extracomment>
-        <translation>%1 wurde heruntergefahren.</translation>
+        <source>Set its [security] secret_key to that of the other nodes and restart it. A node without this setting generates a key and stores it in the file secret_key in its data directory.</source>
+        <comment>cluster.secretKeyMismatchAdvice</comment>
+        <translation>Geben Sie ihm den [security] secret_key der anderen Knoten und starten Sie ihn neu. Ein Knoten, auf dem keiner gesetzt ist, hat einen eigenen erzeugt: die Datei secret_key in seinem Datenordner.</translation>
     </message>
     <message>
-        <source>%1 drained %2.</source>
-        <extracomment>%1: a user, %2: a node</extracomment>
-        <translation>%1 hat %2 entlastet.</translation>
+        <source>Set %1 to the same value on all nodes, and restart the nodes that you changed.</source>
+        <comment>cluster.settingAdvice</comment>
+        <translation>Setzen Sie %1 auf allen Knoten auf denselben Wert und starten Sie die geänderten Knoten neu.</translation>
     </message>
     <message>
-        <source>%1 resumed %2.</source>
-        <extracomment>%1: a user, %2: a node</extracomment>
-        <translation>%1 hat %2 wieder in Betrieb genommen.</translation>
+        <source>%1 of %2 differs from that of %3.</source>
+        <comment>cluster.settingDiffers</comment>
+        <translation>%1 ist auf %2 anders als auf %3.</translation>
     </message>
     <message>
-        <source>The database was unavailable for %1.</source>
-        <extracomment>%1: a duration, such as 1 min 17 s</extracomment>
-        <translation>Die Datenbank war %1 lang nicht verfügbar.</translation>
+        <source>%1 differs between %2.</source>
+        <comment>cluster.settingUndecided</comment>
+        <translation>%1 unterscheidet sich zwischen %2.</translation>
     </message>
     <message>
-        <source>%1 stopped unexpectedly.</source>
-        <extracomment>%1: one node or several</extracomment>
-        <translation>Unerwartet beendet: %1.</translation>
+        <source>Set the same value on all nodes, and restart the nodes that you changed.</source>
+        <comment>cluster.settingsAdvice</comment>
+        <translation>Setzen Sie auf allen Knoten denselben Wert und starten Sie die geänderten Knoten neu.</translation>
+    </message>
+    <message>
+        <source>The node is ready.</source>
+        <comment>cluster.singleNodeReady</comment>
+        <translation>Der Knoten ist bereit.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes are ready; not ready: %3.</source>
+        <comment>cluster.someNodesReady</comment>
+        <translation>%1 von %2 Knoten bereit; nicht bereit: %3.</translation>
+    </message>
+    <message>
+        <source>startup was aborted</source>
+        <comment>cluster.startupAborted</comment>
+        <translation>der Start wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>upgrade or stop these nodes first: %1</source>
+        <comment>cluster.upgradeNodesFirst</comment>
+        <translation>aktualisieren oder beenden Sie zuerst diese Knoten: %1</translation>
+    </message>
+    <message>
+        <source>Resolved: %1</source>
+        <comment>cluster.warningResolved</comment>
+        <translation>Behoben: %1</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <comment>common.bytes</comment>
+        <translation>%1 Bytes</translation>
+    </message>
+    <message>
+        <source>Internal error</source>
+        <comment>common.internalError</comment>
+        <translation>Interner Fehler</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <comment>common.moreNotShown</comment>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <comment>common.notFound</comment>
+        <translation>Nicht gefunden</translation>
+    </message>
+    <message>
+        <source>the item is not in the trash, or its uid is in use again</source>
+        <comment>content.notInTrash</comment>
+        <translation>das Element ist nicht im Papierkorb, oder seine uid ist wieder vergeben</translation>
+    </message>
+    <message>
+        <source>uid &quot;%1&quot; belongs to an item in the trash: choose another uid</source>
+        <comment>content.uidInTrash</comment>
+        <translation>die uid „%1“ gehört zu einem Element im Papierkorb: Erwartet wird eine andere</translation>
+    </message>
+    <message>
+        <source>uid contains illegal characters</source>
+        <comment>content.uidInvalid</comment>
+        <translation>die uid enthält unzulässige Zeichen</translation>
+    </message>
+    <message>
+        <source>uid too long, max 40 characters</source>
+        <comment>content.uidTooLong</comment>
+        <translation>die uid ist zu lang, erlaubt sind höchstens 40 Zeichen</translation>
+    </message>
+    <message>
+        <source>the organisation&apos;s content version has not been initialised yet</source>
+        <comment>content.versionMissing</comment>
+        <translation>die Inhaltsversion der Organisation ist noch nicht initialisiert</translation>
+    </message>
+    <message>
+        <source>Data source is read only</source>
+        <comment>correlations.dataSourceReadOnly</comment>
+        <translation>Die Datenquelle ist schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>At least one of label, description or config is required</source>
+        <comment>correlations.emptyUpdate</comment>
+        <translation>Mindestens eines von label, description und config ist nötig</translation>
+    </message>
+    <message>
+        <source>label has %1 characters: at most %2 are accepted</source>
+        <comment>correlations.labelTooLong</comment>
+        <translation>label hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>Correlation not found</source>
+        <comment>correlations.notFound</comment>
+        <translation>Korrelation nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Source data source not found</source>
+        <comment>correlations.sourceNotFound</comment>
+        <translation>Ausgangsdatenquelle nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Access denied to this dashboard</source>
+        <comment>dashboards.accessDenied</comment>
+        <translation>Kein Zugriff auf dieses Dashboard</translation>
+    </message>
+    <message>
+        <source>Folder not found</source>
+        <comment>dashboards.folderNotFound</comment>
+        <translation>Ordner nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Initial save</source>
+        <comment>dashboards.initialSave</comment>
+        <translation>Erstmals gespeichert</translation>
+    </message>
+    <message>
+        <source>the input &quot;%1&quot; has no value: add it to inputs</source>
+        <comment>dashboards.inputMissing</comment>
+        <translation>die Eingabe „%1“ hat keinen Wert: Erwartet wird einer in inputs</translation>
+    </message>
+    <message>
+        <source>expected classic, upgraded, v2 or stored, got &quot;%1&quot;</source>
+        <comment>dashboards.invalidFormat</comment>
+        <translation>erwartet wird classic, upgraded, v2 oder stored; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>annotation queries</source>
+        <comment>dashboards.itemAnnotationQueries</comment>
+        <translation>Annotationsabfragen</translation>
+    </message>
+    <message>
+        <source>conditions in one rule</source>
+        <comment>dashboards.itemConditions</comment>
+        <translation>Bedingungen in einer Regel</translation>
+    </message>
+    <message>
+        <source>links</source>
+        <comment>dashboards.itemLinks</comment>
+        <translation>Links</translation>
+    </message>
+    <message>
+        <source>panels</source>
+        <comment>dashboards.itemPanels</comment>
+        <translation>Panels</translation>
+    </message>
+    <message>
+        <source>queries in one panel</source>
+        <comment>dashboards.itemQueries</comment>
+        <translation>Abfragen in einem Panel</translation>
+    </message>
+    <message>
+        <source>quick ranges</source>
+        <comment>dashboards.itemQuickRanges</comment>
+        <translation>Schnellzeiträume</translation>
+    </message>
+    <message>
+        <source>panels in one row</source>
+        <comment>dashboards.itemRowPanels</comment>
+        <translation>Panels in einer Zeile</translation>
+    </message>
+    <message>
+        <source>variables</source>
+        <comment>dashboards.itemVariables</comment>
+        <translation>Variablen</translation>
+    </message>
+    <message>
+        <source>There are %1 %2; only the first %3 are used</source>
+        <comment>dashboards.itemsLimited</comment>
+        <translation>Es sind %1 %2; die ersten %3 werden gelesen</translation>
+    </message>
+    <message>
+        <source>%1 (line %2; JSON does not allow comments or trailing commas)</source>
+        <comment>dashboards.jsonSyntaxHint</comment>
+        <translation>%1 (Zeile %2; JSON kennt keine Kommentare und kein Komma vor einer schließenden Klammer)</translation>
+    </message>
+    <message>
+        <source>Dashboard must be set</source>
+        <comment>dashboards.missing</comment>
+        <translation>Das Dashboard muss angegeben werden</translation>
+    </message>
+    <message>
+        <source>A dashboard with the same name in the folder already exists</source>
+        <comment>dashboards.nameExists</comment>
+        <translation>Ein Dashboard mit diesem Namen gibt es im Ordner schon</translation>
+    </message>
+    <message>
+        <source>Dashboard not found</source>
+        <comment>dashboards.notFound</comment>
+        <translation>Dashboard nicht gefunden</translation>
+    </message>
+    <message>
+        <source>provisioned dashboard cannot be deleted</source>
+        <comment>dashboards.provisionedDelete</comment>
+        <translation>ein provisioniertes Dashboard lässt sich nicht löschen</translation>
+    </message>
+    <message>
+        <source>Cannot save provisioned dashboard</source>
+        <comment>dashboards.provisionedSave</comment>
+        <translation>Ein provisioniertes Dashboard lässt sich nicht speichern</translation>
+    </message>
+    <message>
+        <source>Restored from version %1</source>
+        <comment>dashboards.restoredFromVersion</comment>
+        <translation>Wiederhergestellt aus Version %1</translation>
+    </message>
+    <message>
+        <source>Dashboard name cannot be the same as folder</source>
+        <comment>dashboards.sameNameAsFolder</comment>
+        <translation>Das Dashboard darf nicht wie der Ordner heißen</translation>
+    </message>
+    <message>
+        <source>Access denied to save dashboard</source>
+        <comment>dashboards.saveDenied</comment>
+        <translation>Sie dürfen das Dashboard nicht speichern</translation>
+    </message>
+    <message>
+        <source>Failed to save dashboard: %1</source>
+        <comment>dashboards.saveFailed</comment>
+        <translation>Das Dashboard wurde nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Dashboard title cannot be empty</source>
+        <comment>dashboards.titleEmpty</comment>
+        <translation>Der Titel des Dashboards darf nicht leer sein</translation>
+    </message>
+    <message>
+        <source>dashboard title has %1 characters: at most %2 are accepted</source>
+        <comment>dashboards.titleTooLong</comment>
+        <translation>der Titel des Dashboards hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>dashboard has %1 bytes of text: the limit for viewers is 1 MiB</source>
+        <comment>dashboards.tooLargeForViewers</comment>
+        <translation>das Dashboard hat %1 Bytes Text: Für Betrachter wird höchstens 1 MiB gelesen</translation>
+    </message>
+    <message>
+        <source>A dashboard with the same uid already exists</source>
+        <comment>dashboards.uidExists</comment>
+        <translation>Ein Dashboard mit dieser uid gibt es schon</translation>
+    </message>
+    <message>
+        <source>apiVersion is &quot;%1&quot;: expected v0alpha1, v1beta1, v1, v2alpha1, v2beta1 or v2</source>
+        <comment>dashboards.unknownApiVersion</comment>
+        <translation>apiVersion ist „%1“: Erwartet wird v0alpha1, v1beta1, v1, v2alpha1, v2beta1 oder v2</translation>
+    </message>
+    <message>
+        <source>The dashboard has been changed by someone else</source>
+        <comment>dashboards.versionConflict</comment>
+        <translation>Jemand anderes hat das Dashboard geändert</translation>
+    </message>
+    <message>
+        <source>Dashboard version not found</source>
+        <comment>dashboards.versionNotFound</comment>
+        <translation>Version des Dashboards nicht gefunden</translation>
+    </message>
+    <message>
+        <source>the YAML has %1 dashboards: expected one</source>
+        <comment>dashboards.yamlHasSeveral</comment>
+        <translation>das YAML enthält %1 Dashboards: Erwartet wird eines</translation>
+    </message>
+    <message>
+        <source>the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON</source>
+        <comment>dashboards.yamlTooLarge</comment>
+        <translation>das YAML hat %1 Bytes: Erlaubt sind höchstens 8 MiB, bei JSON 16 MiB</translation>
+    </message>
+    <message>
+        <source>The database denied access</source>
+        <comment>database.accessDenied</comment>
+        <translation>Die Datenbank verweigert den Zugriff</translation>
+    </message>
+    <message>
+        <source>The database is busy</source>
+        <comment>database.busy</comment>
+        <translation>Die Datenbank ist beschäftigt</translation>
+    </message>
+    <message>
+        <source>The database is not confirming commits: its synchronous standby may be down, or its log disk may be stalled. A change that was in progress may still take effect</source>
+        <comment>database.commitUnconfirmed</comment>
+        <translation>Die Datenbank bestätigt keine Commits: Vielleicht fehlt ihr synchrones Standby, oder die Platte ihres Logs stockt. Eine laufende Änderung kann noch wirksam werden</translation>
+    </message>
+    <message>
+        <source>the connection is closed</source>
+        <comment>database.connectionClosed</comment>
+        <translation>die Verbindung ist geschlossen</translation>
+    </message>
+    <message>
+        <source>The database disk is full or not writable; free some space on it</source>
+        <comment>database.diskFull</comment>
+        <translation>Die Platte der Datenbank ist voll oder nicht beschreibbar; schaffen Sie dort Platz</translation>
+    </message>
+    <message>
+        <source>An entry with these values already exists</source>
+        <comment>database.duplicateEntry</comment>
+        <translation>Einen Eintrag mit diesen Werten gibt es schon</translation>
+    </message>
+    <message>
+        <source>an earlier statement failed</source>
+        <comment>database.earlierStatementFailed</comment>
+        <translation>eine frühere Anweisung ist gescheitert</translation>
+    </message>
+    <message>
+        <source>larger than max_allowed_packet</source>
+        <comment>database.exceedsMaxPacket</comment>
+        <translation>größer als max_allowed_packet</translation>
+    </message>
+    <message>
+        <source>The database file is corrupt; stop the node and restore a backup</source>
+        <comment>database.fileCorrupt</comment>
+        <translation>Die Datei der Datenbank ist beschädigt; halten Sie den Knoten an, und spielen Sie eine Sicherung ein</translation>
+    </message>
+    <message>
+        <source>the current user cannot read and write %1; make that user the owner of the file</source>
+        <comment>database.filePermissions</comment>
+        <translation>der ausführende Benutzer darf %1 nicht lesen und schreiben; übereignen Sie ihm die Datei</translation>
+    </message>
+    <message>
+        <source>The database file was deleted or replaced while the node was using it; stop the node, delete the -wal and -shm files next to it, and start the node again</source>
+        <comment>database.fileReplaced</comment>
+        <translation>Die Datei der Datenbank wurde gelöscht oder ersetzt, während der Knoten sie nutzte; halten Sie ihn an, löschen Sie die Dateien -wal und -shm daneben, und starten Sie ihn wieder</translation>
+    </message>
+    <message>
+        <source>the file does not exist or is not readable by the current user</source>
+        <comment>database.fileUnreadable</comment>
+        <translation>es gibt keine solche Datei, die der ausführende Benutzer lesen darf</translation>
+    </message>
+    <message>
+        <source>the database contains tables of another application, such as &quot;%1&quot;; expected an empty database</source>
+        <comment>database.foreignTables</comment>
+        <translation>die Datenbank enthält Tabellen eines anderen Programms, etwa „%1“; erwartet wird eine leere Datenbank</translation>
+    </message>
+    <message>
+        <source>%1; free some space on its disk</source>
+        <comment>database.freeSpaceAdvice</comment>
+        <translation>%1; schaffen Sie Platz auf ihrer Platte</translation>
+    </message>
+    <message>
+        <source>it is a Galera cluster (wsrep_on), whose nodes do not share locks; use a single primary</source>
+        <comment>database.galeraUnsupported</comment>
+        <translation>es ist ein Galera-Cluster (wsrep_on), dessen Knoten keine Sperren teilen; nutzen Sie einen einzigen Primärserver</translation>
+    </message>
+    <message>
+        <source>no database host is configured</source>
+        <comment>database.hostMissing</comment>
+        <translation>es ist kein Datenbank-Host eingestellt</translation>
+    </message>
+    <message>
+        <source>expected postgres://…, mysql://… or sqlite3:///path</source>
+        <comment>database.invalidUrl</comment>
+        <translation>erwartet wird postgres://…, mysql://… oder sqlite3:///pfad</translation>
+    </message>
+    <message>
+        <source>%1 holds the schema migration lock and has made no progress for %2 s</source>
+        <comment>database.migrationLockStalled</comment>
+        <translation>%1 hält die Migrationssperre der Datenbank, und seit %2 s geht nichts voran</translation>
+    </message>
+    <message>
+        <source>it is a multi-primary group (group_replication_single_primary_mode=OFF); use a single primary</source>
+        <comment>database.multiPrimaryUnsupported</comment>
+        <translation>es ist eine Gruppe mit mehreren Primärservern (group_replication_single_primary_mode=OFF); nutzen Sie einen einzigen</translation>
+    </message>
+    <message>
+        <source>expected the database name after the host, as in …@host:port/name</source>
+        <comment>database.nameMissing</comment>
+        <translation>nach dem Host wird der Name der Datenbank erwartet, wie in …@host:port/name</translation>
+    </message>
+    <message>
+        <source>The database is not responding</source>
+        <comment>database.notResponding</comment>
+        <translation>Die Datenbank antwortet nicht</translation>
+    </message>
+    <message>
+        <source>text must not contain the character U+0000</source>
+        <comment>database.nulCharacter</comment>
+        <translation>Text darf das Zeichen U+0000 nicht enthalten</translation>
+    </message>
+    <message>
+        <source>%1 is still running; upgrade it to release %2, or stop it, before release %3 changes the schema</source>
+        <comment>database.oldNodeRunning</comment>
+        <translation>%1 läuft noch; aktualisieren Sie den Knoten auf Release %2, oder halten Sie ihn an, bevor Release %3 das Schema ändert</translation>
+    </message>
+    <message>
+        <source>The data is too large for the database; increase its max_allowed_packet setting</source>
+        <comment>database.packetTooLarge</comment>
+        <translation>Das ist mehr, als die Datenbank auf einmal annimmt; erhöhen Sie ihre Einstellung max_allowed_packet</translation>
+    </message>
+    <message>
+        <source>A prepared statement no longer exists in the database</source>
+        <comment>database.preparedStatementLost</comment>
+        <translation>Eine vorbereitete Anweisung existiert in der Datenbank nicht mehr</translation>
+    </message>
+    <message>
+        <source>The database is currently read-only</source>
+        <comment>database.readOnly</comment>
+        <translation>Die Datenbank nimmt zurzeit keine Änderungen an</translation>
+    </message>
+    <message>
+        <source>it is a replica or read-only</source>
+        <comment>database.replica</comment>
+        <translation>es ist ein Replikat oder schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>The database has run out of connections or memory</source>
+        <comment>database.resourcesExhausted</comment>
+        <translation>Die Datenbank hat keine Verbindungen oder keinen Speicher mehr frei</translation>
+    </message>
+    <message>
+        <source>%1; replace it with a backup, or move it away to start with an empty database</source>
+        <comment>database.restoreAdvice</comment>
+        <translation>%1; setzen Sie eine Sicherung an ihre Stelle, oder verschieben Sie sie, um mit einer leeren Datenbank zu beginnen</translation>
+    </message>
+    <message>
+        <source>expected a file path after sqlite3://</source>
+        <comment>database.sqlitePathMissing</comment>
+        <translation>nach sqlite3:// wird der Pfad einer Datei erwartet</translation>
+    </message>
+    <message>
+        <source>its binlog_format is STATEMENT, which cannot replicate the nodes&apos; writes; set binlog_format=ROW</source>
+        <comment>database.statementBinlog</comment>
+        <translation>binlog_format ist STATEMENT, womit sich nicht protokollieren lässt, was Knoten schreiben; setzen Sie binlog_format=ROW</translation>
+    </message>
+    <message>
+        <source>A database statement timed out</source>
+        <comment>database.statementTimeout</comment>
+        <translation>Die Datenbank hat eine Anweisung nicht rechtzeitig beendet</translation>
+    </message>
+    <message>
+        <source>it runs with --sysdate-is-now, which freezes SYSDATE() during a statement; remove that option</source>
+        <comment>database.sysdateIsNow</comment>
+        <translation>der Server läuft mit --sysdate-is-now, wodurch SYSDATE() stillsteht; entfernen Sie diese Option</translation>
+    </message>
+    <message>
+        <source>The database tables are missing; the database may have been dropped and recreated. Restore a backup, or run &quot;metrics-dashboard-server migrate&quot; to start with an empty database. The nodes then recover automatically</source>
+        <comment>database.tablesMissing</comment>
+        <translation>Die Tabellen der Datenbank sind weg, als wäre sie gelöscht und neu angelegt worden. Spielen Sie eine Sicherung ein, oder beginnen Sie durch „metrics-dashboard-server migrate“ mit einer leeren Datenbank; die Knoten bedienen dann von selbst wieder</translation>
+    </message>
+    <message>
+        <source>it does not support TLS, which ssl_mode %1 requires</source>
+        <comment>database.tlsUnsupported</comment>
+        <translation>der Server bietet kein TLS an, das ssl_mode %1 verlangt</translation>
+    </message>
+    <message>
+        <source>ssl_mode &quot;%1&quot; is unknown, expected disable, allow, prefer, require, verify-ca or verify-full</source>
+        <comment>database.unknownSslMode</comment>
+        <translation>ssl_mode „%1“ ist unbekannt; erwartet wird disable, allow, prefer, require, verify-ca oder verify-full</translation>
+    </message>
+    <message>
+        <source>database type &quot;%1&quot; is unknown, expected sqlite3, postgres or mysql</source>
+        <comment>database.unknownType</comment>
+        <translation>der Datenbanktyp „%1“ ist unbekannt; erwartet wird sqlite3, postgres oder mysql</translation>
+    </message>
+    <message>
+        <source>unknown parameter &quot;%1&quot;, expected sslmode, sslrootcert, sslcert, sslkey or host</source>
+        <comment>database.unknownUrlParameter</comment>
+        <translation>unbekannter Parameter „%1“; erwartet wird sslmode, sslrootcert, sslcert, sslkey oder host</translation>
+    </message>
+    <message>
+        <source>%1 at %2 cannot be used: %3</source>
+        <comment>database.unusable</comment>
+        <translation>%1 unter %2 ist nicht nutzbar: %3</translation>
+    </message>
+    <message>
+        <source>ssl_mode verify-full is not supported with MySQL, because its Qt driver cannot verify the server name; use verify-ca with the certificate of your own CA</source>
+        <comment>database.verifyFullUnsupported</comment>
+        <translation>ssl_mode verify-full ist mit MySQL nicht möglich, da dessen Qt-Treiber den Namen des Servers nicht prüfen kann; nutzen Sie verify-ca mit dem Zertifikat einer eigenen Zertifizierungsstelle</translation>
+    </message>
+    <message>
+        <source>waiting for %1 to migrate the schema</source>
+        <comment>database.waitingForMigration</comment>
+        <translation>wartet auf %1, wo die Datenbank migriert wird</translation>
+    </message>
+    <message>
+        <source>the encoding of the database %1 is %2, which cannot store all characters; create the database with ENCODING &apos;UTF8&apos;</source>
+        <comment>database.wrongEncoding</comment>
+        <translation>die Kodierung der Datenbank %1 ist %2 und fasst nicht jedes Zeichen; erwartet wird eine, die mit ENCODING &apos;UTF8&apos; angelegt ist</translation>
+    </message>
+    <message>
+        <source>Data source is working</source>
+        <comment>datasources.healthy</comment>
+        <translation>Die Datenquelle funktioniert</translation>
+    </message>
+    <message>
+        <source>expected names of 1 to %1 characters</source>
+        <comment>datasources.invalidKeyLength</comment>
+        <translation>erwartet werden Namen mit 1 bis %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>Validation error, invalid URL</source>
+        <comment>datasources.invalidUrl</comment>
+        <translation>Die URL ist ungültig</translation>
+    </message>
+    <message>
+        <source>expected a URL such as http://prometheus:9090, got &quot;%1&quot;</source>
+        <comment>datasources.invalidUrlDetail</comment>
+        <translation>erwartet wird eine URL wie http://prometheus:9090; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>data source with the same name already exists</source>
+        <comment>datasources.nameExists</comment>
+        <translation>eine Datenquelle mit diesem Namen gibt es schon</translation>
+    </message>
+    <message>
+        <source>Data source not found</source>
+        <comment>datasources.notFound</comment>
+        <translation>Datenquelle nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Cannot delete read-only data source</source>
+        <comment>datasources.readOnlyDelete</comment>
+        <translation>Eine schreibgeschützte Datenquelle lässt sich nicht löschen</translation>
+    </message>
+    <message>
+        <source>Cannot update read-only data source</source>
+        <comment>datasources.readOnlyUpdate</comment>
+        <translation>Eine schreibgeschützte Datenquelle lässt sich nicht ändern</translation>
+    </message>
+    <message>
+        <source>data source with the same uid already exists</source>
+        <comment>datasources.uidExists</comment>
+        <translation>eine Datenquelle mit dieser uid gibt es schon</translation>
+    </message>
+    <message>
+        <source>there is no data source with uid &quot;%1&quot;</source>
+        <comment>datasources.uidNotFound</comment>
+        <translation>es gibt keine Datenquelle mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>jsonData.%1 is not supported and has no effect</source>
+        <comment>datasources.unsupportedSetting</comment>
+        <translation>jsonData.%1 wird nicht unterstützt und hat keine Wirkung</translation>
+    </message>
+    <message>
+        <source>Datasource has already been updated by someone else. Please reload and try again</source>
+        <comment>datasources.versionConflict</comment>
+        <translation>Jemand anderes hat die Datenquelle inzwischen geändert. Laden Sie neu, und versuchen Sie es noch einmal</translation>
+    </message>
+    <message>
+        <source>%1 is migrating the database to %2; wait until it finishes, or for one minute if it was interrupted</source>
+        <comment>dbMigration.alreadyRunning</comment>
+        <translation>%1 migriert die Datenbank nach %2; warten Sie das Ende ab, oder eine Minute, falls die Migration unterbrochen wurde</translation>
+    </message>
+    <message>
+        <source>[database] migration_api_enabled is false; run metrics-dashboard-server migrate-database on the machine of a node</source>
+        <comment>dbMigration.apiDisabled</comment>
+        <translation>[database] migration_api_enabled ist false; führen Sie metrics-dashboard-server migrate-database auf dem Rechner eines Knotens aus</translation>
+    </message>
+    <message>
+        <source>the database migration was cancelled</source>
+        <comment>dbMigration.cancelled</comment>
+        <translation>die Datenbankmigration wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>cancelled by %1</source>
+        <comment>dbMigration.cancelledBy</comment>
+        <translation>von %1 abgebrochen</translation>
+    </message>
+    <message>
+        <source>for 10 minutes, rows were written faster than they could be copied to the new database; migrate when the load is lower</source>
+        <comment>dbMigration.cannotCatchUp</comment>
+        <translation>10 Minuten lang wurden Zeilen schneller geschrieben, als sie in die neue Datenbank kopiert werden konnten; migrieren Sie bei geringerer Last</translation>
+    </message>
+    <message>
+        <source>table %1 differs in the new database: %2 rows with the checksum %3, expected %4 with %5</source>
+        <comment>dbMigration.checksumMismatch</comment>
+        <translation>die Tabelle %1 weicht in der neuen Datenbank ab: %2 Zeilen mit der Prüfsumme %3; erwartet werden %4 mit %5</translation>
+    </message>
+    <message>
+        <source>the clocks of the two databases differ by %1 s; at most 5 s is allowed, because sessions and alerts depend on them</source>
+        <comment>dbMigration.clockOffset</comment>
+        <translation>die Uhren der beiden Datenbanken weichen um %1 s voneinander ab; erlaubt sind höchstens 5, da sich Sitzungen und Alarme nach ihnen richten</translation>
+    </message>
+    <message>
+        <source>the column %1 exists in only one of the two databases; expected the unmodified schema of this release</source>
+        <comment>dbMigration.columnMismatch</comment>
+        <translation>nur eine der beiden Datenbanken hat die Spalte %1; erwartet wird das unveränderte Schema dieses Releases</translation>
+    </message>
+    <message>
+        <source>the process that was copying the data has sent no heartbeat for a minute</source>
+        <comment>dbMigration.heartbeatLost</comment>
+        <translation>das Programm, das kopierte, hat sich eine Minute lang nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>The database migration has just finished</source>
+        <comment>dbMigration.justFinished</comment>
+        <translation>Die Datenbankmigration ist gerade abgeschlossen worden</translation>
+    </message>
+    <message>
+        <source>the database was migrated to %1</source>
+        <comment>dbMigration.migratedTo</comment>
+        <translation>die Datenbank wurde nach %1 migriert</translation>
+    </message>
+    <message>
+        <source>the database %1 is marked as migrated to itself; set [database] url</source>
+        <comment>dbMigration.migratedToItself</comment>
+        <translation>die Datenbank %1 ist als zu sich selbst migriert markiert; setzen Sie [database] url</translation>
+    </message>
+    <message>
+        <source>the database %1 was migrated to %2 with a different secret key than this node&apos;s; set [database] url to the new database</source>
+        <comment>dbMigration.migratedWithOtherKey</comment>
+        <translation>die Datenbank %1 wurde mit einem anderen geheimen Schlüssel als dem dieses Knotens nach %2 migriert; setzen Sie [database] url auf die neue Datenbank</translation>
+    </message>
+    <message>
+        <source>the node that was copying the data was stopped</source>
+        <comment>dbMigration.nodeStopped</comment>
+        <translation>der Knoten, der kopierte, wurde angehalten</translation>
+    </message>
+    <message>
+        <source>No database migration is in progress</source>
+        <comment>dbMigration.notRunning</comment>
+        <translation>Es läuft keine Datenbankmigration</translation>
+    </message>
+    <message>
+        <source>table %1 has no primary key, which the migration requires</source>
+        <comment>dbMigration.primaryKeyMissing</comment>
+        <translation>die Tabelle %1 hat keinen Primärschlüssel, den die Migration braucht</translation>
+    </message>
+    <message>
+        <source>[security] secret_key does not match the cluster&apos;s key; use the configuration of a node</source>
+        <comment>dbMigration.secretKeyMismatch</comment>
+        <translation>[security] secret_key ist nicht der des Clusters; erwartet werden die Einstellungen eines Knotens</translation>
+    </message>
+    <message>
+        <source>The configuration still refers to the old database. If that is removed, the node will not find the new database at its next start.</source>
+        <comment>dbMigration.settingsOutdated</comment>
+        <translation>Die Konfiguration nennt noch die alte Datenbank. Wird diese entfernt, findet der Knoten beim nächsten Start die neue nicht.</translation>
+    </message>
+    <message>
+        <source>Set [database] url to the new database, and restart the node.</source>
+        <comment>dbMigration.settingsOutdatedAdvice</comment>
+        <translation>Setzen Sie [database] url auf die neue Datenbank und starten Sie den Knoten neu.</translation>
+    </message>
+    <message>
+        <source>the connection to the old database was lost</source>
+        <comment>dbMigration.sourceConnectionLost</comment>
+        <translation>die Verbindung zur alten Datenbank ging verloren</translation>
+    </message>
+    <message>
+        <source>triggers in the old database</source>
+        <comment>dbMigration.sourceTriggers</comment>
+        <translation>Trigger in der alten Datenbank</translation>
+    </message>
+    <message>
+        <source>someone else has just started a database migration</source>
+        <comment>dbMigration.startedConcurrently</comment>
+        <translation>jemand anderes hat gerade eine Datenbankmigration gestartet</translation>
+    </message>
+    <message>
+        <source>the new database</source>
+        <comment>dbMigration.target</comment>
+        <translation>die neue Datenbank</translation>
+    </message>
+    <message>
+        <source>another migration has just started to write to the new database</source>
+        <comment>dbMigration.targetClaimed</comment>
+        <translation>eine andere Migration hat gerade begonnen, in die neue Datenbank zu schreiben</translation>
+    </message>
+    <message>
+        <source>the migration from %1 to this database has not finished; start the node with the old database</source>
+        <comment>dbMigration.targetIncomplete</comment>
+        <translation>die Migration von %1 in diese Datenbank ist nicht abgeschlossen; starten Sie den Knoten mit der alten Datenbank</translation>
+    </message>
+    <message>
+        <source>the new database already contains data; expected an empty database</source>
+        <comment>dbMigration.targetNotEmpty</comment>
+        <translation>die neue Datenbank enthält schon Daten; erwartet wird eine leere</translation>
+    </message>
+    <message>
+        <source>table %1 of the new database</source>
+        <comment>dbMigration.targetTable</comment>
+        <translation>Tabelle %1 der neuen Datenbank</translation>
+    </message>
+    <message>
+        <source>another migration is now using the new database</source>
+        <comment>dbMigration.targetTakenOver</comment>
+        <translation>eine andere Migration verwendet jetzt die neue Datenbank</translation>
+    </message>
+    <message>
+        <source>the migration to %1 must finish first: start a node</source>
+        <comment>dbMigration.unfinished</comment>
+        <translation>die Migration nach %1 muss erst abgeschlossen werden: Starten Sie einen Knoten</translation>
+    </message>
+    <message>
+        <source>url is empty, expected postgres://… or mysql://…</source>
+        <comment>dbMigration.urlEmpty</comment>
+        <translation>url ist leer; erwartet wird postgres://… oder mysql://…</translation>
+    </message>
+    <message>
+        <source>url refers to an SQLite file, expected postgres://… or mysql://…</source>
+        <comment>dbMigration.urlIsSqlite</comment>
+        <translation>url nennt eine SQLite-Datei; erwartet wird postgres://… oder mysql://…</translation>
+    </message>
+    <message>
+        <source>url has an unknown scheme, expected postgres://… or mysql://…</source>
+        <comment>dbMigration.urlUnknownScheme</comment>
+        <translation>url hat kein bekanntes Schema; erwartet wird postgres://… oder mysql://…</translation>
+    </message>
+    <message>
+        <source>the database schema is from a different release than this program; upgrade all nodes first</source>
+        <comment>dbMigration.versionMismatch</comment>
+        <translation>die Datenbank gehört zu einem anderen Release als dieses Programm; aktualisieren Sie zuerst alle Knoten</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <comment>duration.hoursMinutes</comment>
+        <translation>%1 h %2 min</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <comment>duration.minutes</comment>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <comment>duration.minutesSeconds</comment>
+        <translation>%1 min %2 s</translation>
+    </message>
+    <message>
+        <source>less than a minute</source>
+        <comment>duration.underOneMinute</comment>
+        <translation>weniger als eine Minute</translation>
+    </message>
+    <message>
+        <source>Query %1: bucketAggs is empty: expected at least one, such as a date_histogram</source>
+        <comment>elasticsearch.bucketAggsEmpty</comment>
+        <translation>Abfrage %1: bucketAggs ist leer: Erwartet wird mindestens ein Eintrag, etwa ein date_histogram</translation>
+    </message>
+    <message>
+        <source>%1 data source is healthy.</source>
+        <comment>elasticsearch.healthy</comment>
+        <translation>Die %1-Datenquelle funktioniert.</translation>
+    </message>
+    <message>
+        <source>%1 is reachable, but has no index %2</source>
+        <comment>elasticsearch.indexNotFound</comment>
+        <translation>%1 antwortet, hat aber keinen Index %2</translation>
+    </message>
+    <message>
+        <source>Variable query: expected {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} or {&quot;find&quot;: &quot;fields&quot;}</source>
+        <comment>elasticsearch.invalidVariableQuery</comment>
+        <translation>Die Abfrage der Variablen: Erwartet wird {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} oder {&quot;find&quot;: &quot;fields&quot;}</translation>
+    </message>
+    <message>
+        <source>Partial response: %1</source>
+        <comment>elasticsearch.partialResponse</comment>
+        <translation>Die Antwort ist unvollständig: %1</translation>
+    </message>
+    <message>
+        <source>Only the first 2,000,000 points or 100,000 series are shown.</source>
+        <comment>elasticsearch.resultTruncated</comment>
+        <translation>Nur die ersten 2.000.000 Punkte oder 100.000 Serien werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>Partial response: some shards did not respond.</source>
+        <comment>elasticsearch.shardsFailed</comment>
+        <translation>Die Antwort ist unvollständig: Einige Shards haben nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>Query %1: expected at most %2 metrics and %3 bucketAggs</source>
+        <comment>elasticsearch.tooManyAggregations</comment>
+        <translation>Abfrage %1: erwartet werden höchstens %2 metrics und %3 bucketAggs</translation>
+    </message>
+    <message>
+        <source>%1 would exceed its search.max_buckets limit: choose a longer interval or fewer terms</source>
+        <comment>elasticsearch.tooManyBuckets</comment>
+        <translation>%1 müsste mehr Buckets bilden, als search.max_buckets erlaubt: Wählen Sie ein längeres Intervall oder weniger Terme</translation>
+    </message>
+    <message>
+        <source>Query %1: PPL, ES|QL, raw DSL and traces are not supported: expected a Lucene query</source>
+        <comment>elasticsearch.unsupportedLanguage</comment>
+        <translation>Abfrage %1: PPL, ES|QL, rohes DSL und Traces werden nicht unterstützt: Erwartet wird eine Lucene-Abfrage</translation>
+    </message>
+    <message>
+        <source>condition %1</source>
+        <comment>evaluation.condition</comment>
+        <translation>Bedingung %1</translation>
+    </message>
+    <message>
+        <source>the condition does not refer to a query or expression of the rule</source>
+        <comment>evaluation.conditionNotFound</comment>
+        <translation>die Bedingung ist keine der Abfragen und keiner der Ausdrücke der Regel</translation>
+    </message>
+    <message>
+        <source>there are two series with the labels %1</source>
+        <comment>evaluation.duplicateSeries</comment>
+        <translation>es gibt zwei Serien mit den Labels %1</translation>
+    </message>
+    <message>
+        <source>expression %1</source>
+        <comment>evaluation.expression</comment>
+        <translation>Ausdruck %1</translation>
+    </message>
+    <message>
+        <source>expression %1: %2</source>
+        <comment>evaluation.expressionFailed</comment>
+        <translation>Ausdruck %1: %2</translation>
+    </message>
+    <message>
+        <source>a series has %1 bytes of labels: at most %2 are accepted</source>
+        <comment>evaluation.labelsTooLarge</comment>
+        <translation>eine Serie hat %1 Bytes an Labels: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>query %1</source>
+        <comment>evaluation.query</comment>
+        <translation>Abfrage %1</translation>
+    </message>
+    <message>
+        <source>query %1 returned %2</source>
+        <comment>evaluation.queryReturned</comment>
+        <translation>Abfrage %1 ergab %2</translation>
+    </message>
+    <message>
+        <source>another node has taken over the rule</source>
+        <comment>evaluation.ruleTakenOver</comment>
+        <translation>ein anderer Knoten hat die Regel übernommen</translation>
+    </message>
+    <message>
+        <source>Failed to store the rule&apos;s state: %1</source>
+        <comment>evaluation.stateNotStored</comment>
+        <translation>Der Zustand der Regel kann nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>the data source returned %1: %2</source>
+        <comment>evaluation.targetError</comment>
+        <translation>die Datenquelle antwortete mit %1: %2</translation>
+    </message>
+    <message>
+        <source>allowAsRecordingRulesTarget is disabled for the data source</source>
+        <comment>evaluation.targetNotAllowed</comment>
+        <translation>bei der Datenquelle ist allowAsRecordingRulesTarget ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>target_datasource_uid refers to a data source of type %1, expected prometheus</source>
+        <comment>evaluation.targetNotPrometheus</comment>
+        <translation>target_datasource_uid nennt eine Datenquelle vom Typ %1; erwartet wird ein Prometheus</translation>
+    </message>
+    <message>
+        <source>%1 %2: %3 cannot be parsed and is left unexpanded</source>
+        <comment>evaluation.templateUnparsable</comment>
+        <translation>%1 %2: %3 ist nicht lesbar und bleibt daher, wie es ist</translation>
+    </message>
+    <message>
+        <source>the data source did not respond within %1 s</source>
+        <comment>evaluation.timeout</comment>
+        <translation>die Datenquelle hat nicht innerhalb von %1 s geantwortet</translation>
+    </message>
+    <message>
+        <source>%1 series: the limit for a rule is %2</source>
+        <comment>evaluation.tooManySeries</comment>
+        <translation>%1 Serien: Das Limit für eine Regel ist %2</translation>
+    </message>
+    <message>
+        <source>failed to write to %1: %2</source>
+        <comment>evaluation.writeFailed</comment>
+        <translation>Schreiben nach %1 fehlgeschlagen: %2</translation>
+    </message>
+    <message>
+        <source>all, internal or external</source>
+        <comment>expected.alertmanagerChoice</comment>
+        <translation>all, internal oder external</translation>
+    </message>
+    <message>
+        <source>a data source of type alertmanager with handleGrafanaManagedAlerts</source>
+        <comment>expected.alertmanagerSource</comment>
+        <translation>eine Datenquelle vom Typ alertmanager mit handleGrafanaManagedAlerts</translation>
+    </message>
+    <message>
+        <source>an id, or panelId with dashboardUID or dashboardId</source>
+        <comment>expected.annotationSelector</comment>
+        <translation>eine id oder panelId mit dashboardUID oder dashboardId</translation>
+    </message>
+    <message>
+        <source>%1 arguments</source>
+        <comment>expected.argumentCount</comment>
+        <translation>%1 Argumente</translation>
+    </message>
+    <message>
+        <source>URL-safe Base64</source>
+        <comment>expected.base64Url</comment>
+        <translation>Base64 mit dem Alphabet für URLs</translation>
+    </message>
+    <message>
+        <source>Viewer, Editor or Admin</source>
+        <comment>expected.basicRole</comment>
+        <translation>Viewer, Editor oder Admin</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <comment>expected.boolean</comment>
+        <translation>true oder false</translation>
+    </message>
+    <message>
+        <source>a boolean</source>
+        <comment>expected.booleanValue</comment>
+        <translation>ein Wahrheitswert</translation>
+    </message>
+    <message>
+        <source>a closing double quote, or an escaped control character</source>
+        <comment>expected.closingDoubleQuote</comment>
+        <translation>ein schließendes doppeltes Anführungszeichen oder ein maskiertes Steuerzeichen</translation>
+    </message>
+    <message>
+        <source>the closing quote</source>
+        <comment>expected.closingQuote</comment>
+        <translation>das schließende Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a colon</source>
+        <comment>expected.colon</comment>
+        <translation>ein Doppelpunkt</translation>
+    </message>
+    <message>
+        <source>a comma or %1</source>
+        <comment>expected.commaOr</comment>
+        <translation>ein Komma oder %1</translation>
+    </message>
+    <message>
+        <source>query or external</source>
+        <comment>expected.correlationType</comment>
+        <translation>query oder external</translation>
+    </message>
+    <message>
+        <source>a dashboard uid</source>
+        <comment>expected.dashboardUid</comment>
+        <translation>die UID eines Dashboards</translation>
+    </message>
+    <message>
+        <source>a date and time such as 2027-01-31T08:00 or 2027-01-31T08:00:00+01:00</source>
+        <comment>expected.dateTime</comment>
+        <translation>Datum und Uhrzeit wie 2027-01-31T08:00 oder 2027-01-31T08:00:00+01:00</translation>
+    </message>
+    <message>
+        <source>last, or the day of startDate</source>
+        <comment>expected.dayOfMonth</comment>
+        <translation>last oder der Tag von startDate</translation>
+    </message>
+    <message>
+        <source>a digit</source>
+        <comment>expected.digit</comment>
+        <translation>eine Ziffer</translation>
+    </message>
+    <message>
+        <source>a duration</source>
+        <comment>expected.duration</comment>
+        <translation>eine Dauer</translation>
+    </message>
+    <message>
+        <source>a duration such as 10s</source>
+        <comment>expected.duration10s</comment>
+        <translation>eine Dauer wie 10s</translation>
+    </message>
+    <message>
+        <source>a duration such as 15s</source>
+        <comment>expected.duration15s</comment>
+        <translation>eine Dauer wie 15s</translation>
+    </message>
+    <message>
+        <source>a duration such as 1h30m</source>
+        <comment>expected.duration1h30m</comment>
+        <translation>eine Dauer wie 1h30m</translation>
+    </message>
+    <message>
+        <source>a duration such as 1m</source>
+        <comment>expected.duration1m</comment>
+        <translation>eine Dauer wie 1m</translation>
+    </message>
+    <message>
+        <source>a duration such as 30s</source>
+        <comment>expected.duration30s</comment>
+        <translation>eine Dauer wie 30s</translation>
+    </message>
+    <message>
+        <source>a duration such as 5m</source>
+        <comment>expected.duration5m</comment>
+        <translation>eine Dauer wie 5m</translation>
+    </message>
+    <message>
+        <source>a duration such as 5m and ]</source>
+        <comment>expected.durationAndBracket</comment>
+        <translation>eine Dauer wie 5m und ]</translation>
+    </message>
+    <message>
+        <source>a filter with one of = != &lt; &gt; =~ !~</source>
+        <comment>expected.elasticFilter</comment>
+        <translation>ein Filter mit einem von = != &lt; &gt; =~ !~</translation>
+    </message>
+    <message>
+        <source>a metric such as count or avg</source>
+        <comment>expected.elasticMetric</comment>
+        <translation>eine Metrik wie count oder avg</translation>
+    </message>
+    <message>
+        <source>_term, _count or the id of a metric</source>
+        <comment>expected.elasticOrderBy</comment>
+        <translation>_term, _count oder die id einer Metrik</translation>
+    </message>
+    <message>
+        <source>an e-mail address such as ada@example.org</source>
+        <comment>expected.emailAddress</comment>
+        <translation>eine E-Mail-Adresse wie ada@example.org</translation>
+    </message>
+    <message>
+        <source>the end of the input</source>
+        <comment>expected.endOfInput</comment>
+        <translation>das Ende des Textes</translation>
+    </message>
+    <message>
+        <source>one of Error, Alerting, OK, KeepLast</source>
+        <comment>expected.errorState</comment>
+        <translation>Error, Alerting, OK oder KeepLast</translation>
+    </message>
+    <message>
+        <source>a valid escape sequence</source>
+        <comment>expected.escapeSequence</comment>
+        <translation>eine gültige Escape-Sequenz</translation>
+    </message>
+    <message>
+        <source>a time that is not skipped by daylight saving time on that day</source>
+        <comment>expected.existingLocalTime</comment>
+        <translation>eine Uhrzeit, die an diesem Tag nicht durch die Zeitumstellung entfällt</translation>
+    </message>
+    <message>
+        <source>seconds, or 0 for never</source>
+        <comment>expected.expirySeconds</comment>
+        <translation>eine Zahl von Sekunden oder 0 für nie</translation>
+    </message>
+    <message>
+        <source>a number below 1.8e308</source>
+        <comment>expected.finiteNumber</comment>
+        <translation>eine Zahl unter 1.8e308</translation>
+    </message>
+    <message>
+        <source>a formula such as $A &gt; 1</source>
+        <comment>expected.formula</comment>
+        <translation>eine Formel wie $A &gt; 1</translation>
+    </message>
+    <message>
+        <source>the index of a frame, starting at 0</source>
+        <comment>expected.frameIndex</comment>
+        <translation>der Index eines Frames, beginnend bei 0</translation>
+    </message>
+    <message>
+        <source>once, hourly, daily, weekly, monthly, last, custom or never</source>
+        <comment>expected.frequency</comment>
+        <translation>once, hourly, daily, weekly, monthly, last, custom oder never</translation>
+    </message>
+    <message>
+        <source>a function</source>
+        <comment>expected.function</comment>
+        <translation>eine Funktion</translation>
+    </message>
+    <message>
+        <source>the name of a function</source>
+        <comment>expected.functionName</comment>
+        <translation>der Name einer Funktion</translation>
+    </message>
+    <message>
+        <source>a time such as 2030-01-31T12:00:00Z</source>
+        <comment>expected.futureTimestamp</comment>
+        <translation>eine Zeit wie 2030-01-31T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>a URL with the parameter g0.expr</source>
+        <comment>expected.graphUrl</comment>
+        <translation>eine URL mit dem Parameter g0.expr</translation>
+    </message>
+    <message>
+        <source>a URL that starts with http:// or https://</source>
+        <comment>expected.httpUrl</comment>
+        <translation>eine URL, die mit http:// oder https:// beginnt</translation>
+    </message>
+    <message>
+        <source>an index of at least %1 and less than %2</source>
+        <comment>expected.indexRange</comment>
+        <translation>eine Position von %1 bis unter %2</translation>
+    </message>
+    <message>
+        <source>an instant vector selector</source>
+        <comment>expected.instantSelector</comment>
+        <translation>ein Instant-Vector-Selektor</translation>
+    </message>
+    <message>
+        <source>%1, not &quot;%2&quot;</source>
+        <comment>expected.insteadOf</comment>
+        <translation>%1, nicht „%2“</translation>
+    </message>
+    <message>
+        <source>a whole number</source>
+        <comment>expected.integer</comment>
+        <translation>eine ganze Zahl</translation>
+    </message>
+    <message>
+        <source>a whole number from %1 to %2</source>
+        <comment>expected.integerInRange</comment>
+        <translation>eine ganze Zahl von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>a whole number from 0 to %1</source>
+        <comment>expected.integerUpTo</comment>
+        <translation>eine ganze Zahl von 0 bis %1</translation>
+    </message>
+    <message>
+        <source>hours, days, weeks or months</source>
+        <comment>expected.intervalUnit</comment>
+        <translation>hours, days, weeks oder months</translation>
+    </message>
+    <message>
+        <source>a JSON object or a YAML mapping</source>
+        <comment>expected.jsonOrYamlObject</comment>
+        <translation>ein JSON-Objekt oder eine YAML-Zuordnung</translation>
+    </message>
+    <message>
+        <source>a known function, not &quot;%1&quot;</source>
+        <comment>expected.knownFunction</comment>
+        <translation>eine Funktion, die es gibt, nicht „%1“</translation>
+    </message>
+    <message>
+        <source>a label name</source>
+        <comment>expected.labelName</comment>
+        <translation>der Name eines Labels</translation>
+    </message>
+    <message>
+        <source>a label or }</source>
+        <comment>expected.labelOrBrace</comment>
+        <translation>ein Label oder }</translation>
+    </message>
+    <message>
+        <source>a label or )</source>
+        <comment>expected.labelOrParenthesis</comment>
+        <translation>ein Label oder )</translation>
+    </message>
+    <message>
+        <source>1 for a panel or 2 for a variable</source>
+        <comment>expected.libraryKind</comment>
+        <translation>1 für ein Panel oder 2 für eine Variable</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <comment>expected.list</comment>
+        <translation>eine Liste</translation>
+    </message>
+    <message>
+        <source>a list or a map</source>
+        <comment>expected.listOrMap</comment>
+        <translation>eine Liste oder eine Map</translation>
+    </message>
+    <message>
+        <source>a map</source>
+        <comment>expected.map</comment>
+        <translation>eine Map</translation>
+    </message>
+    <message>
+        <source>a mapping</source>
+        <comment>expected.mapping</comment>
+        <translation>eine Zuordnung</translation>
+    </message>
+    <message>
+        <source>one of = != =~ !~</source>
+        <comment>expected.matchOperator</comment>
+        <translation>eines von = != =~ !~</translation>
+    </message>
+    <message>
+        <source>at most 10,000 characters</source>
+        <comment>expected.max10000Characters</comment>
+        <translation>höchstens 10.000 Zeichen</translation>
+    </message>
+    <message>
+        <source>at most 190 characters</source>
+        <comment>expected.max190Characters</comment>
+        <translation>ein Text mit höchstens 190 Zeichen</translation>
+    </message>
+    <message>
+        <source>at most 40 characters</source>
+        <comment>expected.max40Characters</comment>
+        <translation>ein Text mit höchstens 40 Zeichen</translation>
+    </message>
+    <message>
+        <source>at most %1 characters</source>
+        <comment>expected.maxCharacters</comment>
+        <translation>ein Text mit höchstens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>at most %1 levels of nesting</source>
+        <comment>expected.maxNesting</comment>
+        <translation>eine Verschachtelung von höchstens %1 Ebenen</translation>
+    </message>
+    <message>
+        <source>a metric or a matcher</source>
+        <comment>expected.metricOrMatcher</comment>
+        <translation>eine Metrik oder eine Bedingung</translation>
+    </message>
+    <message>
+        <source>an object with string values</source>
+        <comment>expected.namesWithStrings</comment>
+        <translation>eine Zuordnung von Namen zu Texten</translation>
+    </message>
+    <message>
+        <source>a negative last day after a negative first day</source>
+        <comment>expected.negativeLastDay</comment>
+        <translation>ein negativer letzter Tag nach einem negativen ersten Tag</translation>
+    </message>
+    <message>
+        <source>no arguments</source>
+        <comment>expected.noArguments</comment>
+        <translation>kein Argument</translation>
+    </message>
+    <message>
+        <source>one of NoData, Alerting, OK, KeepLast</source>
+        <comment>expected.noDataState</comment>
+        <translation>NoData, Alerting, OK oder KeepLast</translation>
+    </message>
+    <message>
+        <source>no value</source>
+        <comment>expected.noValue</comment>
+        <translation>kein Wert</translation>
+    </message>
+    <message>
+        <source>a non-empty string</source>
+        <comment>expected.nonEmptyString</comment>
+        <translation>eine nicht leere Zeichenkette</translation>
+    </message>
+    <message>
+        <source>a whole number of 0 or more</source>
+        <comment>expected.nonNegativeInteger</comment>
+        <translation>eine ganze Zahl ab 0</translation>
+    </message>
+    <message>
+        <source>a number of 0 or more</source>
+        <comment>expected.nonNegativeNumber</comment>
+        <translation>eine Zahl ab 0</translation>
+    </message>
+    <message>
+        <source>a time that is not before startsAt</source>
+        <comment>expected.notBeforeStartsAt</comment>
+        <translation>eine Zeit, die nicht vor startsAt liegt</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <comment>expected.nothing</comment>
+        <translation>nichts</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <comment>expected.number</comment>
+        <translation>eine Zahl</translation>
+    </message>
+    <message>
+        <source>a number from 1 to 1000</source>
+        <comment>expected.number1To1000</comment>
+        <translation>eine Zahl von 1 bis 1000</translation>
+    </message>
+    <message>
+        <source>a number from %1 to %2</source>
+        <comment>expected.numberInRange</comment>
+        <translation>eine Zahl von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <comment>expected.object</comment>
+        <translation>ein Objekt</translation>
+    </message>
+    <message>
+        <source>at least one label</source>
+        <comment>expected.oneLabel</comment>
+        <translation>mindestens ein Label</translation>
+    </message>
+    <message>
+        <source>one of %1</source>
+        <comment>expected.oneOf</comment>
+        <translation>eines von %1</translation>
+    </message>
+    <message>
+        <source>a number, a variable such as $A, a function or (</source>
+        <comment>expected.operand</comment>
+        <translation>eine Zahl, eine Variable wie $A, eine Funktion oder (</translation>
+    </message>
+    <message>
+        <source>an operator or the end of the expression</source>
+        <comment>expected.operatorOrEnd</comment>
+        <translation>ein Operator oder das Ende</translation>
+    </message>
+    <message>
+        <source>Viewer, Editor, Admin or None</source>
+        <comment>expected.orgRole</comment>
+        <translation>Viewer, Editor, Admin oder None</translation>
+    </message>
+    <message>
+        <source>a value of another type</source>
+        <comment>expected.otherType</comment>
+        <translation>eine andere Art von Wert</translation>
+    </message>
+    <message>
+        <source>a panel id</source>
+        <comment>expected.panelId</comment>
+        <translation>die id eines Panels</translation>
+    </message>
+    <message>
+        <source>a panel id such as 2 or panel-2</source>
+        <comment>expected.panelIdOrKey</comment>
+        <translation>die id eines Panels, etwa 2 oder panel-2</translation>
+    </message>
+    <message>
+        <source>a duration above 0, such as 5m</source>
+        <comment>expected.positiveDuration</comment>
+        <translation>eine Dauer über 0, etwa 5m</translation>
+    </message>
+    <message>
+        <source>a positive whole number</source>
+        <comment>expected.positiveInteger</comment>
+        <translation>eine positive ganze Zahl</translation>
+    </message>
+    <message>
+        <source>a metric, a function, a number or (</source>
+        <comment>expected.promqlOperand</comment>
+        <translation>eine Metrik, eine Funktion, eine Zahl oder (</translation>
+    </message>
+    <message>
+        <source>a URL that starts with http://, https:// or socks5://</source>
+        <comment>expected.proxyUrl</comment>
+        <translation>eine URL, die mit http://, https:// oder socks5:// beginnt</translation>
+    </message>
+    <message>
+        <source>a list of queries</source>
+        <comment>expected.queryList</comment>
+        <translation>eine Liste von Abfragen</translation>
+    </message>
+    <message>
+        <source>the name of a query</source>
+        <comment>expected.queryName</comment>
+        <translation>der Name einer Abfrage</translation>
+    </message>
+    <message>
+        <source>the name of a query after $</source>
+        <comment>expected.queryNameAfterDollar</comment>
+        <translation>der Name einer Abfrage nach $</translation>
+    </message>
+    <message>
+        <source>the name of a query or expression</source>
+        <comment>expected.queryOrExpressionName</comment>
+        <translation>der Name einer Abfrage oder eines Ausdrucks</translation>
+    </message>
+    <message>
+        <source>a whole number of 0 or more, or -1 for no limit</source>
+        <comment>expected.quotaLimit</comment>
+        <translation>eine ganze Zahl ab 0 oder -1 für unbegrenzt</translation>
+    </message>
+    <message>
+        <source>a field name in double quotes</source>
+        <comment>expected.quotedFieldName</comment>
+        <translation>ein Feldname in doppelten Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a quoted string</source>
+        <comment>expected.quotedString</comment>
+        <translation>ein Text in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a template name in quotes</source>
+        <comment>expected.quotedTemplateName</comment>
+        <translation>der Name einer Vorlage in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a range vector selector such as x[5m]</source>
+        <comment>expected.rangeSelector</comment>
+        <translation>ein Range-Vector-Selektor wie x[5m]</translation>
+    </message>
+    <message>
+        <source>a struct</source>
+        <comment>expected.record</comment>
+        <translation>eine Struktur</translation>
+    </message>
+    <message>
+        <source>a regular expression</source>
+        <comment>expected.regex</comment>
+        <translation>ein regulärer Ausdruck</translation>
+    </message>
+    <message>
+        <source>an id, a name or a username</source>
+        <comment>expected.responder</comment>
+        <translation>eine id, ein name oder ein username</translation>
+    </message>
+    <message>
+        <source>a string that identifies the rule</source>
+        <comment>expected.ruleUid</comment>
+        <translation>ein Text, der die Regel kennzeichnet</translation>
+    </message>
+    <message>
+        <source>a supported function (%1)</source>
+        <comment>expected.selfMetricsFunction</comment>
+        <translation>eine unterstützte Funktion (%1)</translation>
+    </message>
+    <message>
+        <source>something else</source>
+        <comment>expected.somethingElse</comment>
+        <translation>etwas anderes</translation>
+    </message>
+    <message>
+        <source>a string</source>
+        <comment>expected.string</comment>
+        <translation>eine Zeichenkette</translation>
+    </message>
+    <message>
+        <source>a string of at most 64 KiB</source>
+        <comment>expected.string64KiB</comment>
+        <translation>ein Text von höchstens 64 KiB</translation>
+    </message>
+    <message>
+        <source>a list of strings</source>
+        <comment>expected.stringList</comment>
+        <translation>eine Liste von Texten</translation>
+    </message>
+    <message>
+        <source>a string, a list or a map</source>
+        <comment>expected.stringListOrMap</comment>
+        <translation>ein Text, eine Liste oder eine Map</translation>
+    </message>
+    <message>
+        <source>an object of strings</source>
+        <comment>expected.stringMap</comment>
+        <translation>ein Objekt mit Texten</translation>
+    </message>
+    <message>
+        <source>a string or a list</source>
+        <comment>expected.stringOrList</comment>
+        <translation>ein Text oder eine Liste</translation>
+    </message>
+    <message>
+        <source>a string without NUL characters</source>
+        <comment>expected.stringWithoutNul</comment>
+        <translation>ein Text ohne NUL-Zeichen</translation>
+    </message>
+    <message>
+        <source>strings without NUL characters</source>
+        <comment>expected.stringsWithoutNul</comment>
+        <translation>Text ohne NUL</translation>
+    </message>
+    <message>
+        <source>&quot;sunday&quot; as a separate entry, because the week starts on Sunday</source>
+        <comment>expected.sundayAlone</comment>
+        <translation>„sunday“ für sich allein, da die Woche damit beginnt</translation>
+    </message>
+    <message>
+        <source>the text of a template</source>
+        <comment>expected.templateText</comment>
+        <translation>der Text einer Vorlage</translation>
+    </message>
+    <message>
+        <source>a time</source>
+        <comment>expected.time</comment>
+        <translation>eine Zeit</translation>
+    </message>
+    <message>
+        <source>a time after the start</source>
+        <comment>expected.timeAfterStart</comment>
+        <translation>eine Zeit nach dem Beginn</translation>
+    </message>
+    <message>
+        <source>a time such as &quot;%1&quot;</source>
+        <comment>expected.timeLike</comment>
+        <translation>eine Zeit wie „%1“</translation>
+    </message>
+    <message>
+        <source>start_time before end_time, both as &quot;HH:MM&quot;</source>
+        <comment>expected.timeOfDayRange</comment>
+        <translation>start_time vor end_time, beide als „HH:MM“</translation>
+    </message>
+    <message>
+        <source>a start and a later end, such as now-7d and now</source>
+        <comment>expected.timeRange</comment>
+        <translation>ein Beginn und ein späteres Ende, etwa now-7d und now</translation>
+    </message>
+    <message>
+        <source>a time zone such as Europe/Berlin</source>
+        <comment>expected.timeZone</comment>
+        <translation>eine Zeitzone wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>a time such as 2024-05-15T10:20:30Z</source>
+        <comment>expected.timestamp</comment>
+        <translation>eine Zeit wie 2024-05-15T10:20:30Z</translation>
+    </message>
+    <message>
+        <source>two strings or two numbers</source>
+        <comment>expected.twoStringsOrNumbers</comment>
+        <translation>ein Paar von Texten oder von Zahlen</translation>
+    </message>
+    <message>
+        <source>Unix time in milliseconds, before the year 2200</source>
+        <comment>expected.unixMillis</comment>
+        <translation>eine Zeit in Millisekunden seit 1970, vor dem Jahr 2200</translation>
+    </message>
+    <message>
+        <source>Unix time in milliseconds, not before loadedFrom</source>
+        <comment>expected.unixMillisAfterLoadedFrom</comment>
+        <translation>Millisekunden seit 1970, nicht vor loadedFrom</translation>
+    </message>
+    <message>
+        <source>Unix time in seconds or milliseconds</source>
+        <comment>expected.unixTime</comment>
+        <translation>eine Zeit in Sekunden oder Millisekunden seit 1970</translation>
+    </message>
+    <message>
+        <source>valid UTF-8</source>
+        <comment>expected.utf8</comment>
+        <translation>Text in UTF-8</translation>
+    </message>
+    <message>
+        <source>a value</source>
+        <comment>expected.value</comment>
+        <translation>ein Wert</translation>
+    </message>
+    <message>
+        <source>one value or &quot;first:last&quot;</source>
+        <comment>expected.valueOrRange</comment>
+        <translation>ein Wert oder „erster:letzter“</translation>
+    </message>
+    <message>
+        <source>a version number</source>
+        <comment>expected.versionNumber</comment>
+        <translation>die Nummer einer Version</translation>
+    </message>
+    <message>
+        <source>a URL such as https://example.org/hook</source>
+        <comment>expected.webhookUrl</comment>
+        <translation>eine URL wie https://example.org/hook</translation>
+    </message>
+    <message>
+        <source>whole seconds</source>
+        <comment>expected.wholeSeconds</comment>
+        <translation>eine ganze Zahl von Sekunden</translation>
+    </message>
+    <message>
+        <source>false, unless the schedule is hourly or daily</source>
+        <comment>expected.workdaysOnly</comment>
+        <translation>false, außer bei einem stündlichen oder täglichen Zeitplan</translation>
+    </message>
+    <message>
+        <source>at most %1 MiB and 64 levels</source>
+        <comment>expected.yamlLimits</comment>
+        <translation>eine Datei mit höchstens %1 MiB und 64 Ebenen</translation>
+    </message>
+    <message>
+        <source>Reduce operation is not needed. Input query or expression %1 is already reduced data.</source>
+        <comment>expressions.alreadyReduced</comment>
+        <translation>Das Reduzieren ist unnötig: Die Daten von %1 sind schon reduziert.</translation>
+    </message>
+    <message>
+        <source>[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]</source>
+        <comment>expressions.dependencyFailed</comment>
+        <translation>der Ausdruck [%1] wurde nicht ausgeführt, da [%2] gescheitert ist, wovon er abhängt</translation>
+    </message>
+    <message>
+        <source>unable to find dependent node &apos;%1&apos;</source>
+        <comment>expressions.dependencyNotFound</comment>
+        <translation>die benötigte Abfrage „%1“ gibt es nicht</translation>
+    </message>
+    <message>
+        <source>expected math, reduce, resample, threshold or classic_conditions</source>
+        <comment>expressions.expectedType</comment>
+        <translation>erwartet wird math, reduce, resample, threshold oder classic_conditions</translation>
+    </message>
+    <message>
+        <source>expected exactly one condition, got %1</source>
+        <comment>expressions.invalidConditionCount</comment>
+        <translation>erwartet wird genau eine Bedingung; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>%1 needs a number</source>
+        <comment>expressions.needsNumber</comment>
+        <translation>%1 braucht eine Zahl</translation>
+    </message>
+    <message>
+        <source>%1 needs two numbers</source>
+        <comment>expressions.needsTwoNumbers</comment>
+        <translation>%1 braucht zwei Zahlen</translation>
+    </message>
+    <message>
+        <source>at character %1: nested more than %2 levels deep</source>
+        <comment>expressions.nestedTooDeeply</comment>
+        <translation>bei Zeichen %1: tiefer als %2 Ebenen verschachtelt</translation>
+    </message>
+    <message>
+        <source>The result of query %1 has no numeric column, so it cannot be used in an expression</source>
+        <comment>expressions.noNumericColumn</comment>
+        <translation>Die Daten der Abfrage %1 haben keine Zahlenspalte und lassen sich daher in keinem Ausdruck verwenden</translation>
+    </message>
+    <message>
+        <source>failed to parse expression &apos;%1&apos;: %2</source>
+        <comment>expressions.parseFailed</comment>
+        <translation>der Ausdruck „%1“ ist nicht lesbar: %2</translation>
+    </message>
+    <message>
+        <source>the series cannot be sampled further; the time range is shorter than the interval</source>
+        <comment>expressions.rangeShorterThanInterval</comment>
+        <translation>die Serie lässt sich nicht weiter abtasten; der Zeitraum ist kürzer als das Intervall</translation>
+    </message>
+    <message>
+        <source>can only resample type series, got a number</source>
+        <comment>expressions.resampleNeedsSeries</comment>
+        <translation>neu abtasten lassen sich nur Serien; erhalten: eine Zahl</translation>
+    </message>
+    <message>
+        <source>expression &apos;%1&apos; cannot reference itself. Must be query or another expression</source>
+        <comment>expressions.selfReference</comment>
+        <translation>der Ausdruck „%1“ darf nicht auf sich selbst verweisen, nur auf eine Abfrage oder einen anderen Ausdruck</translation>
+    </message>
+    <message>
+        <source>%1 series were dropped, because their labels match no series of the other operand</source>
+        <comment>expressions.seriesDropped</comment>
+        <translation>%1 Serien wurden verworfen: Auf der anderen Seite passen keine Labels</translation>
+    </message>
+    <message>
+        <source>SQL expressions are not supported</source>
+        <comment>expressions.sqlUnsupported</comment>
+        <translation>SQL-Ausdrücke werden nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>at character %1: expected %2</source>
+        <comment>expressions.syntaxError</comment>
+        <translation>bei Zeichen %1: erwartet wird %2</translation>
+    </message>
+    <message>
+        <source>the expression has %1 characters: at most %2 are accepted</source>
+        <comment>expressions.tooLong</comment>
+        <translation>der Ausdruck hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 series cannot be combined: the limit is %3 pairs</source>
+        <comment>expressions.tooManyPairs</comment>
+        <translation>%1 und %2 Serien lassen sich nicht verknüpfen: Versucht werden höchstens %3 Paare</translation>
+    </message>
+    <message>
+        <source>a window of %1 ms results in more than %2 points</source>
+        <comment>expressions.tooManyPoints</comment>
+        <translation>ein Fenster von %1 ms ergibt mehr als %2 Punkte</translation>
+    </message>
+    <message>
+        <source>no expression command type in query: %1</source>
+        <comment>expressions.typeMissing</comment>
+        <translation>die Abfrage nennt keinen Ausdruckstyp: %1</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a recognized expression type: %2</source>
+        <comment>expressions.unknownType</comment>
+        <translation>„%1“ ist kein bekannter Ausdruckstyp: %2</translation>
+    </message>
+    <message>
+        <source>the text starts as %1 but is not valid in that encoding: save it as UTF-8</source>
+        <comment>files.inconsistentEncoding</comment>
+        <translation>der Text beginnt als %1 und geht nicht so weiter: Speichern Sie ihn als UTF-8</translation>
+    </message>
+    <message>
+        <source>line %1 is not valid UTF-8 and may use a code page such as Windows-1252: save the file as UTF-8</source>
+        <comment>files.notUtf8</comment>
+        <translation>Zeile %1 ist nicht in UTF-8 kodiert, sondern in einer Codepage wie Windows-1252, ohne zu sagen, in welcher: Speichern Sie die Datei als UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 is larger than %2 MiB</source>
+        <comment>files.tooLarge</comment>
+        <translation>%1 ist größer als %2 MiB</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <comment>files.unreadable</comment>
+        <translation>%1 ist nicht lesbar: %2</translation>
+    </message>
+    <message>
+        <source>No notification could be created: %1</source>
+        <comment>flush.failed</comment>
+        <translation>Es konnte keine Benachrichtigung erstellt werden: %1</translation>
+    </message>
+    <message>
+        <source>No notification: this is a fallback, and the integration before it has not failed.</source>
+        <comment>flush.fallbackNotNeeded</comment>
+        <translation>Keine Benachrichtigung: Dies ist ein Fallback, und die Integration davor ist nicht gescheitert.</translation>
+    </message>
+    <message>
+        <source>A notification was created: a new alert is firing.</source>
+        <comment>flush.firing</comment>
+        <translation>Eine Benachrichtigung wurde erstellt: Ein neuer Alarm ist ausgelöst.</translation>
+    </message>
+    <message>
+        <source>No notification: the mute timing &quot;%1&quot; is active.</source>
+        <comment>flush.muted</comment>
+        <translation>Keine Benachrichtigung: Der Stummschaltplan „%1“ ist aktiv.</translation>
+    </message>
+    <message>
+        <source>No notification: outside the active time interval &quot;%1&quot;.</source>
+        <comment>flush.outsideActiveInterval</comment>
+        <translation>Keine Benachrichtigung: außerhalb des aktiven Zeitplans „%1“.</translation>
+    </message>
+    <message>
+        <source>A notification was created: alerts are still firing after the repeat interval.</source>
+        <comment>flush.repeated</comment>
+        <translation>Eine Benachrichtigung wurde erstellt: Nach dem Wiederholungsintervall sind noch Alarme ausgelöst.</translation>
+    </message>
+    <message>
+        <source>A resolved notification was created: the policies now route the alerts to another contact point.</source>
+        <comment>flush.rerouted</comment>
+        <translation>Eine Entwarnung wurde erstellt: Die Richtlinien leiten die Alarme jetzt an einen anderen Kontaktpunkt.</translation>
+    </message>
+    <message>
+        <source>A notification was created: an alert has resolved.</source>
+        <comment>flush.resolved</comment>
+        <translation>Eine Benachrichtigung wurde erstellt: Ein Alarm ist behoben.</translation>
+    </message>
+    <message>
+        <source>No notification: resolved notifications are disabled for this integration.</source>
+        <comment>flush.resolvedDisabled</comment>
+        <translation>Keine Benachrichtigung: Entwarnungen sind für diese Integration ausgeschaltet.</translation>
+    </message>
+    <message>
+        <source>No new notification: the last one is still pending.</source>
+        <comment>flush.stillPending</comment>
+        <translation>Keine neue Benachrichtigung: Die letzte steht noch aus.</translation>
+    </message>
+    <message>
+        <source>No notification: the new alerts are silenced or inhibited (%1).</source>
+        <comment>flush.suppressed</comment>
+        <translation>Keine Benachrichtigung: Die neuen Alarme sind stummgeschaltet oder unterdrückt (%1).</translation>
+    </message>
+    <message>
+        <source>No notification: nothing has changed since the last one.</source>
+        <comment>flush.unchanged</comment>
+        <translation>Keine Benachrichtigung: Seit der letzten hat sich nichts geändert.</translation>
+    </message>
+    <message>
+        <source>a folder cannot be moved into itself or one of its subfolders</source>
+        <comment>folders.circularMove</comment>
+        <translation>Ein Ordner kann nicht in sich selbst oder einen seiner Unterordner verschoben werden</translation>
+    </message>
+    <message>
+        <source>folder cannot be deleted: folder contains alert rules</source>
+        <comment>folders.containsAlertRules</comment>
+        <translation>Der Ordner kann nicht gelöscht werden: Er enthält Alarmregeln</translation>
+    </message>
+    <message>
+        <source>a folder or dashboard in the general folder with the same name already exists</source>
+        <comment>folders.nameExists</comment>
+        <translation>einen Ordner oder ein Dashboard mit diesem Namen gibt es dort schon</translation>
+    </message>
+    <message>
+        <source>folders can be nested at most %1 levels deep, and this would result in %2</source>
+        <comment>folders.nestedTooDeeply</comment>
+        <translation>Ordner dürfen %1 Ebenen tief ineinander liegen, dies ergäbe %2</translation>
+    </message>
+    <message>
+        <source>folder not found</source>
+        <comment>folders.notFound</comment>
+        <translation>Ordner nicht gefunden</translation>
+    </message>
+    <message>
+        <source>folder title cannot be empty</source>
+        <comment>folders.titleEmpty</comment>
+        <translation>der Titel des Ordners darf nicht leer sein</translation>
+    </message>
+    <message>
+        <source>folder title has %1 characters: at most %2 are accepted</source>
+        <comment>folders.titleTooLong</comment>
+        <translation>der Titel des Ordners hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>a folder/dashboard with the same uid already exists</source>
+        <comment>folders.uidExists</comment>
+        <translation>einen Ordner oder ein Dashboard mit dieser uid gibt es schon</translation>
+    </message>
+    <message>
+        <source>the uid &quot;general&quot; is reserved for the root folder: choose another uid</source>
+        <comment>folders.uidReserved</comment>
+        <translation>die uid „general“ bezeichnet die oberste Ebene: Erwartet wird eine andere</translation>
+    </message>
+    <message>
+        <source>the folder has been changed by someone else</source>
+        <comment>folders.versionConflict</comment>
+        <translation>jemand anderes hat den Ordner geändert</translation>
+    </message>
+    <message>
+        <source>expected %1 columns, one for each field, got %2</source>
+        <comment>frames.columnCountMismatch</comment>
+        <translation>erwartet werden %1 Spalten, eine für jedes Feld; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected columns of equal length, got %1 and %2 rows</source>
+        <comment>frames.columnLengthMismatch</comment>
+        <translation>erwartet werden gleich lange Spalten; erhalten: %1 und %2 Zeilen</translation>
+    </message>
+    <message>
+        <source>expected row indexes of a numeric field</source>
+        <comment>frames.invalidEntities</comment>
+        <translation>erwartet werden Zeilennummern eines Zahlenfelds</translation>
+    </message>
+    <message>
+        <source>fields.type &quot;%1&quot;: expected time, number, string, boolean or other</source>
+        <comment>frames.invalidFieldType</comment>
+        <translation>fields.type „%1“: Erwartet wird time, number, string, boolean oder other</translation>
+    </message>
+    <message>
+        <source>data.values of field &quot;%1&quot;, row %2: expected a %3 or null</source>
+        <comment>frames.invalidValue</comment>
+        <translation>data.values des Felds „%1“, Zeile %2: erwartet wird %3 oder null</translation>
+    </message>
+    <message>
+        <source>expected an object with the fields of a frame</source>
+        <comment>frames.notObject</comment>
+        <translation>erwartet wird ein Objekt mit den Feldern eines Frames</translation>
+    </message>
+    <message>
+        <source>%1 has no dashboard with the ID %2</source>
+        <comment>grafanaCom.dashboardNotFound</comment>
+        <translation>%1 hat kein Dashboard mit der ID %2</translation>
+    </message>
+    <message>
+        <source>Import by ID is disabled: see [grafana_com] enabled</source>
+        <comment>grafanaCom.disabled</comment>
+        <translation>Der Import per ID ist ausgeschaltet: siehe [grafana_com] enabled</translation>
+    </message>
+    <message>
+        <source>%1 responded with status %2</source>
+        <comment>grafanaCom.errorStatus</comment>
+        <translation>%1 hat mit Status %2 geantwortet</translation>
+    </message>
+    <message>
+        <source>The response from %1 is not a dashboard</source>
+        <comment>grafanaCom.invalidResponse</comment>
+        <translation>Die Antwort von %1 ist kein Dashboard</translation>
+    </message>
+    <message>
+        <source>target has a circular reference to #%1, or expands to more than 200 queries or 1 MiB</source>
+        <comment>graphite.circularReference</comment>
+        <translation>target verweist im Kreis auf #%1 oder auf mehr als 200 Abfragen oder 1 MiB</translation>
+    </message>
+    <message>
+        <source>Successfully connected to Graphite.</source>
+        <comment>graphite.healthy</comment>
+        <translation>Die Verbindung zu Graphite steht.</translation>
+    </message>
+    <message>
+        <source>Only the first 100,000 series are shown.</source>
+        <comment>graphite.seriesTruncated</comment>
+        <translation>Nur die ersten 100.000 Serien werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>Query %1: target is empty: expected a path such as servers.*.load, or a function</source>
+        <comment>graphite.targetEmpty</comment>
+        <translation>Abfrage %1: target ist leer: Erwartet wird ein Pfad wie servers.*.load oder eine Funktion</translation>
+    </message>
+    <message>
+        <source>target refers to #%1: expected the refId of another query</source>
+        <comment>graphite.unknownReference</comment>
+        <translation>target verweist auf #%1: Erwartet wird die refId einer anderen Abfrage</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1 at %2</source>
+        <comment>history.acknowledged</comment>
+        <translation>quittiert von %1 am %2</translation>
+    </message>
+    <message>
+        <source>rule &quot;%1&quot; has no firing alert with the fingerprint &quot;%2&quot;</source>
+        <comment>history.alertNotFiring</comment>
+        <translation>kein Alarm der Regel „%1“ mit dem Fingerabdruck „%2“ ist ausgelöst</translation>
+    </message>
+    <message>
+        <source>%1 as the fallback for %2</source>
+        <comment>history.asFallback</comment>
+        <translation>%1 anstelle von %2</translation>
+    </message>
+    <message>
+        <source>Not notified separately: the data source is unreachable, and one alert covers all its rules.</source>
+        <comment>history.dataSourceUnreachable</comment>
+        <translation>Nicht einzeln gemeldet: Die Datenquelle ist nicht erreichbar, und ein einziger Alarm gilt für alle ihre Regeln.</translation>
+    </message>
+    <message>
+        <source>Not notified %1, because the notification of %2 failed: %3</source>
+        <comment>history.failed</comment>
+        <translation>%1 nicht zugestellt, da die Benachrichtigung vom %2 scheiterte: %3</translation>
+    </message>
+    <message>
+        <source>Not notified: this is a fallback, and the integration before it has not failed</source>
+        <comment>history.fallbackNotNeeded</comment>
+        <translation>Nicht gemeldet: Dies ist ein Fallback, und die Integration davor ist nicht gescheitert</translation>
+    </message>
+    <message>
+        <source>inhibited by another alert</source>
+        <comment>history.inhibited</comment>
+        <translation>unterdrückt durch einen anderen Alarm</translation>
+    </message>
+    <message>
+        <source>inhibited by %1</source>
+        <comment>history.inhibitedBy</comment>
+        <translation>unterdrückt durch %1</translation>
+    </message>
+    <message>
+        <source>idleMinutes is %1, expected 0 to %2</source>
+        <comment>history.invalidIdleMinutes</comment>
+        <translation>idleMinutes ist %1; erwartet wird 0 bis %2</translation>
+    </message>
+    <message>
+        <source>at is %1, expected a time within the last 30 days</source>
+        <comment>history.invalidTime</comment>
+        <translation>at ist %1; erwartet wird ein Zeitpunkt der letzten 30 Tage</translation>
+    </message>
+    <message>
+        <source>worseByPercent is %1, expected 0 or more</source>
+        <comment>history.invalidWorseByPercent</comment>
+        <translation>worseByPercent ist %1; erwartet wird 0 oder mehr</translation>
+    </message>
+    <message>
+        <source>muted by the time interval &quot;%1&quot;</source>
+        <comment>history.muted</comment>
+        <translation>stumm durch den Zeitplan „%1“</translation>
+    </message>
+    <message>
+        <source>Not notified: the rule has no contact point.</source>
+        <comment>history.noContactPoint</comment>
+        <translation>Nicht gemeldet: Die Regel nennt keinen Kontaktpunkt.</translation>
+    </message>
+    <message>
+        <source>Not notified: contact point %1 has no integration.</source>
+        <comment>history.noIntegration</comment>
+        <translation>Nicht gemeldet: Der Kontaktpunkt %1 hat keine Integration.</translation>
+    </message>
+    <message>
+        <source>%1, and not again while it is %2</source>
+        <comment>history.notRepeatedWhileSuppressed</comment>
+        <translation>%1; keine weitere, solange gilt: %2</translation>
+    </message>
+    <message>
+        <source>Would have been notified %1 at %2, but %3</source>
+        <comment>history.notSent</comment>
+        <translation>%1 wäre am %2 gesendet worden, aber: %3</translation>
+    </message>
+    <message>
+        <source>Notified %1 at %2 by node %3</source>
+        <comment>history.notified</comment>
+        <translation>%1 gesendet am %2 von Knoten %3</translation>
+    </message>
+    <message>
+        <source>Not notified: it was only pending, until %1</source>
+        <comment>history.onlyPending</comment>
+        <translation>Nicht gemeldet: Er war nur ausstehend, bis %1</translation>
+    </message>
+    <message>
+        <source>outside the active time interval &quot;%1&quot;</source>
+        <comment>history.outsideActiveInterval</comment>
+        <translation>außerhalb des aktiven Zeitplans „%1“</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: the notification of %2 is pending (%3)</source>
+        <comment>history.pending</comment>
+        <translation>%1 noch nicht zugestellt: Die Benachrichtigung vom %2 steht aus (%3)</translation>
+    </message>
+    <message>
+        <source>Possibly notified %1: the delivery status of the notification of %2 is unknown</source>
+        <comment>history.possiblyNotified</comment>
+        <translation>%1 vielleicht zugestellt: Der Zustellstatus der Benachrichtigung vom %2 ist unbekannt</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: the notification of %2 is pending (no attempt yet)</source>
+        <comment>history.queued</comment>
+        <translation>%1 noch nicht zugestellt: Die Benachrichtigung vom %2 steht aus (noch kein Versuch)</translation>
+    </message>
+    <message>
+        <source>over before a notification was delivered</source>
+        <comment>history.resolvedBeforeDelivery</comment>
+        <translation>vorbei, bevor eine Benachrichtigung zugestellt wurde</translation>
+    </message>
+    <message>
+        <source>Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration</source>
+        <comment>history.resolvedDisabled</comment>
+        <translation>Gemeldet, dass er ausgelöst, aber nicht, dass er behoben ist: Entwarnungen sind für diese Integration ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Not yet notified that it resolved: the time interval &quot;%1&quot; suppresses notifications</source>
+        <comment>history.resolvedMuted</comment>
+        <translation>Noch nicht gemeldet, dass er behoben ist: Der Zeitplan „%1“ unterdrückt Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>Not notified: the policies route it to %1, not to %2.</source>
+        <comment>history.routedElsewhere</comment>
+        <translation>Nicht gemeldet: Die Richtlinien leiten ihn an %1, nicht an %2.</translation>
+    </message>
+    <message>
+        <source>expected the uid of an alert rule, or &quot;(received)&quot;, got none</source>
+        <comment>history.ruleUidMissing</comment>
+        <translation>erwartet wird die uid einer Alarmregel oder „(received)“; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: node %2 is sending the notification of %3</source>
+        <comment>history.sending</comment>
+        <translation>%1 noch nicht zugestellt: Knoten %2 sendet die Benachrichtigung vom %3</translation>
+    </message>
+    <message>
+        <source>Would have been notified %1 at %2, but the contact point was in shadow mode</source>
+        <comment>history.shadowed</comment>
+        <translation>%1 wäre am %2 gesendet worden, aber der Kontaktpunkt war im Schattenmodus</translation>
+    </message>
+    <message>
+        <source>silenced by %1 until %2</source>
+        <comment>history.silenced</comment>
+        <translation>stummgeschaltet von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>Not notified: it has been pending since %1</source>
+        <comment>history.stillPending</comment>
+        <translation>Nicht gemeldet: Er ist noch ausstehend, seit %1</translation>
+    </message>
+    <message>
+        <source>Not notified: it is %1</source>
+        <comment>history.suppressed</comment>
+        <translation>Nicht gemeldet: Er ist %1</translation>
+    </message>
+    <message>
+        <source>Not notified: it was %1, and resolved at %2</source>
+        <comment>history.suppressedUntilResolved</comment>
+        <translation>Nicht gemeldet: Er war %1 und wurde am %2 behoben</translation>
+    </message>
+    <message>
+        <source>that it is firing</source>
+        <comment>history.thatItFires</comment>
+        <translation>Meldung „ausgelöst“</translation>
+    </message>
+    <message>
+        <source>that it resolved</source>
+        <comment>history.thatItResolved</comment>
+        <translation>Meldung „behoben“</translation>
+    </message>
+    <message>
+        <source>%1, and unchanged since</source>
+        <comment>history.unchangedSince</comment>
+        <translation>%1, seitdem unverändert</translation>
+    </message>
+    <message>
+        <source>Not yet notified: its group is waiting for the next flush (group wait %1, group interval %2)</source>
+        <comment>history.waitingForFlush</comment>
+        <translation>Noch nicht gemeldet: Seine Gruppe wartet auf die nächste Prüfung (Gruppenwartezeit %1, Gruppenintervall %2)</translation>
+    </message>
+    <message>
+        <source>bad request data</source>
+        <comment>http.badRequestData</comment>
+        <translation>Ungültige Angaben</translation>
+    </message>
+    <message>
+        <source>request body is too large: at most %1 bytes are accepted here</source>
+        <comment>http.bodyTooLarge</comment>
+        <translation>der Inhalt der Anfrage ist zu groß: Erlaubt sind hier höchstens %1 Bytes</translation>
+    </message>
+    <message>
+        <source>request bodies must not be compressed</source>
+        <comment>http.compressedBody</comment>
+        <translation>der Inhalt einer Anfrage darf nicht komprimiert sein</translation>
+    </message>
+    <message>
+        <source>expected application/json, got nothing</source>
+        <comment>http.contentTypeMissing</comment>
+        <translation>erwartet wird application/json; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>the request took too long</source>
+        <comment>http.handlerTimeout</comment>
+        <translation>die Anfrage hat zu lange gedauert</translation>
+    </message>
+    <message>
+        <source>request header is too large</source>
+        <comment>http.headerTooLarge</comment>
+        <translation>der Header der Anfrage ist zu groß</translation>
+    </message>
+    <message>
+        <source>Internal Server Error</source>
+        <comment>http.internalServerError</comment>
+        <translation>Interner Serverfehler</translation>
+    </message>
+    <message>
+        <source>request body: %1</source>
+        <comment>http.invalidBody</comment>
+        <translation>der Inhalt der Anfrage: %1</translation>
+    </message>
+    <message>
+        <source>%1 is invalid</source>
+        <comment>http.invalidParameter</comment>
+        <translation>%1 ist ungültig</translation>
+    </message>
+    <message>
+        <source>malformed request body</source>
+        <comment>http.malformedBody</comment>
+        <translation>fehlerhafter Inhalt der Anfrage</translation>
+    </message>
+    <message>
+        <source>malformed request header</source>
+        <comment>http.malformedHeader</comment>
+        <translation>fehlerhafter Header der Anfrage</translation>
+    </message>
+    <message>
+        <source>malformed request target</source>
+        <comment>http.malformedTarget</comment>
+        <translation>fehlerhaftes Ziel der Anfrage</translation>
+    </message>
+    <message>
+        <source>Not Found</source>
+        <comment>http.notFound</comment>
+        <translation>Nicht gefunden</translation>
+    </message>
+    <message>
+        <source>origin not allowed</source>
+        <comment>http.originNotAllowed</comment>
+        <translation>diese Herkunft ist nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>timed out while reading the request</source>
+        <comment>http.readTimeout</comment>
+        <translation>die Anfrage kam nicht rechtzeitig an</translation>
+    </message>
+    <message>
+        <source>request line is too long</source>
+        <comment>http.requestLineTooLong</comment>
+        <translation>die Anfragezeile ist zu lang</translation>
+    </message>
+    <message>
+        <source>the server is starting</source>
+        <comment>http.serverStarting</comment>
+        <translation>der Server startet</translation>
+    </message>
+    <message>
+        <source>the server is stopping</source>
+        <comment>http.serverStopping</comment>
+        <translation>der Server fährt herunter</translation>
+    </message>
+    <message>
+        <source>too many concurrent uploads</source>
+        <comment>http.tooManyBodies</comment>
+        <translation>zu viele Anfragen mit Inhalt auf einmal</translation>
+    </message>
+    <message>
+        <source>a WebSocket needs HTTP/1.1</source>
+        <comment>http.webSocketNeedsHttp11</comment>
+        <translation>ein WebSocket braucht HTTP/1.1</translation>
+    </message>
+    <message>
+        <source>expected WebSocket version 13</source>
+        <comment>http.webSocketVersion</comment>
+        <translation>erwartet wird ein WebSocket der Version 13</translation>
+    </message>
+    <message>
+        <source>expected application/json, got %1</source>
+        <comment>http.wrongContentType</comment>
+        <translation>erwartet wird application/json; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected either alert or record, got both</source>
+        <comment>import.alertAndRecord</comment>
+        <translation>erwartet wird entweder alert oder record; erhalten: beides</translation>
+    </message>
+    <message>
+        <source>someone else changed the contact points or policies during the import: import again</source>
+        <comment>import.concurrentChange</comment>
+        <translation>jemand hat inzwischen Kontaktpunkte oder Richtlinien geändert: Importieren Sie erneut</translation>
+    </message>
+    <message>
+        <source>contact point</source>
+        <comment>import.contactPoint</comment>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>to import these rules, you will need to choose the data source that they query</source>
+        <comment>import.dataSourceNeeded</comment>
+        <translation>der Import selbst braucht die Datenquelle, die diese Regeln abfragen</translation>
+    </message>
+    <message>
+        <source>there is no data source with the uid &quot;%1&quot;: its rules %2</source>
+        <comment>import.dataSourceNotFound</comment>
+        <translation>es gibt keine Datenquelle mit der uid „%1“: Ihre Regeln %2</translation>
+    </message>
+    <message>
+        <source>alerts that match no policy go to &quot;%1&quot;, not to &quot;%2&quot;</source>
+        <comment>import.defaultReceiverKept</comment>
+        <translation>Alarme ohne passende Richtlinie gehen an „%1“, nicht an „%2“</translation>
+    </message>
+    <message>
+        <source>the file contains no alerting configuration</source>
+        <comment>import.emptyFile</comment>
+        <translation>die Datei enthält keine Konfiguration der Alarmierung</translation>
+    </message>
+    <message>
+        <source>the list contains no alerting resources</source>
+        <comment>import.emptyList</comment>
+        <translation>die Liste enthält keine Ressourcen der Alarmierung</translation>
+    </message>
+    <message>
+        <source>$externalLabels will be empty: add the prometheus.yml that defines them to the import</source>
+        <comment>import.externalLabelsEmpty</comment>
+        <translation>$externalLabels bleiben leer: Unter den Dateien wird die prometheus.yml erwartet, die sie enthält</translation>
+    </message>
+    <message>
+        <source>references to files are not supported: put the value itself in %1</source>
+        <comment>import.fileReferenceUnsupported</comment>
+        <translation>Dateien des alten Rechners werden nicht gelesen: Erwartet wird der Wert selbst in %1</translation>
+    </message>
+    <message>
+        <source>skipped: %1</source>
+        <comment>import.fileSkipped</comment>
+        <translation>übersprungen: %1</translation>
+    </message>
+    <message>
+        <source>the file has %1 bytes: at most 8 MiB are accepted</source>
+        <comment>import.fileTooLarge</comment>
+        <translation>die Datei hat %1 Bytes: Erlaubt sind höchstens 8 MiB</translation>
+    </message>
+    <message>
+        <source>add the files %1 to the import</source>
+        <comment>import.filesMissing</comment>
+        <translation>fügen Sie dem Import die Dateien %1 hinzu</translation>
+    </message>
+    <message>
+        <source>expected an existing folder, got &quot;%1&quot;</source>
+        <comment>import.folderNotFound</comment>
+        <translation>erwartet wird ein Ordner, den es gibt; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>raised to 1s, because it would cause a flood of notifications</source>
+        <comment>import.groupIntervalRaised</comment>
+        <translation>auf 1s erhöht, da der Wert eine Flut von Benachrichtigungen auslösen würde</translation>
+    </message>
+    <message>
+        <source>expected the name of the group, got none</source>
+        <comment>import.groupNameMissing</comment>
+        <translation>erwartet wird der Name der Gruppe; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>evaluated every %1 instead of %2: an interval must be a multiple of 10s and at least min_interval</source>
+        <comment>import.intervalAdjusted</comment>
+        <translation>wird alle %1 statt alle %2 ausgewertet: Intervalle sind Vielfache von 10s, ab min_interval</translation>
+    </message>
+    <message>
+        <source>expected base64, got other characters</source>
+        <comment>import.invalidBase64</comment>
+        <translation>erwartet wird Base64; erhalten: andere Zeichen</translation>
+    </message>
+    <message>
+        <source>expected the Prometheus data source that the rules query (available: %1), got &quot;%2&quot;</source>
+        <comment>import.invalidDataSource</comment>
+        <translation>erwartet wird die Datenquelle, die die Regeln abfragen (vom Typ prometheus: %1); erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>expected a name of 1 to %1 characters that is unique in the files, got &quot;%2&quot;</source>
+        <comment>import.invalidName</comment>
+        <translation>erwartet wird ein Name mit 1 bis %1 Zeichen, den die Dateien nicht noch einmal vergeben; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>expected separate, merge or replace, got &quot;%1&quot;</source>
+        <comment>import.invalidPolicyMode</comment>
+        <translation>erwartet wird separate, merge oder replace, erhalten: &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>shadow mode is on: this import joins it, and sends nothing until it is promoted</source>
+        <comment>import.joinsShadow</comment>
+        <translation>der Schattenmodus ist aktiv: Dieser Import gehört dazu und sendet nichts, bis er produktiv geschaltet wird</translation>
+    </message>
+    <message>
+        <source>it has been edited since it was imported</source>
+        <comment>import.modifiedSinceImport</comment>
+        <translation>es wurde seit dem Import hier geändert</translation>
+    </message>
+    <message>
+        <source>expected either alert or record, got neither</source>
+        <comment>import.neitherAlertNorRecord</comment>
+        <translation>erwartet wird entweder alert oder record; erhalten: keines von beiden</translation>
+    </message>
+    <message>
+        <source>expected a mapping, got text with a no-break space (U+00A0)</source>
+        <comment>import.noBreakSpace</comment>
+        <translation>erwartet wird eine Zuordnung; erhalten: Text mit einem geschützten Leerzeichen (U+00A0)</translation>
+    </message>
+    <message>
+        <source>expected the Prometheus data source that the rules query (none exists yet), got &quot;%1&quot;</source>
+        <comment>import.noPrometheusSource</comment>
+        <translation>erwartet wird die Datenquelle, die die Regeln abfragen (vom Typ prometheus: noch keine); erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>not imported: %1</source>
+        <comment>import.notImported</comment>
+        <translation>nicht importiert: %1</translation>
+    </message>
+    <message>
+        <source>only the first %1 notes are shown</source>
+        <comment>import.notesTruncated</comment>
+        <translation>nur die ersten %1 Hinweise werden angezeigt</translation>
+    </message>
+    <message>
+        <source>the default policy had a placeholder address and now notifies &quot;%1&quot;</source>
+        <comment>import.placeholderReplaced</comment>
+        <translation>die Standardrichtlinie hatte eine Platzhalteradresse und benachrichtigt jetzt „%1“</translation>
+    </message>
+    <message>
+        <source>the policies are managed through the provisioning API: the tool that writes them must keep the route with %1</source>
+        <comment>import.policiesManagedByApi</comment>
+        <translation>ein Werkzeug schreibt die Richtlinien über die Provisionierungs-API: Es muss die Route mit %1 beibehalten</translation>
+    </message>
+    <message>
+        <source>would be imported: rules %1, recording rules %2, contact points %3, policies %4, time intervals %5, templates %6, inhibition rules %7</source>
+        <comment>import.previewSummary</comment>
+        <translation>würde importiert: Regeln %1, Aufzeichnungsregeln %2, Kontaktpunkte %3, Richtlinien %4, Zeitpläne %5, Vorlagen %6, Unterdrückungsregeln %7</translation>
+    </message>
+    <message>
+        <source>the function query returns nothing, because templates cannot query data sources</source>
+        <comment>import.queryFunctionUnsupported</comment>
+        <translation>die Funktion query liefert hier nichts: Vorlagen können keine Datenquellen abfragen</translation>
+    </message>
+    <message>
+        <source>the files have no receiver &quot;%1&quot;: it sends no notifications until you import or configure it</source>
+        <comment>import.receiverMissing</comment>
+        <translation>die Dateien enthalten keinen Empfänger „%1“: Er sendet nichts, bis er importiert oder ausgefüllt ist</translation>
+    </message>
+    <message>
+        <source>recording rules are paused: resume them when the old system has stopped recording</source>
+        <comment>import.recordingRulesPaused</comment>
+        <translation>Aufzeichnungsregeln sind pausiert: Setzen Sie sie fort, wenn das alte System nicht mehr aufzeichnet</translation>
+    </message>
+    <message>
+        <source>alert relabelling is not supported, so external_labels are skipped too</source>
+        <comment>import.relabellingUnsupported</comment>
+        <translation>Alarme werden hier nicht umgelabelt, daher entfallen auch external_labels</translation>
+    </message>
+    <message>
+        <source>renamed to &quot;%1&quot;, because its name is already in use</source>
+        <comment>import.renamed</comment>
+        <translation>heißt hier „%1“, da der Name vergeben ist</translation>
+    </message>
+    <message>
+        <source>replaces the policy tree of an earlier import</source>
+        <comment>import.replacesEarlierTree</comment>
+        <translation>ersetzt den Baum eines früheren Imports</translation>
+    </message>
+    <message>
+        <source>replaces the current policy tree (policies: %1)</source>
+        <comment>import.replacesTree</comment>
+        <translation>ersetzt den bisherigen Richtlinienbaum (Richtlinien: %1)</translation>
+    </message>
+    <message>
+        <source>the root route matches all alerts</source>
+        <comment>import.rootMatchesAll</comment>
+        <translation>die oberste Route gilt für alle Alarme</translation>
+    </message>
+    <message>
+        <source>required for the root route</source>
+        <comment>import.rootReceiverMissing</comment>
+        <translation>für die oberste Route erforderlich</translation>
+    </message>
+    <message>
+        <source>these routes apply only to imported rules and received alerts; to apply them to all rules, import them with &quot;merge&quot;</source>
+        <comment>import.routesAreSeparate</comment>
+        <translation>diese Routen gelten nur für importierte Regeln und empfangene Alarme; für andere Regeln importieren Sie sie mit „merge“</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; was created or edited here</source>
+        <comment>import.ruleModified</comment>
+        <translation>die Regel „%1“ wurde hier angelegt oder geändert</translation>
+    </message>
+    <message>
+        <source>fail until you create it</source>
+        <comment>import.rulesFailUntilCreated</comment>
+        <translation>scheitern, bis es sie gibt</translation>
+    </message>
+    <message>
+        <source>query &quot;%1&quot; instead</source>
+        <comment>import.rulesUseSubstitute</comment>
+        <translation>fragen stattdessen „%1“ ab</translation>
+    </message>
+    <message>
+        <source>only one policy tree can be imported, and the one in %1 is used</source>
+        <comment>import.secondPolicyTree</comment>
+        <translation>ein Import hat nur einen Baum, den von %1</translation>
+    </message>
+    <message>
+        <source>the secret %1 is redacted in the export: export with decrypt=true, or enter it here</source>
+        <comment>import.secretRedacted</comment>
+        <translation>der Export verbirgt das Geheimnis %1: Exportieren Sie mit decrypt=true, oder geben Sie es hier ein</translation>
+    </message>
+    <message>
+        <source>put the secret values directly in settings</source>
+        <comment>import.secureSettingsUnsupported</comment>
+        <translation>erwartet werden die Werte selbst in settings</translation>
+    </message>
+    <message>
+        <source>the current value, %1, is kept</source>
+        <comment>import.settingKept</comment>
+        <translation>der aktuelle Wert %1 bleibt erhalten</translation>
+    </message>
+    <message>
+        <source>shadow mode has already been started: import into it, or end it first</source>
+        <comment>import.shadowAlreadyStarted</comment>
+        <translation>der Schattenmodus wurde bereits gestartet: Importieren Sie hinein oder beenden Sie ihn zuerst</translation>
+    </message>
+    <message>
+        <source>alerts that are posted to the Alertmanager API notify as before: shadow mode gets only those sent to its own URL</source>
+        <comment>import.shadowIgnoresPostedAlerts</comment>
+        <translation>an die Alertmanager-API gesendete Alarme benachrichtigen wie bisher: Der Schattenmodus erhält nur die an seine eigene URL gesendeten</translation>
+    </message>
+    <message>
+        <source>shadow mode needs the old system&apos;s routes: expected alertmanager.yml or exported policies. %1</source>
+        <comment>import.shadowNeedsRoutes</comment>
+        <translation>der Schattenmodus benötigt die Routen des alten Systems: erwartet wird alertmanager.yml oder exportierte Richtlinien. %1</translation>
+    </message>
+    <message>
+        <source>in shadow mode, routes always stay separate from the other policies</source>
+        <comment>import.shadowRoutesSeparate</comment>
+        <translation>Routen des Schattenmodus bleiben immer von den anderen Richtlinien getrennt</translation>
+    </message>
+    <message>
+        <source>it affects all contact points: import it again after promotion</source>
+        <comment>import.skippedInShadowMode</comment>
+        <translation>es würde die Benachrichtigungen aller Kontaktpunkte ändern: Importieren Sie es nach dem Produktivschalten erneut</translation>
+    </message>
+    <message>
+        <source>e-mail is sent with the [smtp] settings of this server</source>
+        <comment>import.smtpIgnored</comment>
+        <translation>E-Mails werden gesendet, wie der Abschnitt [smtp] der Einstellungen es sagt</translation>
+    </message>
+    <message>
+        <source>imported: rules %1, recording rules %2, contact points %3, policies %4, time intervals %5, templates %6, inhibition rules %7</source>
+        <comment>import.summary</comment>
+        <translation>importiert: Regeln %1, Aufzeichnungsregeln %2, Kontaktpunkte %3, Richtlinien %4, Zeitpläne %5, Vorlagen %6, Unterdrückungsregeln %7</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is already defined by the template &quot;%2&quot;</source>
+        <comment>import.templateDefinedTwice</comment>
+        <translation>„%1“ wird schon von der Vorlage „%2“ definiert</translation>
+    </message>
+    <message>
+        <source>cannot be parsed and is left unexpanded: %1</source>
+        <comment>import.templateUnexpanded</comment>
+        <translation>kann nicht geparst werden und wird nicht ausgewertet: %1</translation>
+    </message>
+    <message>
+        <source>the time interval &quot;%1&quot; is missing or invalid, so this route sends notifications without it</source>
+        <comment>import.timeIntervalMissing</comment>
+        <translation>der Zeitplan „%1“ fehlt oder wurde abgelehnt, daher benachrichtigt diese Route ohne ihn</translation>
+    </message>
+    <message>
+        <source>expected at most %1 integrations</source>
+        <comment>import.tooManyIntegrations</comment>
+        <translation>erwartet werden höchstens %1 Integrationen</translation>
+    </message>
+    <message>
+        <source>expected at most 100, with a total size of at most 16 KiB</source>
+        <comment>import.tooManyLabels</comment>
+        <translation>erwartet werden höchstens 100 mit zusammen 16 KiB</translation>
+    </message>
+    <message>
+        <source>expected at most %1 each of receivers, integrations, time intervals, templates and inhibition rules, got %2</source>
+        <comment>import.tooManyResources</comment>
+        <translation>erwartet werden höchstens je %1 Empfänger, Integrationen, Zeitpläne, Vorlagen und Unterdrückungsregeln; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>the policy tree is provisioned, so routes can only be imported with &quot;separate&quot;</source>
+        <comment>import.treeProvisioned</comment>
+        <translation>der Richtlinienbaum ist provisioniert, daher lassen sich Routen nur mit „separate“ importieren</translation>
+    </message>
+    <message>
+        <source>unknown format: expected Prometheus rules (groups), an Alertmanager configuration (route), templates or a Grafana export</source>
+        <comment>import.unknownFormat</comment>
+        <translation>erwartet werden Prometheus-Regeln (groups), eine Alertmanager-Konfiguration (route), Vorlagen oder ein Export von Grafana; erhalten: nichts davon</translation>
+    </message>
+    <message>
+        <source>an entry without a name</source>
+        <comment>import.unnamedEntry</comment>
+        <translation>ein Eintrag ohne Namen</translation>
+    </message>
+    <message>
+        <source>the integration %1 is not supported</source>
+        <comment>import.unsupportedIntegration</comment>
+        <translation>die Integration %1 wird nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or a Grafana export, got a resource of kind %1</source>
+        <comment>import.unsupportedKind</comment>
+        <translation>erwartet werden Prometheus-Regeln (groups), eine Alertmanager-Konfiguration (route), Vorlagen oder ein Export von Grafana; erhalten: eine Ressource der Art %1</translation>
+    </message>
+    <message>
+        <source>only groups, contactPoints, policies, muteTimes and templates are imported, and nothing is deleted</source>
+        <comment>import.unsupportedSection</comment>
+        <translation>ein Import fügt groups, contactPoints, policies, muteTimes und templates hinzu und löscht nichts</translation>
+    </message>
+    <message>
+        <source>this setting is not supported</source>
+        <comment>import.unsupportedSetting</comment>
+        <translation>diese Einstellung wird nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>contains a variable, which is not expanded on import: replace it with its value</source>
+        <comment>import.variableUnsupported</comment>
+        <translation>nennt eine Variable, die ein Import nicht einsetzt: Erwartet wird ihr Wert</translation>
+    </message>
+    <message>
+        <source>expected an api_key and a routing_key that is not a template</source>
+        <comment>import.victorOpsKeys</comment>
+        <translation>erwartet werden ein api_key und ein routing_key, der keine Vorlage ist</translation>
+    </message>
+    <message>
+        <source>InfluxDB rejected the credentials (HTTP status %1)</source>
+        <comment>influxdb.credentialsRejected</comment>
+        <translation>InfluxDB hat unsere Zugangsdaten abgelehnt (HTTP-Status %1)</translation>
+    </message>
+    <message>
+        <source>datasource is working. %1 %2 found</source>
+        <comment>influxdb.healthy</comment>
+        <translation>Die Datenquelle funktioniert. Gefunden: %1 %2</translation>
+    </message>
+    <message>
+        <source>InfluxDB returned a partial result because of its max-row-limit.</source>
+        <comment>influxdb.partialResult</comment>
+        <translation>InfluxDB hat wegen seines max-row-limit nur einen Teil des Ergebnisses geliefert.</translation>
+    </message>
+    <message>
+        <source>Query %1: expected query text, or a measurement and fields to select</source>
+        <comment>influxdb.queryEmpty</comment>
+        <translation>Abfrage %1: erwartet wird ein Abfragetext oder ein Measurement mit einer Auswahl</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: the query language SQL is not supported: expected InfluxQL or Flux</source>
+        <comment>influxdb.sqlUnsupported</comment>
+        <translation>Datenquelle „%1“: Die Abfragesprache SQL wird nicht unterstützt: Erwartet wird InfluxQL oder Flux</translation>
+    </message>
+    <message>
+        <source>The table would have more than 20,000,000 cells: select fewer series or columns</source>
+        <comment>influxdb.tableTooLarge</comment>
+        <translation>Die Tabelle hätte mehr als 20.000.000 Zellen: Wählen Sie weniger Serien oder Spalten</translation>
+    </message>
+    <message>
+        <source>InfluxDB rejected the token (HTTP status %1)</source>
+        <comment>influxdb.tokenRejected</comment>
+        <translation>InfluxDB hat unser Token abgelehnt (HTTP-Status %1)</translation>
+    </message>
+    <message>
+        <source>The data source did not return a valid InfluxDB response (HTTP status %1)</source>
+        <comment>influxdb.unexpectedResponse</comment>
+        <translation>Die Antwort der Datenquelle ist nicht die einer InfluxDB (HTTP-Status %1)</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <comment>integrationOptions.addresses</comment>
+        <translation>Adressen</translation>
+    </message>
+    <message>
+        <source>Separated by commas, semicolons or line breaks.</source>
+        <comment>integrationOptions.addressesHelp</comment>
+        <translation>Getrennt durch Kommas, Semikolons oder Zeilen.</translation>
+    </message>
+    <message>
+        <source>For a cluster, separate the URLs with commas.</source>
+        <comment>integrationOptions.alertmanagerUrlHelp</comment>
+        <translation>Trennen Sie bei einem Cluster die URLs mit Kommas.</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <comment>integrationOptions.apiKey</comment>
+        <translation>API-Schlüssel</translation>
+    </message>
+    <message>
+        <source>API token</source>
+        <comment>integrationOptions.apiToken</comment>
+        <translation>API-Token</translation>
+    </message>
+    <message>
+        <source>API URL</source>
+        <comment>integrationOptions.apiUrl</comment>
+        <translation>API-URL</translation>
+    </message>
+    <message>
+        <source>Attach the image</source>
+        <comment>integrationOptions.attachImage</comment>
+        <translation>Bild anhängen</translation>
+    </message>
+    <message>
+        <source>Authorization credentials</source>
+        <comment>integrationOptions.authorizationCredentials</comment>
+        <translation>Zugangsdaten der Autorisierung</translation>
+    </message>
+    <message>
+        <source>Authorization scheme</source>
+        <comment>integrationOptions.authorizationScheme</comment>
+        <translation>Autorisierungsschema</translation>
+    </message>
+    <message>
+        <source>Close the alert when it resolves</source>
+        <comment>integrationOptions.autoClose</comment>
+        <translation>Den Alarm schließen, wenn er behoben ist</translation>
+    </message>
+    <message>
+        <source>Avatar URL</source>
+        <comment>integrationOptions.avatarUrl</comment>
+        <translation>Avatar-URL</translation>
+    </message>
+    <message>
+        <source>Bot token</source>
+        <comment>integrationOptions.botToken</comment>
+        <translation>Bot-Token</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <comment>integrationOptions.caCertificate</comment>
+        <translation>CA-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Chat ID</source>
+        <comment>integrationOptions.chatId</comment>
+        <translation>Chat-ID</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <comment>integrationOptions.class</comment>
+        <translation>Klasse</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <comment>integrationOptions.client</comment>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <comment>integrationOptions.clientCertificate</comment>
+        <translation>Client-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <comment>integrationOptions.clientKey</comment>
+        <translation>Client-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Client URL</source>
+        <comment>integrationOptions.clientUrl</comment>
+        <translation>Client-URL</translation>
+    </message>
+    <message>
+        <source>Colour</source>
+        <comment>integrationOptions.colour</comment>
+        <translation>Farbe</translation>
+    </message>
+    <message>
+        <source>Separated by commas.</source>
+        <comment>integrationOptions.commaSeparated</comment>
+        <translation>Durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <comment>integrationOptions.component</comment>
+        <translation>Komponente</translation>
+    </message>
+    <message>
+        <source>Custom payload</source>
+        <comment>integrationOptions.customPayload</comment>
+        <translation>Eigener Inhalt</translation>
+    </message>
+    <message>
+        <source>Replaces the whole body.</source>
+        <comment>integrationOptions.customPayloadHelp</comment>
+        <translation>Ersetzt den ganzen Inhalt der Anfrage.</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <comment>integrationOptions.delivery</comment>
+        <translation>Zustellung</translation>
+    </message>
+    <message>
+        <source>Whether a notification is retried when its delivery status is unknown.</source>
+        <comment>integrationOptions.deliveryHelp</comment>
+        <translation>Ob eine Benachrichtigung erneut gesendet wird, wenn ihr Zustellstatus unbekannt ist.</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <comment>integrationOptions.description</comment>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <comment>integrationOptions.details</comment>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <comment>integrationOptions.devices</comment>
+        <translation>Geräte</translation>
+    </message>
+    <message>
+        <source>Disable link previews</source>
+        <comment>integrationOptions.disableLinkPreviews</comment>
+        <translation>Keine Vorschau von Links</translation>
+    </message>
+    <message>
+        <source>Edit the message when the group changes</source>
+        <comment>integrationOptions.editMessage</comment>
+        <translation>Die Nachricht bearbeiten, wenn sich die Gruppe ändert</translation>
+    </message>
+    <message>
+        <source>Escape values in HTML templates</source>
+        <comment>integrationOptions.escapeHtml</comment>
+        <translation>Werte in HTML-Vorlagen maskieren</translation>
+    </message>
+    <message>
+        <source>Expire after (seconds)</source>
+        <comment>integrationOptions.expire</comment>
+        <translation>Ablauf nach (Sekunden)</translation>
+    </message>
+    <message>
+        <source>For priority 2. At most 10800.</source>
+        <comment>integrationOptions.expireHelp</comment>
+        <translation>Bei Priorität 2; höchstens 10800.</translation>
+    </message>
+    <message>
+        <source>Extra headers</source>
+        <comment>integrationOptions.extraHeaders</comment>
+        <translation>Weitere Header</translation>
+    </message>
+    <message>
+        <source>Fall back after</source>
+        <comment>integrationOptions.fallbackAfter</comment>
+        <translation>Fallback nach</translation>
+    </message>
+    <message>
+        <source>For example 5m. The next integration is the fallback, and gets only notifications that are not delivered by then.</source>
+        <comment>integrationOptions.fallbackAfterHelp</comment>
+        <translation>Zum Beispiel 5m. Die nächste Integration ist der Ersatz und erhält nur Benachrichtigungen, die bis dahin nicht zugestellt sind.</translation>
+    </message>
+    <message>
+        <source>Fall back to</source>
+        <comment>integrationOptions.fallbackTo</comment>
+        <translation>Fallback auf</translation>
+    </message>
+    <message>
+        <source>A contact point that is notified instead of the next integration.</source>
+        <comment>integrationOptions.fallbackToHelp</comment>
+        <translation>Ein Kontaktpunkt, der statt der nächsten Integration benachrichtigt wird.</translation>
+    </message>
+    <message>
+        <source>Priority while firing</source>
+        <comment>integrationOptions.firingPriority</comment>
+        <translation>Priorität, solange ausgelöst</translation>
+    </message>
+    <message>
+        <source>Sound while firing</source>
+        <comment>integrationOptions.firingSound</comment>
+        <translation>Ton, solange ausgelöst</translation>
+    </message>
+    <message>
+        <source>Follow redirects</source>
+        <comment>integrationOptions.followRedirects</comment>
+        <translation>Umleitungen folgen</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <comment>integrationOptions.group</comment>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>One name: value per line.</source>
+        <comment>integrationOptions.headersHelp</comment>
+        <translation>Ein Name: Wert pro Zeile.</translation>
+    </message>
+    <message>
+        <source>Hide the link button</source>
+        <comment>integrationOptions.hideLinkButton</comment>
+        <translation>Link-Schaltfläche ausblenden</translation>
+    </message>
+    <message>
+        <source>Replaces the HTML part. Inserted values are escaped.</source>
+        <comment>integrationOptions.htmlHelp</comment>
+        <translation>Ersetzt den HTML-Teil. Eingesetzte Werte werden maskiert.</translation>
+    </message>
+    <message>
+        <source>HTTP method</source>
+        <comment>integrationOptions.httpMethod</comment>
+        <translation>HTTP-Methode</translation>
+    </message>
+    <message>
+        <source>Icon emoji</source>
+        <comment>integrationOptions.iconEmoji</comment>
+        <translation>Symbol-Emoji</translation>
+    </message>
+    <message>
+        <source>Icon URL</source>
+        <comment>integrationOptions.iconUrl</comment>
+        <translation>Symbol-URL</translation>
+    </message>
+    <message>
+        <source>IDs, separated by commas.</source>
+        <comment>integrationOptions.idsHelp</comment>
+        <translation>IDs, durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <comment>integrationOptions.integrationKey</comment>
+        <translation>Integrationsschlüssel</translation>
+    </message>
+    <message>
+        <source>Markup</source>
+        <comment>integrationOptions.markup</comment>
+        <translation>Auszeichnung</translation>
+    </message>
+    <message>
+        <source>Matchers from match_re</source>
+        <comment>integrationOptions.matchRe</comment>
+        <translation>Bedingungen aus match_re</translation>
+    </message>
+    <message>
+        <source>One label=regex per line. Alertmanager formats these differently in its group keys.</source>
+        <comment>integrationOptions.matchReHelp</comment>
+        <translation>Ein Label=Regex pro Zeile. Alertmanager schreibt diese in seinen Gruppenschlüsseln anders.</translation>
+    </message>
+    <message>
+        <source>Max alerts</source>
+        <comment>integrationOptions.maxAlerts</comment>
+        <translation>Maximale Anzahl Alarme</translation>
+    </message>
+    <message>
+        <source>0 means no limit.</source>
+        <comment>integrationOptions.maxAlertsHelp</comment>
+        <translation>0 bedeutet unbegrenzt.</translation>
+    </message>
+    <message>
+        <source>Mention the channel</source>
+        <comment>integrationOptions.mentionChannel</comment>
+        <translation>Den Kanal erwähnen</translation>
+    </message>
+    <message>
+        <source>Mention groups</source>
+        <comment>integrationOptions.mentionGroups</comment>
+        <translation>Gruppen erwähnen</translation>
+    </message>
+    <message>
+        <source>Mention users</source>
+        <comment>integrationOptions.mentionUsers</comment>
+        <translation>Benutzer erwähnen</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <comment>integrationOptions.message</comment>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Show the message as HTML</source>
+        <comment>integrationOptions.messageAsHtml</comment>
+        <translation>Nachricht als HTML anzeigen</translation>
+    </message>
+    <message>
+        <source>Put the message in the embed</source>
+        <comment>integrationOptions.messageInEmbed</comment>
+        <translation>Nachricht in das Embed setzen</translation>
+    </message>
+    <message>
+        <source>Message type</source>
+        <comment>integrationOptions.messageType</comment>
+        <translation>Nachrichtentyp</translation>
+    </message>
+    <message>
+        <source>CRITICAL, WARNING or INFO.</source>
+        <comment>integrationOptions.messageTypeHelp</comment>
+        <translation>CRITICAL, WARNING oder INFO.</translation>
+    </message>
+    <message>
+        <source>Requires a token.</source>
+        <comment>integrationOptions.needsToken</comment>
+        <translation>Braucht ein Token.</translation>
+    </message>
+    <message>
+        <source>No proxy for</source>
+        <comment>integrationOptions.noProxy</comment>
+        <translation>Hosts ohne Proxy</translation>
+    </message>
+    <message>
+        <source>OAuth2 CA certificate</source>
+        <comment>integrationOptions.oauthCaCertificate</comment>
+        <translation>OAuth2-CA-Zertifikat</translation>
+    </message>
+    <message>
+        <source>OAuth2 client certificate</source>
+        <comment>integrationOptions.oauthClientCertificate</comment>
+        <translation>OAuth2-Client-Zertifikat</translation>
+    </message>
+    <message>
+        <source>OAuth2 client ID</source>
+        <comment>integrationOptions.oauthClientId</comment>
+        <translation>OAuth2-Client-ID</translation>
+    </message>
+    <message>
+        <source>OAuth2 client key</source>
+        <comment>integrationOptions.oauthClientKey</comment>
+        <translation>OAuth2-Client-Schlüssel</translation>
+    </message>
+    <message>
+        <source>OAuth2 client secret</source>
+        <comment>integrationOptions.oauthClientSecret</comment>
+        <translation>OAuth2-Client-Geheimnis</translation>
+    </message>
+    <message>
+        <source>OAuth2: no proxy for</source>
+        <comment>integrationOptions.oauthNoProxy</comment>
+        <translation>OAuth2-Hosts ohne Proxy</translation>
+    </message>
+    <message>
+        <source>OAuth2 parameters</source>
+        <comment>integrationOptions.oauthParameters</comment>
+        <translation>OAuth2-Parameter</translation>
+    </message>
+    <message>
+        <source>OAuth2: use the node&apos;s proxy</source>
+        <comment>integrationOptions.oauthProxyFromEnvironment</comment>
+        <translation>OAuth2: Proxy des Knotens verwenden</translation>
+    </message>
+    <message>
+        <source>OAuth2 proxy headers</source>
+        <comment>integrationOptions.oauthProxyHeaders</comment>
+        <translation>OAuth2-Proxy-Header</translation>
+    </message>
+    <message>
+        <source>OAuth2 proxy URL</source>
+        <comment>integrationOptions.oauthProxyUrl</comment>
+        <translation>OAuth2-Proxy-URL</translation>
+    </message>
+    <message>
+        <source>OAuth2 scopes</source>
+        <comment>integrationOptions.oauthScopes</comment>
+        <translation>OAuth2-Scopes</translation>
+    </message>
+    <message>
+        <source>OAuth2: skip TLS verification</source>
+        <comment>integrationOptions.oauthSkipTlsVerify</comment>
+        <translation>OAuth2: TLS-Prüfung überspringen</translation>
+    </message>
+    <message>
+        <source>OAuth2 token URL</source>
+        <comment>integrationOptions.oauthTokenUrl</comment>
+        <translation>OAuth2-Token-URL</translation>
+    </message>
+    <message>
+        <source>P1 to P5.</source>
+        <comment>integrationOptions.opsgeniePriorityHelp</comment>
+        <translation>P1 bis P5.</translation>
+    </message>
+    <message>
+        <source>Override the priority with the label og_priority</source>
+        <comment>integrationOptions.overridePriority</comment>
+        <translation>Die Priorität aus dem Label og_priority nehmen</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <comment>integrationOptions.password</comment>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Payload format</source>
+        <comment>integrationOptions.payloadFormat</comment>
+        <translation>Format des Inhalts</translation>
+    </message>
+    <message>
+        <source>Payload variables</source>
+        <comment>integrationOptions.payloadVariables</comment>
+        <translation>Variablen des Inhalts</translation>
+    </message>
+    <message>
+        <source>One name: value per line. Use them in the template as .Vars.name.</source>
+        <comment>integrationOptions.payloadVariablesHelp</comment>
+        <translation>Ein Name: Wert pro Zeile; die Vorlage liest .Vars.name.</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <comment>integrationOptions.priority</comment>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>Prevent forwarding and saving</source>
+        <comment>integrationOptions.protectContent</comment>
+        <translation>Kein Weiterleiten oder Speichern</translation>
+    </message>
+    <message>
+        <source>Proxy headers</source>
+        <comment>integrationOptions.proxyHeaders</comment>
+        <translation>Proxy-Header</translation>
+    </message>
+    <message>
+        <source>Proxy URL</source>
+        <comment>integrationOptions.proxyUrl</comment>
+        <translation>Proxy-URL</translation>
+    </message>
+    <message>
+        <source>Only administrators may set a proxy.</source>
+        <comment>integrationOptions.proxyUrlHelp</comment>
+        <translation>Nur Administratoren dürfen einen Proxy festlegen.</translation>
+    </message>
+    <message>
+        <source>From -2 to 2. Priority 2 repeats until it is acknowledged.</source>
+        <comment>integrationOptions.pushoverPriorityHelp</comment>
+        <translation>Von -2 bis 2; bei 2 wird wiederholt, bis jemand bestätigt.</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <comment>integrationOptions.recipient</comment>
+        <translation>Empfänger</translation>
+    </message>
+    <message>
+        <source>Priority when resolved</source>
+        <comment>integrationOptions.resolvedPriority</comment>
+        <translation>Priorität, wenn behoben</translation>
+    </message>
+    <message>
+        <source>Sound when resolved</source>
+        <comment>integrationOptions.resolvedSound</comment>
+        <translation>Ton, wenn behoben</translation>
+    </message>
+    <message>
+        <source>Responders</source>
+        <comment>integrationOptions.responders</comment>
+        <translation>Zuständige</translation>
+    </message>
+    <message>
+        <source>One per line, such as team: ops. The types are team, user, escalation and schedule.</source>
+        <comment>integrationOptions.respondersHelp</comment>
+        <translation>Einer pro Zeile, etwa team: ops. Arten sind team, user, escalation und schedule.</translation>
+    </message>
+    <message>
+        <source>Includes the API key and the routing key.</source>
+        <comment>integrationOptions.restEndpointHelp</comment>
+        <translation>Mit API-Schlüssel und Routing-Schlüssel.</translation>
+    </message>
+    <message>
+        <source>REST endpoint URL</source>
+        <comment>integrationOptions.restEndpointUrl</comment>
+        <translation>URL des REST-Endpunkts</translation>
+    </message>
+    <message>
+        <source>Retry interval (seconds)</source>
+        <comment>integrationOptions.retry</comment>
+        <translation>Wiederholungsintervall (Sekunden)</translation>
+    </message>
+    <message>
+        <source>For priority 2. At least 30.</source>
+        <comment>integrationOptions.retryHelp</comment>
+        <translation>Bei Priorität 2; mindestens 30.</translation>
+    </message>
+    <message>
+        <source>Separated by spaces or line breaks.</source>
+        <comment>integrationOptions.scopesHelp</comment>
+        <translation>Durch Leerzeichen oder Zeilen getrennt.</translation>
+    </message>
+    <message>
+        <source>Section title</source>
+        <comment>integrationOptions.sectionTitle</comment>
+        <translation>Titel des Abschnitts</translation>
+    </message>
+    <message>
+        <source>Send labels as</source>
+        <comment>integrationOptions.sendLabelsAs</comment>
+        <translation>Labels senden als</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <comment>integrationOptions.severity</comment>
+        <translation>Schweregrad</translation>
+    </message>
+    <message>
+        <source>critical, error, warning or info.</source>
+        <comment>integrationOptions.severityHelp</comment>
+        <translation>critical, error, warning oder info.</translation>
+    </message>
+    <message>
+        <source>Signature header</source>
+        <comment>integrationOptions.signatureHeader</comment>
+        <translation>Header der Signatur</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <comment>integrationOptions.signingSecret</comment>
+        <translation>Geheimnis zum Signieren</translation>
+    </message>
+    <message>
+        <source>Signs the body with HMAC-SHA256.</source>
+        <comment>integrationOptions.signingSecretHelp</comment>
+        <translation>Signiert den Inhalt mit HMAC-SHA256.</translation>
+    </message>
+    <message>
+        <source>Send silently</source>
+        <comment>integrationOptions.silent</comment>
+        <translation>Kein Ton</translation>
+    </message>
+    <message>
+        <source>Send a single e-mail to all addresses</source>
+        <comment>integrationOptions.singleEmail</comment>
+        <translation>Eine E-Mail für alle Adressen</translation>
+    </message>
+    <message>
+        <source>Skip TLS verification</source>
+        <comment>integrationOptions.skipTlsVerify</comment>
+        <translation>TLS-Prüfung überspringen</translation>
+    </message>
+    <message>
+        <source>A channel or user, by name or ID.</source>
+        <comment>integrationOptions.slackRecipientHelp</comment>
+        <translation>Ein Kanal oder Benutzer, mit Name oder ID.</translation>
+    </message>
+    <message>
+        <source>Set either this URL, or a token and a recipient.</source>
+        <comment>integrationOptions.slackUrlHelp</comment>
+        <translation>Entweder dies oder ein Token mit einem Empfänger.</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <comment>integrationOptions.source</comment>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <comment>integrationOptions.subject</comment>
+        <translation>Betreff</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <comment>integrationOptions.summary</comment>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <comment>integrationOptions.text</comment>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Thread ID</source>
+        <comment>integrationOptions.threadId</comment>
+        <translation>Thread-ID</translation>
+    </message>
+    <message>
+        <source>Timestamp header</source>
+        <comment>integrationOptions.timestampHeader</comment>
+        <translation>Header des Zeitstempels</translation>
+    </message>
+    <message>
+        <source>If set, a timestamp is sent in this header and included in the signature.</source>
+        <comment>integrationOptions.timestampHeaderHelp</comment>
+        <translation>Wenn gesetzt, wird die Zeit darin gesendet und mit dem Inhalt signiert.</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <comment>integrationOptions.title</comment>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <comment>integrationOptions.token</comment>
+        <translation>Token</translation>
+    </message>
+    <message>
+        <source>Use the webhook&apos;s Discord username</source>
+        <comment>integrationOptions.useDiscordUsername</comment>
+        <translation>Den Namen verwenden, den der Webhook in Discord hat</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <comment>integrationOptions.user</comment>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>User key</source>
+        <comment>integrationOptions.userKey</comment>
+        <translation>Benutzerschlüssel</translation>
+    </message>
+    <message>
+        <source>Username</source>
+        <comment>integrationOptions.username</comment>
+        <translation>Benutzername</translation>
+    </message>
+    <message>
+        <source>Webhook URL</source>
+        <comment>integrationOptions.webhookUrl</comment>
+        <translation>Webhook-URL</translation>
+    </message>
+    <message>
+        <source>Forwards alerts to an Alertmanager</source>
+        <comment>integrationTypes.alertmanager</comment>
+        <translation>Übergibt Alarme an einen Alertmanager</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Discord channel</source>
+        <comment>integrationTypes.discord</comment>
+        <translation>Sendet Benachrichtigungen an einen Discord-Kanal</translation>
+    </message>
+    <message>
+        <source>Sends notifications through the configured SMTP server</source>
+        <comment>integrationTypes.email</comment>
+        <translation>Sendet Benachrichtigungen über den SMTP-Server des Knotens</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Google Chat space</source>
+        <comment>integrationTypes.googleChat</comment>
+        <translation>Sendet Benachrichtigungen an einen Raum in Google Chat</translation>
+    </message>
+    <message>
+        <source>Creates and closes alerts in OpsGenie</source>
+        <comment>integrationTypes.opsgenie</comment>
+        <translation>Öffnet und schließt Alarme in OpsGenie</translation>
+    </message>
+    <message>
+        <source>Triggers and resolves incidents in PagerDuty</source>
+        <comment>integrationTypes.pagerDuty</comment>
+        <translation>Öffnet und behebt Vorfälle in PagerDuty</translation>
+    </message>
+    <message>
+        <source>Sends notifications through Pushover</source>
+        <comment>integrationTypes.pushover</comment>
+        <translation>Sendet Benachrichtigungen über Pushover</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Slack channel</source>
+        <comment>integrationTypes.slack</comment>
+        <translation>Sendet Benachrichtigungen an einen Slack-Kanal</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Microsoft Teams channel</source>
+        <comment>integrationTypes.teams</comment>
+        <translation>Sendet Benachrichtigungen an einen Kanal in Microsoft Teams</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Telegram chat</source>
+        <comment>integrationTypes.telegram</comment>
+        <translation>Sendet Benachrichtigungen an einen Telegram-Chat</translation>
+    </message>
+    <message>
+        <source>Can be stored and exported, but sends no notifications</source>
+        <comment>integrationTypes.unsupported</comment>
+        <translation>Wird gespeichert und exportiert, sendet aber nichts</translation>
+    </message>
+    <message>
+        <source>Sends alerts to VictorOps</source>
+        <comment>integrationTypes.victorOps</comment>
+        <translation>Sendet Alarme an VictorOps</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a URL as JSON</source>
+        <comment>integrationTypes.webhook</comment>
+        <translation>Sendet Benachrichtigungen als JSON an eine URL</translation>
+    </message>
+    <message>
+        <source>expected at least one e-mail address</source>
+        <comment>integrations.addressMissing</comment>
+        <translation>erwartet wird mindestens eine E-Mail-Adresse</translation>
+    </message>
+    <message>
+        <source>not supported: add each one as %1</source>
+        <comment>integrations.alertmanagersUnsupported</comment>
+        <translation>hier werden keine erwartet: Legen Sie für jeden %1 an</translation>
+    </message>
+    <message>
+        <source>All active alerts</source>
+        <comment>integrations.allActiveAlerts</comment>
+        <translation>Alle aktiven Alarme</translation>
+    </message>
+    <message>
+        <source>the integration was deleted</source>
+        <comment>integrations.deleted</comment>
+        <translation>die Integration wurde gelöscht</translation>
+    </message>
+    <message>
+        <source>the message is empty: its template produces no text for the test alert</source>
+        <comment>integrations.emptyTestMessage</comment>
+        <translation>die Nachricht ist leer: Ihre Vorlage ergibt für den Testalarm keinen Text</translation>
+    </message>
+    <message>
+        <source>&quot;external&quot; needs %1</source>
+        <comment>integrations.externalNeedsSource</comment>
+        <translation>„external“ braucht %1</translation>
+    </message>
+    <message>
+        <source>alerts go to external Alertmanagers only</source>
+        <comment>integrations.externalOnly</comment>
+        <translation>Alarme gehen nur an externe Alertmanager</translation>
+    </message>
+    <message>
+        <source>%1 firing</source>
+        <comment>integrations.firingCount</comment>
+        <translation>%1 ausgelöst</translation>
+    </message>
+    <message>
+        <source>expected POST or PUT, got %1</source>
+        <comment>integrations.invalidMethod</comment>
+        <translation>erwartet wird POST oder PUT, nicht %1</translation>
+    </message>
+    <message>
+        <source>the URL template must produce a URL of at most 16 KiB that starts with http:// or https://</source>
+        <comment>integrations.invalidTemplatedUrl</comment>
+        <translation>die Vorlage der URL muss höchstens 16 KiB ergeben, die mit http:// oder https:// beginnen</translation>
+    </message>
+    <message>
+        <source>expected a URL that starts with http:// or https://</source>
+        <comment>integrations.invalidUrl</comment>
+        <translation>erwartet wird eine URL, die mit http:// oder https:// beginnt</translation>
+    </message>
+    <message>
+        <source>the mail server is slow: the remaining addresses will be retried</source>
+        <comment>integrations.mailServerSlow</comment>
+        <translation>der Mailserver ist langsam: Die übrigen Adressen werden erneut versucht</translation>
+    </message>
+    <message>
+        <source>%1 more not listed</source>
+        <comment>integrations.moreNotListed</comment>
+        <translation>%1 weitere nicht aufgeführt</translation>
+    </message>
+    <message>
+        <source>no admin configuration available</source>
+        <comment>integrations.noAdminConfiguration</comment>
+        <translation>keine Administrationskonfiguration vorhanden</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 integrations, got none</source>
+        <comment>integrations.noneGiven</comment>
+        <translation>erwartet werden 1 bis %1 Integrationen; erhalten: keine</translation>
+    </message>
+    <message>
+        <source>the integration would send no notification</source>
+        <comment>integrations.nothingToSend</comment>
+        <translation>die Integration würde keine Benachrichtigung senden</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server returned status %1 without an access token</source>
+        <comment>integrations.oauthNoToken</comment>
+        <translation>Der OAuth2-Server antwortete mit Status %1 ohne Zugriffstoken</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server returned status %1 without an access token: %2</source>
+        <comment>integrations.oauthNoTokenWithBody</comment>
+        <translation>Der OAuth2-Server antwortete mit Status %1 ohne Zugriffstoken: %2</translation>
+    </message>
+    <message>
+        <source>the contact point still has its placeholder address: set a real one</source>
+        <comment>integrations.placeholderAddress</comment>
+        <translation>der Kontaktpunkt hat noch seine Platzhalter-Adresse: Tragen Sie eine echte ein</translation>
+    </message>
+    <message>
+        <source>the receiver returned %1</source>
+        <comment>integrations.receiverStatus</comment>
+        <translation>der Empfänger antwortete mit %1</translation>
+    </message>
+    <message>
+        <source>the receiver returned %1: %2</source>
+        <comment>integrations.receiverStatusWithBody</comment>
+        <translation>der Empfänger antwortete mit %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 resolved</source>
+        <comment>integrations.resolvedCount</comment>
+        <translation>%1 behoben</translation>
+    </message>
+    <message>
+        <source>expected a Slack webhook URL, or a token and a recipient</source>
+        <comment>integrations.slackTargetMissing</comment>
+        <translation>erwartet wird die url eines Slack-Webhooks oder ein Token mit einem Empfänger</translation>
+    </message>
+    <message>
+        <source>no e-mail can be sent: set up [smtp] in the configuration</source>
+        <comment>integrations.smtpNotConfigured</comment>
+        <translation>es kann keine E-Mail gesendet werden: Richten Sie [smtp] in der Konfiguration ein</translation>
+    </message>
+    <message>
+        <source>The template of &quot;%1&quot; failed, so the built-in text is used (%2).</source>
+        <comment>integrations.templateFailed</comment>
+        <translation>Die Vorlage für „%1“ ist gescheitert, daher wird der eingebaute Text verwendet (%2).</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server</source>
+        <comment>integrations.theOauthServer</comment>
+        <translation>Der OAuth2-Server</translation>
+    </message>
+    <message>
+        <source>The receiver</source>
+        <comment>integrations.theReceiver</comment>
+        <translation>Der Empfänger</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 integrations, got more</source>
+        <comment>integrations.tooMany</comment>
+        <translation>erwartet werden 1 bis %1 Integrationen; erhalten: mehr</translation>
+    </message>
+    <message>
+        <source>no contact point has an integration with uid &quot;%1&quot;</source>
+        <comment>integrations.uidNotFound</comment>
+        <translation>kein Kontaktpunkt hat eine Integration mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>this version cannot send notifications of type &quot;%1&quot;</source>
+        <comment>integrations.unsupportedType</comment>
+        <translation>Benachrichtigungen vom Typ „%1“ kann diese Version nicht senden</translation>
+    </message>
+    <message>
+        <source>the URL template failed: %1</source>
+        <comment>integrations.urlTemplateFailed</comment>
+        <translation>die Vorlage der URL ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>View dashboard</source>
+        <comment>integrations.viewDashboard</comment>
+        <translation>Dashboard ansehen</translation>
+    </message>
+    <message>
+        <source>View panel</source>
+        <comment>integrations.viewPanel</comment>
+        <translation>Panel ansehen</translation>
+    </message>
+    <message>
+        <source>View rule</source>
+        <comment>integrations.viewRule</comment>
+        <translation>Regel ansehen</translation>
+    </message>
+    <message>
+        <source>View source</source>
+        <comment>integrations.viewSource</comment>
+        <translation>Quelle ansehen</translation>
+    </message>
+    <message>
+        <source>expected a user, or an e-mail address of at most %1 characters</source>
+        <comment>invitations.invalidInvitee</comment>
+        <translation>erwartet wird ein Benutzer oder eine E-Mail-Adresse mit höchstens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>name must have at most %1 characters</source>
+        <comment>invitations.nameTooLong</comment>
+        <translation>der Name darf höchstens %1 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>Invite not found</source>
+        <comment>invitations.notFound</comment>
+        <translation>Einladung nicht gefunden</translation>
+    </message>
+    <message>
+        <source>The invitation was created but not sent: %1</source>
+        <comment>invitations.notSent</comment>
+        <translation>Die Einladung ist angelegt, aber nicht gesendet: %1</translation>
+    </message>
+    <message>
+        <source>SMTP not configured, check [smtp] in the configuration, or share the link yourself</source>
+        <comment>invitations.smtpNotConfigured</comment>
+        <translation>SMTP ist nicht eingerichtet: Prüfen Sie [smtp] in der Konfiguration, oder geben Sie den Link selbst weiter</translation>
+    </message>
+    <message>
+        <source>request body: expected an object, got %1</source>
+        <comment>json.bodyNotObject</comment>
+        <translation>der Inhalt der Anfrage: Erwartet wird ein Objekt; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>not valid JSON: %1</source>
+        <comment>json.invalid</comment>
+        <translation>kein gültiges JSON: %1</translation>
+    </message>
+    <message>
+        <source>expected a JSON object</source>
+        <comment>json.notObject</comment>
+        <translation>erwartet wird ein JSON-Objekt</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: expected %3</source>
+        <comment>json.syntaxError</comment>
+        <translation>Zeile %1, Spalte %2: Erwartet wird %3</translation>
+    </message>
+    <message>
+        <source>JSON of %1 bytes: at most %2 are accepted</source>
+        <comment>json.tooLarge</comment>
+        <translation>JSON mit %1 Bytes: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>Unexpected response: %1</source>
+        <comment>json.unexpectedResponse</comment>
+        <translation>Die Antwort ist nicht wie erwartet: %1</translation>
+    </message>
+    <message>
+        <source>request body: expected %1, got %2</source>
+        <comment>json.wrongBodyType</comment>
+        <translation>der Inhalt der Anfrage: Erwartet wird %1; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>Access denied to the rules of this dashboard&apos;s folder</source>
+        <comment>legacyAlerts.accessDenied</comment>
+        <translation>Kein Zugriff auf die Regeln im Ordner dieses Dashboards</translation>
+    </message>
+    <message>
+        <source>an alert notification or contact point &quot;%1&quot; already exists</source>
+        <comment>legacyAlerts.channelExists</comment>
+        <translation>einen Benachrichtigungskanal oder Kontaktpunkt „%1“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>Alert notification not found</source>
+        <comment>legacyAlerts.channelNotFound</comment>
+        <translation>Benachrichtigungskanal nicht gefunden</translation>
+    </message>
+    <message>
+        <source>expected &quot;%1&quot;, which dashboards use to refer to the channel, got &quot;%2&quot;</source>
+        <comment>legacyAlerts.channelUidChanged</comment>
+        <translation>erwartet wird „%1“, worunter Dashboards den Kanal kennen; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>there is no dashboard &quot;%1&quot;</source>
+        <comment>legacyAlerts.dashboardNotFound</comment>
+        <translation>es gibt kein Dashboard „%1“</translation>
+    </message>
+    <message>
+        <source>there is no data source &quot;%1&quot;</source>
+        <comment>legacyAlerts.dataSourceNotFound</comment>
+        <translation>es gibt keine Datenquelle „%1“</translation>
+    </message>
+    <message>
+        <source>expected a duration such as 5m, got &quot;%1&quot;</source>
+        <comment>legacyAlerts.invalidDuration</comment>
+        <translation>erwartet wird eine Dauer wie 5m; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>expected a time range that starts before it ends</source>
+        <comment>legacyAlerts.invalidTimeRange</comment>
+        <translation>erwartet wird ein Zeitraum, der vor seinem Ende beginnt</translation>
+    </message>
+    <message>
+        <source>Alert not found</source>
+        <comment>legacyAlerts.notFound</comment>
+        <translation>Alarm nicht gefunden</translation>
+    </message>
+    <message>
+        <source>the dashboard has no panel %1 with an alert</source>
+        <comment>legacyAlerts.panelNotFound</comment>
+        <translation>das Dashboard hat kein Panel %1 mit einem Alarm</translation>
+    </message>
+    <message>
+        <source>expected at most %1 bytes of queries</source>
+        <comment>legacyAlerts.queriesTooLarge</comment>
+        <translation>erwartet werden höchstens %1 Bytes an Abfragen</translation>
+    </message>
+    <message>
+        <source>the panel has no query &quot;%1&quot;</source>
+        <comment>legacyAlerts.queryNotFound</comment>
+        <translation>das Panel hat keine Abfrage „%1“</translation>
+    </message>
+    <message>
+        <source>%1 is a variable, and alerts do not support variables</source>
+        <comment>legacyAlerts.variableUnsupported</comment>
+        <translation>%1 ist eine Variable, die ein Alarm nicht haben kann</translation>
+    </message>
+    <message>
+        <source>dashboards use &quot;%1&quot;</source>
+        <comment>library.elementsInUse</comment>
+        <translation>Dashboards zeigen „%1“</translation>
+    </message>
+    <message>
+        <source>library element with that name or UID already exists</source>
+        <comment>library.exists</comment>
+        <translation>ein Bibliothekselement mit diesem Namen oder dieser UID gibt es schon</translation>
+    </message>
+    <message>
+        <source>Folder could not be deleted because it contains library elements in use</source>
+        <comment>library.folderInUse</comment>
+        <translation>Der Ordner wurde nicht gelöscht, da er Bibliothekselemente enthält, die verwendet werden</translation>
+    </message>
+    <message>
+        <source>failed to get folder</source>
+        <comment>library.folderLookupFailed</comment>
+        <translation>der Ordner ließ sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>folderUid &quot;%1&quot;</source>
+        <comment>library.folderUid</comment>
+        <translation>folderUid „%1“</translation>
+    </message>
+    <message>
+        <source>the library element has connections</source>
+        <comment>library.hasConnections</comment>
+        <translation>das Bibliothekselement wird verwendet</translation>
+    </message>
+    <message>
+        <source>no such folder</source>
+        <comment>library.noSuchFolder</comment>
+        <translation>diesen Ordner gibt es nicht</translation>
+    </message>
+    <message>
+        <source>library element could not be found</source>
+        <comment>library.notFound</comment>
+        <translation>Bibliothekselement nicht gefunden</translation>
+    </message>
+    <message>
+        <source>used by dashboards: %1</source>
+        <comment>library.usedByDashboards</comment>
+        <translation>verwendet von Dashboards: %1</translation>
+    </message>
+    <message>
+        <source>the library element has been changed by someone else</source>
+        <comment>library.versionConflict</comment>
+        <translation>jemand anderes hat das Bibliothekselement geändert</translation>
+    </message>
+    <message>
+        <source>The licence is missing a required field: its id, its URL or one of its dates.</source>
+        <comment>licence.claimsMissing</comment>
+        <translation>Der Lizenz fehlt, was dieses Release braucht: eine id, eine URL oder eine ihrer Zeitangaben.</translation>
+    </message>
+    <message>
+        <source>The database clock was set back by more than a day. Until it is corrected, the licence is checked against the latest time seen.</source>
+        <comment>licence.clockSetBack</comment>
+        <translation>Die Uhr der Datenbank wurde um mehr als einen Tag zurückgestellt. Bis sie wieder stimmt, zählt für die Lizenz die späteste Zeit, die sie gezeigt hat.</translation>
+    </message>
+    <message>
+        <source>The licence in [enterprise] %1 is ignored: %2</source>
+        <comment>licence.configuredIgnored</comment>
+        <translation>Die Lizenz aus [enterprise] %1 wird nicht verwendet: %2</translation>
+    </message>
+    <message>
+        <source>Set it to the licence that the vendor issued for this URL, or remove the setting. The installed licence is not affected.</source>
+        <comment>licence.configuredIgnoredAdvice</comment>
+        <translation>Hinterlegen Sie dort die Lizenz, die der Hersteller für diese URL ausgestellt hat, oder entfernen Sie die Einstellung. Die installierte Lizenz bleibt davon unberührt.</translation>
+    </message>
+    <message>
+        <source>The licence expired on %1.</source>
+        <comment>licence.expired</comment>
+        <translation>Die Lizenz ist am %1 abgelaufen.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be read: %2</source>
+        <comment>licence.fileUnreadable</comment>
+        <translation>„%1“ ist nicht lesbar: %2</translation>
+    </message>
+    <message>
+        <source>The history of active users requires a valid licence.</source>
+        <comment>licence.historyNeedsLicence</comment>
+        <translation>Der Verlauf der aktiven Benutzer braucht eine gültige Lizenz.</translation>
+    </message>
+    <message>
+        <source>The URL of this installation changed from %1 to %2. Its licence remains valid until %3.</source>
+        <comment>licence.installationRenamed</comment>
+        <translation>Die URL dieser Installation hat sich von %1 zu %2 geändert. Ihre Lizenz gilt noch bis %3.</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid public key: expected 43 characters, as printed by &quot;metrics-dashboard-licence public-key&quot;</source>
+        <comment>licence.invalidPublicKey</comment>
+        <translation>%1 ist kein gültiger öffentlicher Schlüssel: Erwartet werden 43 Zeichen, wie „metrics-dashboard-licence public-key“ sie ausgibt</translation>
+    </message>
+    <message>
+        <source>Not a valid request file: expected the file saved by the console or returned by GET /api/licensing/request.</source>
+        <comment>licence.invalidRequestFile</comment>
+        <translation>Das ist keine Anfragedatei: Erwartet wird, was die Konsole speichert oder GET /api/licensing/request liefert.</translation>
+    </message>
+    <message>
+        <source>&quot;for&quot; in the request is &quot;%1&quot;: expected a URL such as https://metrics.example.org/</source>
+        <comment>licence.invalidRequestUrl</comment>
+        <translation>„for“ der Anfrage ist „%1“: Erwartet wird eine URL wie https://metrics.example.org/</translation>
+    </message>
+    <message>
+        <source>The licence was modified after it was signed, or is incomplete.</source>
+        <comment>licence.invalidSignature</comment>
+        <translation>Die Lizenz wurde nach dem Signieren verändert oder ist unvollständig.</translation>
+    </message>
+    <message>
+        <source>Not a valid licence: expected the text from the vendor, which has three parts separated by dots.</source>
+        <comment>licence.malformed</comment>
+        <translation>Das ist keine Lizenz: Erwartet wird der Text des Herstellers, drei Teile mit Punkten dazwischen.</translation>
+    </message>
+    <message>
+        <source>No issuer key is trusted, so no licence can be used. Add the issuer&apos;s public key to [enterprise] license_public_keys on every node and restart it.</source>
+        <comment>licence.noTrustedKey</comment>
+        <translation>Keinem Ausstellerschlüssel wird vertraut, daher ist keine Lizenz nutzbar. Tragen Sie den öffentlichen Schlüssel des Ausstellers auf jedem Knoten in [enterprise] license_public_keys ein und starten Sie ihn neu.</translation>
+    </message>
+    <message>
+        <source>The licence status differs between nodes.</source>
+        <comment>licence.nodesDisagree</comment>
+        <translation>Der Lizenzstatus unterscheidet sich zwischen den Knoten.</translation>
+    </message>
+    <message>
+        <source>The console&apos;s Licence page shows the status of each node. Give all nodes the same root_url and [enterprise] license_public_keys.</source>
+        <comment>licence.nodesDisagreeAdvice</comment>
+        <translation>Die Seite „Lizenz“ der Konsole zeigt den Status jedes Knotens. Geben Sie allen Knoten dieselben Werte für root_url und [enterprise] license_public_keys.</translation>
+    </message>
+    <message>
+        <source>No licence is installed</source>
+        <comment>licence.noneInstalled</comment>
+        <translation>Es ist keine Lizenz installiert</translation>
     </message>
     <message>
         <source>No licence is installed. Dashboards and alerts work without one.</source>
+        <comment>licence.noneInstalledNotice</comment>
         <translation>Es ist keine Lizenz installiert. Dashboards und Alarme funktionieren auch ohne.</translation>
     </message>
     <message>
+        <source>The licence is not valid before %1.</source>
+        <comment>licence.notYetValid</comment>
+        <translation>Die Lizenz ist erst ab %1 gültig.</translation>
+    </message>
+    <message>
+        <source>The installed licence was issued later than this one. To go back to this one, remove the installed licence first.</source>
+        <comment>licence.olderThanInstalled</comment>
+        <translation>Die geltende Lizenz wurde später ausgestellt als diese. Um zu dieser zurückzukehren, entfernen Sie zuerst die andere.</translation>
+    </message>
+    <message>
+        <source>expected a public key, as printed by &quot;metrics-dashboard-licence public-key&quot;, got a private key</source>
+        <comment>licence.privateKeyGiven</comment>
+        <translation>erwartet wird ein öffentlicher Schlüssel, wie ihn „metrics-dashboard-licence public-key“ ausgibt, nicht der private</translation>
+    </message>
+    <message>
+        <source>Send a request file to the vendor, and install the licence that you receive. Dashboards and alerts are not affected.</source>
+        <comment>licence.renewAdvice</comment>
+        <translation>Schicken Sie dem Hersteller eine Anfragedatei und installieren Sie die Antwort. Dashboards und Alarme laufen in jedem Fall weiter.</translation>
+    </message>
+    <message>
+        <source>Install another licence, or remove this one. Dashboards and alerts are not affected.</source>
+        <comment>licence.replaceAdvice</comment>
+        <translation>Installieren Sie eine andere Lizenz oder entfernen Sie diese. Dashboards und Alarme laufen in jedem Fall weiter.</translation>
+    </message>
+    <message>
+        <source>The request was modified, or the licence that it refers to was not signed with this key.</source>
+        <comment>licence.requestModified</comment>
+        <translation>Die Anfrage wurde verändert, oder die Lizenz, die sie nennt, ist nicht mit diesem Schlüssel signiert.</translation>
+    </message>
+    <message>
+        <source>The licence cannot be read: it was modified or is incomplete.</source>
+        <comment>licence.unreadable</comment>
+        <translation>Die Lizenz ist nicht lesbar: Sie wurde verändert oder ist unvollständig.</translation>
+    </message>
+    <message>
+        <source>The licence is not signed with a trusted key. Add the issuer&apos;s public key to [enterprise] license_public_keys.</source>
+        <comment>licence.untrustedKey</comment>
+        <translation>Die Lizenz ist nicht mit einem Schlüssel signiert, dem dieses Programm vertraut. Tragen Sie den öffentlichen Schlüssel des Ausstellers in [enterprise] license_public_keys ein.</translation>
+    </message>
+    <message>
+        <source>The licence is valid until %1.</source>
+        <comment>licence.validUntil</comment>
+        <translation>Die Lizenz gilt bis %1.</translation>
+    </message>
+    <message>
+        <source>The licence is for %1, but this installation is %2 ([server] root_url).</source>
+        <comment>licence.wrongInstallation</comment>
+        <translation>Die Lizenz gilt für %1, und diese Installation ist %2 ([server] root_url).</translation>
+    </message>
+    <message>
+        <source>instance is &quot;%1&quot;: expected the URL of this installation, %2</source>
+        <comment>licence.wrongInstance</comment>
+        <translation>instance ist „%1“: Erwartet wird die URL dieser Installation, %2</translation>
+    </message>
+    <message>
+        <source>This licence is not for this product.</source>
+        <comment>licence.wrongProduct</comment>
+        <translation>Das ist keine Lizenz für dieses Produkt.</translation>
+    </message>
+    <message>
+        <source>already subscribed</source>
+        <comment>live.alreadySubscribed</comment>
+        <translation>schon abonniert</translation>
+    </message>
+    <message>
+        <source>member of the channel&apos;s organisation</source>
+        <comment>live.channelOrgMember</comment>
+        <translation>Mitglied der Organisation des Kanals</translation>
+    </message>
+    <message>
+        <source>expected a dashboard channel</source>
+        <comment>live.dashboardChannelRequired</comment>
+        <translation>erwartet wird der Kanal eines Dashboards</translation>
+    </message>
+    <message>
+        <source>the dashboard was deleted and created again</source>
+        <comment>live.dashboardRecreated</comment>
+        <translation>das Dashboard wurde neu angelegt</translation>
+    </message>
+    <message>
+        <source>Live is disabled: [live] max_connections is 0</source>
+        <comment>live.disabled</comment>
+        <translation>Live-Nachrichten sind ausgeschaltet: [live] max_connections ist 0</translation>
+    </message>
+    <message>
+        <source>Info is not supported for this channel</source>
+        <comment>live.infoUnsupported</comment>
+        <translation>Zu diesem Kanal gibt es keine Informationen</translation>
+    </message>
+    <message>
+        <source>invalid channel ID</source>
+        <comment>live.invalidChannel</comment>
+        <translation>ungültige Kanal-ID</translation>
+    </message>
+    <message>
+        <source>gf_live_frame_format is &quot;%1&quot;: expected labels_column or wide</source>
+        <comment>live.invalidFrameFormat</comment>
+        <translation>gf_live_frame_format ist „%1“: Erwartet wird labels_column oder wide</translation>
+    </message>
+    <message>
+        <source>the server is too busy</source>
+        <comment>live.serverBusy</comment>
+        <translation>der Server ist überlastet</translation>
+    </message>
+    <message>
+        <source>too many subscriptions</source>
+        <comment>live.tooManySubscriptions</comment>
+        <translation>zu viele Abonnements</translation>
+    </message>
+    <message>
+        <source>expected a channel grafana/dashboard/uid/…, grafana/broadcast/… or stream/…</source>
+        <comment>live.unknownChannel</comment>
+        <translation>erwartet wird ein Kanal grafana/dashboard/uid/…, grafana/broadcast/… oder stream/…</translation>
+    </message>
+    <message>
+        <source>Query %1: expr is empty: expected a LogQL expression</source>
+        <comment>loki.exprEmpty</comment>
+        <translation>Abfrage %1: expr ist leer: Erwartet wird ein LogQL-Ausdruck</translation>
+    </message>
+    <message>
+        <source>Data source successfully connected.</source>
+        <comment>loki.healthy</comment>
+        <translation>Die Verbindung zur Datenquelle steht.</translation>
+    </message>
+    <message>
+        <source>Variable query: expected label_names(), label_values(label) or label_values({…}, label)</source>
+        <comment>loki.invalidVariableQuery</comment>
+        <translation>Die Abfrage der Variablen: Erwartet wird label_names(), label_values(label) oder label_values({…}, label)</translation>
+    </message>
+    <message>
+        <source>Variable query: expected type 0 (label names), or type 1 with a label</source>
+        <comment>loki.invalidVariableType</comment>
+        <translation>Die Abfrage der Variablen: Erwartet wird type 0 (Namen der Labels) oder type 1 mit einem Label</translation>
+    </message>
+    <message>
+        <source>Only the first 5,000 lines are shown.</source>
+        <comment>loki.linesTruncated</comment>
+        <translation>Nur die ersten 5.000 Zeilen werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The node has reached its memory limit ([memory] node_limit_mb): try again later</source>
+        <comment>memory.nodeLimit</comment>
+        <translation>Der Knoten hat dafür gerade keinen Speicher frei ([memory] node_limit_mb): Versuchen Sie es erneut</translation>
+    </message>
+    <message>
+        <source>The request needs more than %1 MiB of memory ([memory] request_limit_mb): query less data</source>
+        <comment>memory.requestLimit</comment>
+        <translation>Es werden mehr als %1 MiB Speicher benötigt ([memory] request_limit_mb): Verwenden Sie weniger Daten</translation>
+    </message>
+    <message>
+        <source>%1 closed the connection or returned an invalid HTTP response</source>
+        <comment>net.connectionClosed</comment>
+        <translation>%1 hat abgebrochen, oder die Antwort ist kein gültiges HTTP</translation>
+    </message>
+    <message>
+        <source>header &quot;%1&quot;: expected a name without &apos;:&apos; and a single-line value</source>
+        <comment>net.invalidHeader</comment>
+        <translation>Header „%1“: Erwartet werden ein Name ohne „:“ und ein einzeiliger Wert</translation>
+    </message>
+    <message>
+        <source>expected a URL that starts with http://, https:// or socks5://</source>
+        <comment>net.invalidProxyUrl</comment>
+        <translation>erwartet wird eine URL, die mit http://, https:// oder socks5:// beginnt</translation>
+    </message>
+    <message>
+        <source>%1 returned an invalid HTTP response</source>
+        <comment>net.invalidResponse</comment>
+        <translation>%1 gab eine Antwort, die kein gültiges HTTP ist</translation>
+    </message>
+    <message>
+        <source>The node is stopping</source>
+        <comment>net.nodeStopping</comment>
+        <translation>Der Knoten fährt herunter</translation>
+    </message>
+    <message>
+        <source>Out of memory</source>
+        <comment>net.outOfMemory</comment>
+        <translation>Kein Speicher mehr frei</translation>
+    </message>
+    <message>
+        <source>The request was cancelled</source>
+        <comment>net.requestCancelled</comment>
+        <translation>Die Anfrage wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>The request could not be started</source>
+        <comment>net.requestNotStarted</comment>
+        <translation>Die Anfrage ließ sich nicht starten</translation>
+    </message>
+    <message>
+        <source>The server</source>
+        <comment>net.theServer</comment>
+        <translation>Der Server</translation>
+    </message>
+    <message>
+        <source>%1 did not respond within %2 s</source>
+        <comment>net.timeout</comment>
+        <translation>%1 hat nicht innerhalb von %2 s geantwortet</translation>
+    </message>
+    <message>
+        <source>TLS certificate error: check the CA certificate, server name, client certificate and key</source>
+        <comment>net.tlsFailed</comment>
+        <translation>Die TLS-Zertifikate passen nicht: Prüfen Sie CA-Zertifikat, Servernamen, Client-Zertifikat und Schlüssel</translation>
+    </message>
+    <message>
+        <source>unknown host</source>
+        <comment>net.unknownHost</comment>
+        <translation>unbekannter Host</translation>
+    </message>
+    <message>
+        <source>unknown proxy host</source>
+        <comment>net.unknownProxyHost</comment>
+        <translation>unbekannter Host des Proxys</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached</source>
+        <comment>net.unreachable</comment>
+        <translation>%1 war nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>%1 via proxy %2:%3</source>
+        <comment>net.viaProxy</comment>
+        <translation>%1 über den Proxy %2:%3</translation>
+    </message>
+    <message>
+        <source>%1 stopped unexpectedly.</source>
+        <comment>nodes.crashed</comment>
+        <translation>Unerwartet beendet: %1.</translation>
+    </message>
+    <message>
+        <source>The database was unavailable for %1.</source>
+        <comment>nodes.databaseOutage</comment>
+        <translation>Die Datenbank war %1 lang nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>%1 drained %2.</source>
+        <comment>nodes.drained</comment>
+        <translation>%1 hat %2 entlastet.</translation>
+    </message>
+    <message>
+        <source>%1 has sent no heartbeat for 15 s.</source>
+        <comment>nodes.heartbeatLost</comment>
+        <translation>%1 hat seit 15 s keinen Heartbeat gesendet.</translation>
+    </message>
+    <message>
+        <source>%1 is sending heartbeats again.</source>
+        <comment>nodes.heartbeatResumed</comment>
+        <translation>%1 sendet wieder Heartbeats.</translation>
+    </message>
+    <message>
+        <source>%1 had the identity of another running node and was given a new one.</source>
+        <comment>nodes.identityReplaced</comment>
+        <translation>%1 hatte die Identität eines anderen laufenden Knotens und hat eine neue erhalten.</translation>
+    </message>
+    <message>
+        <source>level is &quot;%1&quot;, expected debug, info, warn or error</source>
+        <comment>nodes.invalidLogLevel</comment>
+        <translation>level ist „%1“; erwartet wird debug, info, warn oder error</translation>
+    </message>
+    <message>
+        <source>names has %1 entries, expected 1 to %2 metric names such as md_up, separated by commas</source>
+        <comment>nodes.invalidMetricCount</comment>
+        <translation>names hat %1 Namen; erwartet werden 1 bis %2 Metriken wie md_up, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>step is &quot;%1&quot;, expected a duration of at least 1s that results in at most %2 points</source>
+        <comment>nodes.invalidStep</comment>
+        <translation>step ist „%1“; erwartet wird eine Dauer von mindestens 1s, die höchstens %2 Punkte ergibt</translation>
+    </message>
+    <message>
+        <source>Job &quot;%1&quot; not found</source>
+        <comment>nodes.jobNotFound</comment>
+        <translation>Job „%1“ nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Job &quot;%1&quot; is running on %2</source>
+        <comment>nodes.jobRunning</comment>
+        <translation>Der Job „%1“ läuft auf %2</translation>
+    </message>
+    <message>
+        <source>%1 took over %2.</source>
+        <comment>nodes.leaseTakenOver</comment>
+        <translation>%1 hat %2 übernommen.</translation>
+    </message>
+    <message>
+        <source>%1 installed a licence for %2.</source>
+        <comment>nodes.licenceInstalled</comment>
+        <translation>%1 hat eine Lizenz für %2 installiert.</translation>
+    </message>
+    <message>
+        <source>%1 removed the licence.</source>
+        <comment>nodes.licenceRemoved</comment>
+        <translation>%1 hat die Lizenz entfernt.</translation>
+    </message>
+    <message>
+        <source>%1 did not respond: it is busy, disconnected, or runs an older release.</source>
+        <comment>nodes.namedNoResponse</comment>
+        <translation>%1 hat nicht geantwortet: Er ist ausgelastet, abgeschnitten oder von einer älteren Version.</translation>
+    </message>
+    <message>
+        <source>The node did not respond: it is busy, disconnected, or runs an older release.</source>
+        <comment>nodes.noResponse</comment>
+        <translation>Der Knoten hat nicht geantwortet: Er ist beschäftigt, abgeschnitten oder von einem älteren Release.</translation>
+    </message>
+    <message>
+        <source>Node &quot;%1&quot; not found</source>
+        <comment>nodes.notFound</comment>
+        <translation>Knoten „%1“ nicht gefunden</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a number from %3 to %4</source>
+        <comment>nodes.parameterOutOfRange</comment>
+        <translation>%1 ist „%2“; erwartet wird eine Zahl von %3 bis %4</translation>
+    </message>
+    <message>
+        <source>query is &quot;%1&quot;, expected the id of a query that is running on this node</source>
+        <comment>nodes.queryNotRunning</comment>
+        <translation>query ist „%1“; erwartet wird die id einer Abfrage, die auf diesem Knoten noch läuft</translation>
+    </message>
+    <message>
+        <source>%1 restarted (%2) after it stopped unexpectedly.</source>
+        <comment>nodes.restartedAfterCrash</comment>
+        <translation>%1 wurde nach einem unerwarteten Ende neu gestartet (%2).</translation>
+    </message>
+    <message>
+        <source>%1 resumed %2.</source>
+        <comment>nodes.resumed</comment>
+        <translation>%1 hat %2 wieder in Betrieb genommen.</translation>
+    </message>
+    <message>
+        <source>%1 is removing the parts of the schema that only releases before %2 need.</source>
+        <comment>nodes.schemaCleanup</comment>
+        <translation>%1 entfernt die Teile des Schemas, die nur Versionen vor %2 brauchen.</translation>
+    </message>
+    <message>
+        <source>%1 created schema version %2.</source>
+        <comment>nodes.schemaCreated</comment>
+        <translation>%1 hat Schemaversion %2 angelegt.</translation>
+    </message>
+    <message>
+        <source>%1 migrated the schema from version %2 to %3.</source>
+        <comment>nodes.schemaMigrated</comment>
+        <translation>%1 hat das Schema von Version %2 auf %3 migriert.</translation>
+    </message>
+    <message>
+        <source>A session of %1 was revoked: an outdated session token was used from %2, so the cookie may have been stolen.</source>
+        <comment>nodes.sessionTokenReused</comment>
+        <translation>Eine Sitzung von %1 wurde beendet: Ein altes Token dieser Sitzung kam von %2, vielleicht hat also jemand das Cookie kopiert.</translation>
+    </message>
+    <message>
+        <source>%1 was shut down.</source>
+        <comment>nodes.shutDown</comment>
+        <translation>%1 wurde heruntergefahren.</translation>
+    </message>
+    <message>
+        <source>%1 started (%2).</source>
+        <comment>nodes.started</comment>
+        <translation>%1 wurde gestartet (%2).</translation>
+    </message>
+    <message>
+        <source>names contains &quot;%1&quot;, expected node metrics such as md_up</source>
+        <comment>nodes.unknownMetric</comment>
+        <translation>names enthält „%1“; erwartet werden Kennzahlen von Knoten wie md_up</translation>
+    </message>
+    <message>
+        <source>%1 is %2; expected a node that is ready or draining</source>
+        <comment>nodes.wrongState</comment>
+        <translation>%1 hat den Zustand %2; erwartet wird ein Knoten, der bereit ist oder entlastet wird</translation>
+    </message>
+    <message>
+        <source>it had already been delivered</source>
+        <comment>notifications.alreadyDelivered</comment>
+        <translation>sie war bereits zugestellt</translation>
+    </message>
+    <message>
+        <source>the notification has already been retried or delivered</source>
+        <comment>notifications.alreadyRetried</comment>
+        <translation>die Benachrichtigung wurde bereits erneut versucht oder zugestellt</translation>
+    </message>
+    <message>
+        <source>Attempt %1 failed, and it will be retried: %2.</source>
+        <comment>notifications.attemptFailed</comment>
+        <translation>Versuch %1 ist fehlgeschlagen; ein weiterer folgt: %2.</translation>
+    </message>
+    <message>
+        <source>Node %1 created it as the fallback for %2.</source>
+        <comment>notifications.createdAsFallback</comment>
+        <translation>Knoten %1 hat sie als Fallback für %2 erstellt.</translation>
+    </message>
+    <message>
+        <source>Node %1 created it because the alert group had changed: %2 firing, %3 resolved.</source>
+        <comment>notifications.createdForChange</comment>
+        <translation>Knoten %1 hat sie erstellt, weil sich die Alarmgruppe geändert hatte: %2 ausgelöst, %3 behoben.</translation>
+    </message>
+    <message>
+        <source>Node %1 created it because an alert was firing that had not been notified yet.</source>
+        <comment>notifications.createdForFiring</comment>
+        <translation>Knoten %1 hat sie erstellt, weil ein noch nicht gemeldeter Alarm ausgelöst war.</translation>
+    </message>
+    <message>
+        <source>Node %1 created it because alerts were still firing after the repeat interval.</source>
+        <comment>notifications.createdForRepeat</comment>
+        <translation>Knoten %1 hat sie erstellt, weil nach dem Wiederholungsintervall noch Alarme ausgelöst waren.</translation>
+    </message>
+    <message>
+        <source>Node %1 created it because its alerts had resolved.</source>
+        <comment>notifications.createdForResolved</comment>
+        <translation>Knoten %1 hat sie erstellt, weil ihre Alarme behoben waren.</translation>
+    </message>
+    <message>
+        <source>Node %1 created it to test the contact point.</source>
+        <comment>notifications.createdForTest</comment>
+        <translation>Knoten %1 hat sie erstellt, um den Kontaktpunkt zu testen.</translation>
+    </message>
+    <message>
+        <source>the database is unavailable</source>
+        <comment>notifications.databaseUnavailable</comment>
+        <translation>die Datenbank ist nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>the database cannot be reached</source>
+        <comment>notifications.databaseUnreachable</comment>
+        <translation>die Datenbank ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>delivered after another node had taken over</source>
+        <comment>notifications.deliveredAfterTakeover</comment>
+        <translation>zugestellt, nachdem ein anderer Knoten übernommen hatte</translation>
+    </message>
+    <message>
+        <source>Node %1 delivered it on attempt %2.</source>
+        <comment>notifications.deliveredOnAttempt</comment>
+        <translation>Knoten %1 hat sie mit Versuch %2 zugestellt.</translation>
+    </message>
+    <message>
+        <source>only a failed notification can be dismissed, and this one is in state &quot;%1&quot;</source>
+        <comment>notifications.dismissNeedsFailure</comment>
+        <translation>nur eine fehlgeschlagene Benachrichtigung lässt sich ausblenden; diese hat den Zustand „%1“</translation>
+    </message>
+    <message>
+        <source>It was dropped before delivery, because the alert group had changed.</source>
+        <comment>notifications.dropped</comment>
+        <translation>Sie wurde vor der Zustellung verworfen, weil sich die Alarmgruppe geändert hatte.</translation>
+    </message>
+    <message>
+        <source>It failed permanently: %1.</source>
+        <comment>notifications.failedPermanently</comment>
+        <translation>Sie ist endgültig fehlgeschlagen: %1.</translation>
+    </message>
+    <message>
+        <source>%1 dismissed the failure.</source>
+        <comment>notifications.failureDismissed</comment>
+        <translation>%1 hat den Fehler ausgeblendet.</translation>
+    </message>
+    <message>
+        <source>an alert that this notification reports as resolved is firing again</source>
+        <comment>notifications.firingAgain</comment>
+        <translation>ein Alarm, den diese Benachrichtigung als behoben meldet, ist wieder ausgelöst</translation>
+    </message>
+    <message>
+        <source>the alert group has changed since this notification was created</source>
+        <comment>notifications.groupChanged</comment>
+        <translation>die Alarmgruppe hat sich seit dem Erstellen dieser Benachrichtigung geändert</translation>
+    </message>
+    <message>
+        <source>this node is too busy to render images</source>
+        <comment>notifications.imageNodeBusy</comment>
+        <translation>dieser Knoten ist für Bilder zu beschäftigt</translation>
+    </message>
+    <message>
+        <source>image not found: alert images are kept for 7 days</source>
+        <comment>notifications.imageNotFound</comment>
+        <translation>dieses Bild gibt es nicht: Bilder von Alarmen werden 7 Tage lang gezeigt</translation>
+    </message>
+    <message>
+        <source>the integration was removed from its contact point</source>
+        <comment>notifications.integrationRemoved</comment>
+        <translation>die Integration wurde aus ihrem Kontaktpunkt entfernt</translation>
+    </message>
+    <message>
+        <source>cursor is &quot;%1&quot;, expected the value of &quot;next&quot; from the previous page</source>
+        <comment>notifications.invalidCursor</comment>
+        <translation>cursor ist „%1“; erwartet wird der Wert „next“ einer vorigen Seite</translation>
+    </message>
+    <message>
+        <source>%1 marked it as delivered</source>
+        <comment>notifications.markedDelivered</comment>
+        <translation>%1 hat sie als zugestellt markiert</translation>
+    </message>
+    <message>
+        <source>a newer notification of this alert group has been delivered</source>
+        <comment>notifications.newerDelivered</comment>
+        <translation>eine neuere Benachrichtigung dieser Alarmgruppe wurde zugestellt</translation>
+    </message>
+    <message>
+        <source>A newer notification of this alert group has been delivered since.</source>
+        <comment>notifications.newerDeliveredSince</comment>
+        <translation>Seitdem wurde eine neuere Benachrichtigung dieser Alarmgruppe zugestellt.</translation>
+    </message>
+    <message>
+        <source>an alert in this notification is no longer firing</source>
+        <comment>notifications.noLongerFiring</comment>
+        <translation>ein Alarm dieser Benachrichtigung ist nicht mehr ausgelöst</translation>
+    </message>
+    <message>
+        <source>the node stopped, hung or lost its database connection before delivery</source>
+        <comment>notifications.nodeLostBeforeDelivery</comment>
+        <translation>der Knoten wurde vor der Zustellung beendet, hing oder verlor die Datenbankverbindung</translation>
+    </message>
+    <message>
+        <source>the node stopped, hung or lost its database connection during delivery</source>
+        <comment>notifications.nodeLostDuringDelivery</comment>
+        <translation>der Knoten wurde während der Zustellung beendet, hing oder verlor die Datenbankverbindung</translation>
+    </message>
+    <message>
+        <source>notification not found</source>
+        <comment>notifications.notFound</comment>
+        <translation>Benachrichtigung nicht gefunden</translation>
+    </message>
+    <message>
+        <source>delivery status unknown; not retried (at_most_once)</source>
+        <comment>notifications.notRetriedAtMostOnce</comment>
+        <translation>Zustellstatus unbekannt; nicht wiederholt (at_most_once)</translation>
+    </message>
+    <message>
+        <source>only notifications about alerts can be retried</source>
+        <comment>notifications.notRetryable</comment>
+        <translation>nur Benachrichtigungen über Alarme lassen sich erneut senden</translation>
+    </message>
+    <message>
+        <source>It was not sent, because %1.</source>
+        <comment>notifications.notSent</comment>
+        <translation>Sie wurde nicht gesendet: %1.</translation>
+    </message>
+    <message>
+        <source>It was not sent, because the contact point was in shadow mode.</source>
+        <comment>notifications.notSentInShadowMode</comment>
+        <translation>Sie wurde nicht gesendet, weil der Kontaktpunkt im Schattenmodus war.</translation>
+    </message>
+    <message>
+        <source>nothing to send with the integration&apos;s settings</source>
+        <comment>notifications.nothingToSend</comment>
+        <translation>nach den Einstellungen war nichts zu senden</translation>
+    </message>
+    <message>
+        <source>The receiver may get a duplicate with the same key, because attempt %1 by node %2 may have arrived: %3.</source>
+        <comment>notifications.possibleDuplicate</comment>
+        <translation>Der Empfänger kann ein Duplikat mit demselben Schlüssel erhalten, weil Versuch %1 von Knoten %2 angekommen sein kann: %3.</translation>
+    </message>
+    <message>
+        <source>It is queued for its first attempt.</source>
+        <comment>notifications.queued</comment>
+        <translation>Sie wartet auf ihren ersten Versuch.</translation>
+    </message>
+    <message>
+        <source>The receiver got it %1 times, with the same key.</source>
+        <comment>notifications.receivedRepeatedly</comment>
+        <translation>Der Empfänger hat sie %1-mal erhalten, mit demselben Schlüssel.</translation>
+    </message>
+    <message>
+        <source>It was recorded as delivered afterwards.</source>
+        <comment>notifications.recordedDelivered</comment>
+        <translation>Sie wurde nachträglich als zugestellt vermerkt.</translation>
+    </message>
+    <message>
+        <source>only a failed notification can be retried, and this one is in state &quot;%1&quot;</source>
+        <comment>notifications.retryNeedsFailure</comment>
+        <translation>nur eine fehlgeschlagene Benachrichtigung lässt sich erneut senden; diese hat den Zustand „%1“</translation>
+    </message>
+    <message>
+        <source>%1 requested a retry</source>
+        <comment>notifications.retryRequested</comment>
+        <translation>%1 hat einen erneuten Versuch angefordert</translation>
+    </message>
+    <message>
+        <source>Node %1 is sending it.</source>
+        <comment>notifications.sending</comment>
+        <translation>Knoten %1 sendet sie gerade.</translation>
+    </message>
+    <message>
+        <source>the notification is in state &quot;%1&quot;, expected &quot;unknown&quot;</source>
+        <comment>notifications.stateNotUnknown</comment>
+        <translation>die Benachrichtigung hat den Zustand „%1“; erwartet wird „unknown“</translation>
+    </message>
+    <message>
+        <source>Its delivery status is unknown. It is not retried automatically, because the integration delivers at most once.</source>
+        <comment>notifications.statusUnknown</comment>
+        <translation>Ihr Zustellstatus ist unbekannt. Sie wird nicht automatisch wiederholt, weil die Integration höchstens einmal zustellt.</translation>
+    </message>
+    <message>
+        <source>a newer notification of this alert group has replaced this one</source>
+        <comment>notifications.superseded</comment>
+        <translation>eine neuere Benachrichtigung dieser Alarmgruppe hat diese ersetzt</translation>
+    </message>
+    <message>
+        <source>Node %1 took over, because node %2 did not finish in time.</source>
+        <comment>notifications.takenOver</comment>
+        <translation>Knoten %1 hat übernommen, weil Knoten %2 nicht rechtzeitig fertig wurde.</translation>
+    </message>
+    <message>
+        <source>User is already member of this organization</source>
+        <comment>orgs.alreadyMember</comment>
+        <translation>Der Benutzer ist schon Mitglied dieser Organisation</translation>
+    </message>
+    <message>
+        <source>Can not delete org for current user</source>
+        <comment>orgs.deleteCurrent</comment>
+        <translation>Die Organisation, in der Sie gerade arbeiten, lässt sich nicht löschen</translation>
+    </message>
+    <message>
+        <source>Failed to delete organization. ID not found</source>
+        <comment>orgs.deleteNotFound</comment>
+        <translation>Die Organisation wurde nicht gelöscht: ID nicht gefunden</translation>
+    </message>
+    <message>
+        <source>%1 must have at most %2 characters</source>
+        <comment>orgs.fieldTooLong</comment>
+        <translation>%1 darf höchstens %2 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>name must have 1 to %1 characters</source>
+        <comment>orgs.invalidNameLength</comment>
+        <translation>der Name muss 1 bis %1 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>Cannot remove last organization admin</source>
+        <comment>orgs.lastAdminRemoval</comment>
+        <translation>Der letzte Administrator der Organisation kann nicht entfernt werden</translation>
+    </message>
+    <message>
+        <source>Cannot change role so that there is no organization admin left</source>
+        <comment>orgs.lastAdminRole</comment>
+        <translation>Die Organisation muss mindestens einen Administrator behalten</translation>
+    </message>
+    <message>
+        <source>Organization name taken</source>
+        <comment>orgs.nameTaken</comment>
+        <translation>Der Name der Organisation ist schon vergeben</translation>
+    </message>
+    <message>
+        <source>Organization not found</source>
+        <comment>orgs.notFound</comment>
+        <translation>Organisation nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Cannot assign a role higher than user&apos;s role</source>
+        <comment>orgs.roleTooHigh</comment>
+        <translation>Sie können keine höhere Rolle vergeben als Ihre eigene</translation>
+    </message>
+    <message>
+        <source>The annotations &quot;%1&quot; could not be loaded: %2</source>
+        <comment>panels.annotationQueryFailed</comment>
+        <translation>Die Annotationen „%1“ konnten nicht geladen werden: %2</translation>
+    </message>
+    <message>
+        <source>Some annotations could not be loaded.</source>
+        <comment>panels.annotationsFailed</comment>
+        <translation>Einige Annotationen konnten nicht geladen werden.</translation>
+    </message>
+    <message>
+        <source>A bar chart needs a numeric field and a string or time field</source>
+        <comment>panels.barChartFields</comment>
+        <translation>Balken brauchen eine Zahl und einen Text oder eine Zeit als Achse</translation>
+    </message>
+    <message>
+        <source>The values cannot be sorted into buckets: %1</source>
+        <comment>panels.bucketingFailed</comment>
+        <translation>Die Werte können nicht gezählt werden: %1</translation>
+    </message>
+    <message>
+        <source>Each candle represents %1 rows.</source>
+        <comment>panels.candlesAggregated</comment>
+        <translation>Jede Kerze steht für %1 Zeilen.</translation>
+    </message>
+    <message>
+        <source>A candlestick chart needs a time field and a price field</source>
+        <comment>panels.candlestickFields</comment>
+        <translation>Kerzen brauchen eine Zeit und einen Kurs</translation>
+    </message>
+    <message>
+        <source>The canvas has no elements</source>
+        <comment>panels.canvasEmpty</comment>
+        <translation>Die Zeichenfläche hat keine Elemente</translation>
+    </message>
+    <message>
+        <source>Icons and figures are drawn as plain shapes, images are not loaded, and buttons are inactive.</source>
+        <comment>panels.canvasSimplified</comment>
+        <translation>Symbole und Figuren werden als einfache Formen gezeichnet, Bilder werden nicht geladen, und Schaltflächen rufen nichts auf.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 categories are shown.</source>
+        <comment>panels.categoriesLimited</comment>
+        <translation>Die ersten %1 von %2 Kategorien werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 columns are shown.</source>
+        <comment>panels.columnsLimited</comment>
+        <translation>Die ersten %1 von %2 Spalten werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 connections are shown.</source>
+        <comment>panels.connectionsLimited</comment>
+        <translation>Die ersten %1 von %2 Verbindungen werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>dashboard is missing: expected the JSON of a dashboard</source>
+        <comment>panels.dashboardMissing</comment>
+        <translation>dashboard fehlt: Erwartet wird das JSON eines Dashboards</translation>
+    </message>
+    <message>
+        <source>The data of this panel may be incomplete.</source>
+        <comment>panels.dataIncomplete</comment>
+        <translation>Die Daten dieses Panels sind vielleicht unvollständig.</translation>
+    </message>
+    <message>
+        <source>Some of this panel&apos;s data could not be read.</source>
+        <comment>panels.dataPartlyUnreadable</comment>
+        <translation>Ein Teil der Daten dieses Panels konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Data source not found: %1</source>
+        <comment>panels.dataSourceNotFound</comment>
+        <translation>Datenquelle nicht gefunden: %1</translation>
+    </message>
+    <message>
+        <source>The query is for data sources of type %1, but its data source is of type %2.</source>
+        <comment>panels.dataSourceTypeMismatch</comment>
+        <translation>Die Abfrage ist für Datenquellen vom Typ %1, ihre Datenquelle hat aber den Typ %2.</translation>
+    </message>
+    <message>
+        <source>This version cannot query data sources of type %1.</source>
+        <comment>panels.dataSourceUnsupported</comment>
+        <translation>Datenquellen vom Typ %1 kann diese Version nicht abfragen.</translation>
+    </message>
+    <message>
+        <source>The data of this panel could not be read.</source>
+        <comment>panels.dataUnreadable</comment>
+        <translation>Die Daten dieses Panels konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Downsampled from %1 points per series to the minimum and maximum for each pixel.</source>
+        <comment>panels.downsampled</comment>
+        <translation>Von %1 Punkten je Serie werden der kleinste und der größte jedes Pixels angezeigt.</translation>
+    </message>
+    <message>
+        <source>The series have too many distinct timestamps to show every point. The minimum and maximum of short intervals are shown.</source>
+        <comment>panels.downsampledByInterval</comment>
+        <translation>Die Serien haben zu viele verschiedene Zeitpunkte, um jeden Punkt zu zeigen: Angezeigt werden Minimum und Maximum kurzer Abschnitte.</translation>
+    </message>
+    <message>
+        <source>For rows with the same x value, only the last is shown. An XY chart shows them all.</source>
+        <comment>panels.duplicateX</comment>
+        <translation>Von Zeilen mit demselben x wird die letzte angezeigt. Ein XY-Diagramm zeigt alle.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 edges are shown.</source>
+        <comment>panels.edgesLimited</comment>
+        <translation>Die ersten %1 von %2 Kanten werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 elements are shown.</source>
+        <comment>panels.elementsLimited</comment>
+        <translation>Die ersten %1 von %2 Elementen werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>no field is named &quot;%1&quot;</source>
+        <comment>panels.fieldNotFound</comment>
+        <translation>kein Feld heißt „%1“</translation>
+    </message>
+    <message>
+        <source>Ad hoc filters are not applied to data sources of type %1.</source>
+        <comment>panels.filtersUnsupported</comment>
+        <translation>Die Filter werden auf Datenquellen vom Typ %1 nicht angewendet.</translation>
+    </message>
+    <message>
+        <source>The first %1 rows are shown.</source>
+        <comment>panels.firstRowsShown</comment>
+        <translation>Die ersten %1 Zeilen werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 series are shown.</source>
+        <comment>panels.firstSeriesShown</comment>
+        <translation>Die ersten %1 Serien werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>This visualization shows %1 of %2 frames. Use a table to see the others, or combine them with a transformation.</source>
+        <comment>panels.framesLimited</comment>
+        <translation>Diese Visualisierung zeigt %1 von %2 Frames. Die übrigen sehen Sie in einer Tabelle, oder Sie führen sie mit einer Transformation zusammen.</translation>
+    </message>
+    <message>
+        <source>A histogram needs a numeric field</source>
+        <comment>panels.histogramFields</comment>
+        <translation>Ein Histogramm braucht Zahlen</translation>
+    </message>
+    <message>
+        <source>Filter: expected %1, got &quot;%2&quot;</source>
+        <comment>panels.invalidFilter</comment>
+        <translation>Filter: Erwartet wird %1; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s relative time (timeFrom) &quot;%1&quot; is ignored: expected a value such as 6h, now/d or now-2y/y.</source>
+        <comment>panels.invalidRelativeTime</comment>
+        <translation>Die relative Zeit (timeFrom) „%1“ des Panels wird nicht angewendet: Erwartet wird etwa 6h, now/d oder now-2y/y.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; for &quot;%2&quot; of type &quot;%3&quot;: expected a data source of that type as the substitute for a missing one</source>
+        <comment>panels.invalidSubstitute</comment>
+        <translation>„%1“ für „%2“ vom Typ „%3“: Erwartet wird eine Datenquelle dieses Typs für eine, die dem Dashboard fehlt</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s time shift (timeShift) &quot;%1&quot; is ignored: expected a value such as 1d or 1M/M.</source>
+        <comment>panels.invalidTimeShift</comment>
+        <translation>Die Zeitverschiebung (timeShift) „%1“ des Panels wird nicht angewendet: Erwartet wird etwa 1d oder 1M/M.</translation>
+    </message>
+    <message>
+        <source>timezone is %1: expected a name such as Europe/Berlin</source>
+        <comment>panels.invalidTimeZone</comment>
+        <translation>timezone ist %1: erwartet wird ein Name wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>The series cannot be joined: %1</source>
+        <comment>panels.joinFailed</comment>
+        <translation>Die Serien können nicht verbunden werden: %1</translation>
+    </message>
+    <message>
+        <source>Layers of type %1 are drawn as markers only.</source>
+        <comment>panels.layerSimplified</comment>
+        <translation>Von der Ebene vom Typ %1 werden nur die Orte gezeichnet.</translation>
+    </message>
+    <message>
+        <source>Layers of type %1 are not supported.</source>
+        <comment>panels.layerUnsupported</comment>
+        <translation>Ebenen vom Typ %1 werden nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 layers are shown.</source>
+        <comment>panels.layersLimited</comment>
+        <translation>Die ersten %1 von %2 Ebenen werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lines are shown.</source>
+        <comment>panels.linesLimited</comment>
+        <translation>%1 von %2 Zeilen werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 places are shown.</source>
+        <comment>panels.locationsLimited</comment>
+        <translation>Die ersten %1 von %2 Orten werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>Some of the data is not on the map: %1.</source>
+        <comment>panels.locationsMissing</comment>
+        <translation>Ein Teil der Daten ist nicht auf der Karte: %1.</translation>
+    </message>
+    <message>
+        <source>No row has a location</source>
+        <comment>panels.noLocations</comment>
+        <translation>Keine Zeile hat einen Ort auf der Karte</translation>
+    </message>
+    <message>
+        <source>No row has a location: %1</source>
+        <comment>panels.noLocationsWithReason</comment>
+        <translation>Keine Zeile hat einen Ort auf der Karte: %1</translation>
+    </message>
+    <message>
+        <source>A node graph needs edges with the fields source and target, or nodes with the field id</source>
+        <comment>panels.nodeGraphFields</comment>
+        <translation>Ein Knotengraph braucht Kanten mit den Feldern source und target oder Knoten mit dem Feld id</translation>
+    </message>
+    <message>
+        <source>This node is shutting down: send the request again.</source>
+        <comment>panels.nodeShuttingDown</comment>
+        <translation>Dieser Knoten fährt herunter: Senden Sie die Anfrage noch einmal.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 nodes are shown.</source>
+        <comment>panels.nodesLimited</comment>
+        <translation>Die ersten %1 von %2 Knoten werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>%1 value is not a finite number and is not shown.</source>
+        <comment>panels.nonFiniteValue</comment>
+        <translation>%1 Wert ist keine endliche Zahl und wird ausgelassen.</translation>
+    </message>
+    <message>
+        <source>%1 values are not finite numbers and are not shown.</source>
+        <comment>panels.nonFiniteValues</comment>
+        <translation>%1 Werte sind keine endlichen Zahlen und werden ausgelassen.</translation>
+    </message>
+    <message>
+        <source>An option is ignored: %1.</source>
+        <comment>panels.optionIgnored</comment>
+        <translation>Eine Option wird ignoriert: %1.</translation>
+    </message>
+    <message>
+        <source>An override is ignored: %1</source>
+        <comment>panels.overrideIgnored</comment>
+        <translation>Eine Überschreibung wird ausgelassen: %1</translation>
+    </message>
+    <message>
+        <source>Panel &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <comment>panels.panelRepeatLimited</comment>
+        <translation>Das Panel „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 points are shown.</source>
+        <comment>panels.pointsLimited</comment>
+        <translation>Die ersten %1 von %2 Punkten werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>Only the first 2,000,000 points are shown: choose a shorter time range or fewer series.</source>
+        <comment>panels.pointsTruncated</comment>
+        <translation>Nur die ersten 2.000.000 Punkte werden angezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
+    </message>
+    <message>
+        <source>The query results for this dashboard are larger than 256 MiB: choose a shorter time range.</source>
+        <comment>panels.responsesTooLarge</comment>
+        <translation>Die Antworten für dieses Dashboard sind größer als 256 MiB: Wählen Sie einen kürzeren Zeitraum.</translation>
+    </message>
+    <message>
+        <source>Row &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <comment>panels.rowRepeatLimited</comment>
+        <translation>Die Zeile „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 rows are shown.</source>
+        <comment>panels.rowsLimited</comment>
+        <translation>Die ersten %1 von %2 Zeilen werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 series are shown.</source>
+        <comment>panels.seriesLimited</comment>
+        <translation>Die ersten %1 von %2 Serien werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>The series have no names, so their values are shown.</source>
+        <comment>panels.seriesUnnamed</comment>
+        <translation>Die Serien haben keine Namen; stattdessen werden ihre Werte angezeigt.</translation>
+    </message>
+    <message>
+        <source>%1; the data is shown as a table.</source>
+        <comment>panels.shownAsTable</comment>
+        <translation>%1; die Daten werden als Tabelle gezeigt.</translation>
+    </message>
+    <message>
+        <source>The panel whose results this panel uses was not found</source>
+        <comment>panels.sourcePanelNotFound</comment>
+        <translation>Das Panel, dessen Ergebnis hier angezeigt wird, fehlt</translation>
+    </message>
+    <message>
+        <source>Tab &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <comment>panels.tabRepeatLimited</comment>
+        <translation>Der Tab „%1“ wiederholt sich für %2 Werte; die ersten %3 werden gezeigt</translation>
+    </message>
+    <message>
+        <source>The data has no time field or no numeric field. Try a table.</source>
+        <comment>panels.timeSeriesFields</comment>
+        <translation>Die Daten enthalten keine Zeit und Zahl zum Zeichnen. Eine Tabelle kann sie vielleicht zeigen.</translation>
+    </message>
+    <message>
+        <source>The dashboard has more than %1 panels, including repeats; the rest are not shown</source>
+        <comment>panels.tooMany</comment>
+        <translation>Das Dashboard hat, Wiederholungen eingerechnet, mehr als %1 Panels; der Rest wird ausgelassen</translation>
+    </message>
+    <message>
+        <source>panels has %1 entries: at most %2 are accepted</source>
+        <comment>panels.tooManyRequested</comment>
+        <translation>panels hat %1 Einträge: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>Only %1 panels can be shown at once: collapse some rows or select fewer variable values.</source>
+        <comment>panels.tooManyVisible</comment>
+        <translation>Nur %1 Panels werden auf einmal gezeichnet: Öffnen Sie weniger Zeilen oder wählen Sie weniger Werte.</translation>
+    </message>
+    <message>
+        <source>The queries returned data, but none is left after the transformations.</source>
+        <comment>panels.transformedToNothing</comment>
+        <translation>Die Abfragen haben Daten geliefert, aber die Transformationen lassen nichts davon übrig.</translation>
+    </message>
+    <message>
+        <source>A trend needs one numeric field for x and another for y</source>
+        <comment>panels.trendFields</comment>
+        <translation>Ein Trend braucht Zahlen in einem Feld für x und in einem anderen für y</translation>
+    </message>
+    <message>
+        <source>A trend needs numeric values in the field %1 for x, and another numeric field for y</source>
+        <comment>panels.trendNamedField</comment>
+        <translation>Ein Trend braucht Zahlen im Feld %1 für x und in einem anderen für y</translation>
+    </message>
+    <message>
+        <source>The panel has no type. For a library panel, the dashboard must include its model.</source>
+        <comment>panels.typeMissing</comment>
+        <translation>Das Panel hat keinen Typ. Bei einem Bibliothekspanel muss das Dashboard dessen Modell enthalten.</translation>
+    </message>
+    <message>
+        <source>Panels of type %1 are not supported</source>
+        <comment>panels.typeUnsupported</comment>
+        <translation>Panels vom Typ %1 werden nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>Panels of type %1 are not supported.</source>
+        <comment>panels.typeUnsupportedSentence</comment>
+        <translation>Panels vom Typ %1 werden nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>Rows with an unknown location are not shown: %1.</source>
+        <comment>panels.unknownLocations</comment>
+        <translation>Zeilen ohne bekannten Ort werden ausgelassen: %1.</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 values are shown.</source>
+        <comment>panels.valuesLimited</comment>
+        <translation>Die ersten %1 von %2 Werten werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>An XY chart needs numeric x and y values in the same row</source>
+        <comment>panels.xyChartFields</comment>
+        <translation>Ein XY-Diagramm braucht in derselben Zeile eine Zahl für x und eine für y</translation>
+    </message>
+    <message>
+        <source>Invalid or expired reset password code</source>
+        <comment>passwordReset.invalidCode</comment>
+        <translation>Der Code für das neue Passwort ist ungültig oder abgelaufen</translation>
+    </message>
+    <message>
+        <source>New password is too short</source>
+        <comment>passwordReset.passwordTooShort</comment>
+        <translation>Das neue Passwort ist zu kurz</translation>
+    </message>
+    <message>
+        <source>Too many e-mails were requested, try again in a few minutes</source>
+        <comment>passwordReset.rateLimited</comment>
+        <translation>Es wurden zu viele E-Mails angefordert; versuchen Sie es in einigen Minuten noch einmal</translation>
+    </message>
+    <message>
+        <source>SMTP not configured, check [smtp] in the configuration</source>
+        <comment>passwordReset.smtpNotConfigured</comment>
+        <translation>SMTP ist nicht eingerichtet: Prüfen Sie [smtp] in der Konfiguration</translation>
+    </message>
+    <message>
+        <source>the role Admin always has the permission Admin</source>
+        <comment>permissions.adminRoleFixed</comment>
+        <translation>die Rolle Admin hat immer die Berechtigung Admin</translation>
+    </message>
+    <message>
+        <source>a permission needs exactly one of userId, teamId and role</source>
+        <comment>permissions.ambiguousSubject</comment>
+        <translation>eine Berechtigung braucht genau eines von userId, teamId und role</translation>
+    </message>
+    <message>
+        <source>permission already exists</source>
+        <comment>permissions.exists</comment>
+        <translation>diese Berechtigung gibt es schon</translation>
+    </message>
+    <message>
+        <source>team %1 does not exist</source>
+        <comment>permissions.teamNotFound</comment>
+        <translation>das Team %1 gibt es nicht</translation>
+    </message>
+    <message>
+        <source>user %1 is not a member of this organization</source>
+        <comment>permissions.userNotMember</comment>
+        <translation>Benutzer %1 ist kein Mitglied dieser Organisation</translation>
+    </message>
+    <message>
+        <source>expected a duration of at least 1s, such as 5m, got &quot;%1&quot;</source>
+        <comment>playlists.invalidInterval</comment>
+        <translation>erwartet wird eine Dauer ab 1s, etwa 5m; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>Playlist not found</source>
+        <comment>playlists.notFound</comment>
+        <translation>Playlist nicht gefunden</translation>
+    </message>
+    <message>
+        <source>A playlist with the uid %1 already exists</source>
+        <comment>playlists.uidExists</comment>
+        <translation>Eine Playlist mit der uid %1 gibt es schon</translation>
+    </message>
+    <message>
+        <source>The playlist has been changed by someone else</source>
+        <comment>playlists.versionConflict</comment>
+        <translation>Jemand anderes hat die Playlist geändert</translation>
+    </message>
+    <message>
+        <source>Plugin not found, no installed plugin with that id</source>
+        <comment>plugins.notFound</comment>
+        <translation>Es ist kein Plugin mit dieser id installiert</translation>
+    </message>
+    <message>
+        <source>Invalid theme</source>
+        <comment>preferences.invalidTheme</comment>
+        <translation>Ungültiges Design</translation>
+    </message>
+    <message>
+        <source>Invalid timezone &quot;%1&quot;: expected utc, browser or a name such as Europe/Berlin</source>
+        <comment>preferences.invalidTimeZone</comment>
+        <translation>Ungültige Zeitzone „%1“: Erwartet wird utc, browser oder ein Name wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>The data source rejected the credentials (HTTP status %1)</source>
+        <comment>prometheus.credentialsRejected</comment>
+        <translation>Die Datenquelle hat die Zugangsdaten abgelehnt (HTTP-Status %1)</translation>
+    </message>
+    <message>
+        <source>The data source returned HTTP status %1</source>
+        <comment>prometheus.errorStatus</comment>
+        <translation>Die Datenquelle antwortete mit dem HTTP-Status %1</translation>
+    </message>
+    <message>
+        <source>Query %1: expr is empty: expected a PromQL expression</source>
+        <comment>prometheus.exprEmpty</comment>
+        <translation>Abfrage %1: expr ist leer: Erwartet wird ein PromQL-Ausdruck</translation>
+    </message>
+    <message>
+        <source>Successfully queried the Prometheus API.</source>
+        <comment>prometheus.healthy</comment>
+        <translation>Die Prometheus-API hat geantwortet.</translation>
+    </message>
+    <message>
+        <source>expected a label, or a selector and a label, got &quot;%1&quot;</source>
+        <comment>prometheus.invalidLabelValues</comment>
+        <translation>erwartet wird ein Label oder ein Selektor mit einem Label; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>Min step (interval) &quot;%1&quot; is ignored: expected a duration such as 1m.</source>
+        <comment>prometheus.invalidMinStep</comment>
+        <translation>Der kleinste Schritt (interval) „%1“ wird nicht angewendet: Erwartet wird eine Dauer wie 1m.</translation>
+    </message>
+    <message>
+        <source>Partial response: some of the data source&apos;s storage nodes did not respond.</source>
+        <comment>prometheus.partialResponse</comment>
+        <translation>Die Antwort ist unvollständig: Einige Speicherknoten der Datenquelle haben nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>The data source redirects to another URL (HTTP status %1): configure the final URL</source>
+        <comment>prometheus.redirected</comment>
+        <translation>Die Datenquelle leitet auf eine andere URL um (HTTP-Status %1): Erwartet wird eine URL, die selbst antwortet</translation>
+    </message>
+    <message>
+        <source>Only the first %1 rows are shown: choose a shorter time range or fewer series.</source>
+        <comment>prometheus.rowsTruncated</comment>
+        <translation>Nur die ersten %1 Zeilen werden gezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
+    </message>
+    <message>
+        <source>The response exceeds the limit of %1 points</source>
+        <comment>prometheus.tooManyPoints</comment>
+        <translation>Die Antwort hat mehr als die erlaubten %1 Punkte</translation>
+    </message>
+    <message>
+        <source>The data source did not return a valid Prometheus API response</source>
+        <comment>prometheus.unexpectedResponse</comment>
+        <translation>Die Antwort der Datenquelle ist nicht die einer Prometheus-API</translation>
+    </message>
+    <message>
+        <source>The variable query is empty: expected label_values(…), label_names(), metrics(…), query_result(…) or a selector</source>
+        <comment>prometheus.variableQueryEmpty</comment>
+        <translation>Die Abfrage der Variablen ist leer: Erwartet wird label_values(…), label_names(), metrics(…), query_result(…) oder ein Selektor</translation>
+    </message>
+    <message>
+        <source>contact point %1</source>
+        <comment>provisioning.contactPoint</comment>
+        <translation>Kontaktpunkt %1</translation>
+    </message>
+    <message>
+        <source>contact points</source>
+        <comment>provisioning.contactPoints</comment>
+        <translation>Kontaktpunkte</translation>
+    </message>
+    <message>
+        <source>Correct the files. The log lists every item.</source>
+        <comment>provisioning.correctFilesAdvice</comment>
+        <translation>Korrigieren Sie die Dateien. Das Log nennt jeden Eintrag.</translation>
+    </message>
+    <message>
+        <source>%1 was not set as the default data source: %2 is already the default</source>
+        <comment>provisioning.defaultAlreadySet</comment>
+        <translation>%1 wird nicht zur Standard-Datenquelle: Das ist schon %2</translation>
+    </message>
+    <message>
+        <source>another provider has the same name, expected a unique name</source>
+        <comment>provisioning.duplicateProviderName</comment>
+        <translation>ein anderer Provider heißt ebenso; erwartet wird ein eigener Name</translation>
+    </message>
+    <message>
+        <source>%1 was not applied: an earlier rule already has the uid %2</source>
+        <comment>provisioning.duplicateRuleUid</comment>
+        <translation>%1 wurde nicht angewendet: Eine frühere Regel hat dieselbe uid %2</translation>
+    </message>
+    <message>
+        <source>%1 has the same title, and neither has a uid: give each a unique uid</source>
+        <comment>provisioning.duplicateTitle</comment>
+        <translation>%1 hat denselben Titel, und keines von beiden hat eine uid: Erwartet wird ein eigener</translation>
+    </message>
+    <message>
+        <source>%1 has the same uid: give each a unique uid</source>
+        <comment>provisioning.duplicateUid</comment>
+        <translation>%1 hat dieselbe uid: Erwartet wird eine eigene</translation>
+    </message>
+    <message>
+        <source>skipped a file: %1</source>
+        <comment>provisioning.fileSkipped</comment>
+        <translation>eine Datei wird ausgelassen: %1</translation>
+    </message>
+    <message>
+        <source>it cannot be read or is larger than 16 MiB</source>
+        <comment>provisioning.fileUnreadable</comment>
+        <translation>die Datei ist nicht lesbar oder größer als 16 MiB</translation>
+    </message>
+    <message>
+        <source>The provisioning files of this node differ from those of most nodes</source>
+        <comment>provisioning.filesInMinority</comment>
+        <translation>Die meisten Knoten haben andere Provisionierungsdateien als dieser</translation>
+    </message>
+    <message>
+        <source>there is no folder %1</source>
+        <comment>provisioning.folderNotFound</comment>
+        <translation>es gibt keinen Ordner %1</translation>
+    </message>
+    <message>
+        <source>Provisioned from a file</source>
+        <comment>provisioning.fromFile</comment>
+        <translation>Per Datei provisioniert</translation>
+    </message>
+    <message>
+        <source>%1 (contact point %2)</source>
+        <comment>provisioning.inContactPoint</comment>
+        <translation>%1 (Kontaktpunkt %2)</translation>
+    </message>
+    <message>
+        <source>Another node is applying the provisioning files</source>
+        <comment>provisioning.inProgress</comment>
+        <translation>Ein anderer Knoten wendet gerade die Provisionierungsdateien an</translation>
+    </message>
+    <message>
+        <source>expected json, yaml or hcl, got &quot;%1&quot;</source>
+        <comment>provisioning.invalidExportFormat</comment>
+        <translation>erwartet wird json, yaml oder hcl; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>Some items in the provisioning files were not applied (%1): %2</source>
+        <comment>provisioning.itemsNotApplied</comment>
+        <translation>Einträge der Provisionierungsdateien wurden nicht angewendet (%1): %2</translation>
+    </message>
+    <message>
+        <source>expected the key %1, got only %2</source>
+        <comment>provisioning.keyMissing</comment>
+        <translation>erwartet wird der Schlüssel %1; erhalten: nur %2</translation>
+    </message>
+    <message>
+        <source>mute timing %1</source>
+        <comment>provisioning.muteTiming</comment>
+        <translation>Zeitplan %1</translation>
+    </message>
+    <message>
+        <source>there is no mute timing &quot;%1&quot;</source>
+        <comment>provisioning.muteTimingNotFound</comment>
+        <translation>es gibt keinen Zeitplan „%1“</translation>
+    </message>
+    <message>
+        <source>%1 was not applied: %2</source>
+        <comment>provisioning.notApplied</comment>
+        <translation>%1 wurde nicht angewendet: %2</translation>
+    </message>
+    <message>
+        <source>there is no organisation %1</source>
+        <comment>provisioning.orgNotFound</comment>
+        <translation>es gibt keine Organisation %1</translation>
+    </message>
+    <message>
+        <source>its path has %1 characters: at most %2 are accepted</source>
+        <comment>provisioning.pathTooLong</comment>
+        <translation>der Pfad hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>dashboard provider %1</source>
+        <comment>provisioning.provider</comment>
+        <translation>Dashboard-Provider %1</translation>
+    </message>
+    <message>
+        <source>dashboard provider %1: file %2</source>
+        <comment>provisioning.providerFile</comment>
+        <translation>Dashboard-Provider %1: die Datei %2</translation>
+    </message>
+    <message>
+        <source>the cleanup of resources that are no longer in any file</source>
+        <comment>provisioning.resourceCleanup</comment>
+        <translation>das Aufräumen von Ressourcen, die in keiner Datei mehr stehen</translation>
+    </message>
+    <message>
+        <source>the matchers of the default policy are ignored, because it matches all alerts</source>
+        <comment>provisioning.rootMatchersIgnored</comment>
+        <translation>die Bedingungen der Standardrichtlinie werden ignoriert, da sie für alle Alarme gilt</translation>
+    </message>
+    <message>
+        <source>the cleanup of rules that are no longer in any file</source>
+        <comment>provisioning.ruleCleanup</comment>
+        <translation>das Aufräumen von Regeln, die in keiner Datei mehr stehen</translation>
+    </message>
+    <message>
+        <source>rule group %1</source>
+        <comment>provisioning.ruleGroup</comment>
+        <translation>Regelgruppe %1</translation>
+    </message>
+    <message>
+        <source>alert rule not found</source>
+        <comment>provisioning.ruleNotFound</comment>
+        <translation>diese Alarmregel gibt es nicht</translation>
+    </message>
+    <message>
+        <source>template %1</source>
+        <comment>provisioning.template</comment>
+        <translation>Vorlage %1</translation>
+    </message>
+    <message>
+        <source>Dashboard is already public</source>
+        <comment>publicDashboards.alreadyPublic</comment>
+        <translation>Das Dashboard ist schon öffentlich</translation>
+    </message>
+    <message>
+        <source>Public dashboards are disabled: see [public_dashboards] enabled</source>
+        <comment>publicDashboards.disabled</comment>
+        <translation>Öffentliche Dashboards sind durch [public_dashboards] enabled ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Invalid access token: expected 32 hexadecimal digits</source>
+        <comment>publicDashboards.invalidAccessToken</comment>
+        <translation>Ungültiges Zugriffstoken: Erwartet werden 32 Hexadezimalziffern</translation>
+    </message>
+    <message>
+        <source>Invalid panel id</source>
+        <comment>publicDashboards.invalidPanelId</comment>
+        <translation>Ungültige Panel-id</translation>
+    </message>
+    <message>
+        <source>share is &quot;%1&quot;: expected public</source>
+        <comment>publicDashboards.invalidShare</comment>
+        <translation>share ist „%1“: Erwartet wird public</translation>
+    </message>
+    <message>
+        <source>Public dashboard not found</source>
+        <comment>publicDashboards.notFound</comment>
+        <translation>Öffentliches Dashboard nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Public dashboard panel not found</source>
+        <comment>publicDashboards.panelNotFound</comment>
+        <translation>Panel des öffentlichen Dashboards nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Public dashboard paused</source>
+        <comment>publicDashboards.paused</comment>
+        <translation>Das öffentliche Dashboard ist pausiert</translation>
+    </message>
+    <message>
+        <source>Another public dashboard has this uid or accessToken</source>
+        <comment>publicDashboards.uidExists</comment>
+        <translation>Ein anderes öffentliches Dashboard hat diese uid oder dieses accessToken</translation>
+    </message>
+    <message>
+        <source>The built-in data source does not support variable queries</source>
+        <comment>queries.builtinHasNoVariables</comment>
+        <translation>Die eingebaute Datenquelle hat keine Werte für Variablen</translation>
+    </message>
+    <message>
+        <source>The built-in data source is working</source>
+        <comment>queries.builtinHealthy</comment>
+        <translation>Die eingebaute Datenquelle funktioniert</translation>
+    </message>
+    <message>
+        <source>The query was cancelled</source>
+        <comment>queries.cancelled</comment>
+        <translation>Die Abfrage wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>An administrator cancelled the query</source>
+        <comment>queries.cancelledByAdmin</comment>
+        <translation>Ein Administrator hat die Abfrage abgebrochen</translation>
+    </message>
+    <message>
+        <source>%1 rejected the credentials (HTTP status %2)</source>
+        <comment>queries.credentialsRejected</comment>
+        <translation>%1 hat unsere Zugangsdaten abgelehnt (HTTP-Status %2)</translation>
+    </message>
+    <message>
+        <source>Query does not contain a valid data source identifier</source>
+        <comment>queries.dataSourceMissing</comment>
+        <translation>Die Abfrage nennt keine gültige Datenquelle</translation>
+    </message>
+    <message>
+        <source>Unable to find datasource</source>
+        <comment>queries.dataSourceNotFound</comment>
+        <translation>Datenquelle nicht gefunden</translation>
+    </message>
+    <message>
+        <source>The data source returned HTTP status %1: %2</source>
+        <comment>queries.errorStatusWithBody</comment>
+        <translation>Die Datenquelle antwortete mit HTTP-Status %1: %2</translation>
+    </message>
+    <message>
+        <source>Query %1: %2: expected %3, got %4</source>
+        <comment>queries.invalidField</comment>
+        <translation>Abfrage %1: %2: Erwartet wird %3; erhalten: %4</translation>
+    </message>
+    <message>
+        <source>expected a path without . and .. segments</source>
+        <comment>queries.invalidProxyPath</comment>
+        <translation>erwartet wird ein Pfad ohne die Teile . und ..</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;</source>
+        <comment>queries.namedDataSource</comment>
+        <translation>Die Datenquelle „%1“</translation>
+    </message>
+    <message>
+        <source>No queries found</source>
+        <comment>queries.noneGiven</comment>
+        <translation>Keine Abfragen gefunden</translation>
+    </message>
+    <message>
+        <source>non allow-listed %1s not allowed on proxied %2 datasource</source>
+        <comment>queries.proxyMethodNotAllowed</comment>
+        <translation>%1-Anfragen, die nicht freigegeben sind, werden an eine Datenquelle vom Typ %2 nicht weitergeleitet</translation>
+    </message>
+    <message>
+        <source>Requests that modify a data source require the Editor role</source>
+        <comment>queries.proxyWriteNeedsEditor</comment>
+        <translation>Aufrufe, die eine Datenquelle ändern, brauchen die Rolle Bearbeiter</translation>
+    </message>
+    <message>
+        <source>The response exceeds the limit of 64 MiB</source>
+        <comment>queries.responseOver64MiB</comment>
+        <translation>Die Antwort ist größer als die erlaubten 64 MiB</translation>
+    </message>
+    <message>
+        <source>The response exceeds the limit of %1 MiB</source>
+        <comment>queries.responseTooLarge</comment>
+        <translation>Die Antwort ist größer als die erlaubten %1 MiB</translation>
+    </message>
+    <message>
+        <source>The response is larger than 64 MiB and was truncated: choose a shorter time range or fewer series.</source>
+        <comment>queries.responseTruncated</comment>
+        <translation>Die Antwort ist größer als 64 MiB, daher wird nur ihr Anfang gezeigt: Wählen Sie einen kürzeren Zeitraum oder weniger Serien.</translation>
+    </message>
+    <message>
+        <source>%1 failed with HTTP status %2: check its log</source>
+        <comment>queries.serverError</comment>
+        <translation>%1 ist mit HTTP-Status %2 gescheitert: Der Grund steht vielleicht im dortigen Log</translation>
+    </message>
+    <message>
+        <source>Only the first 1,000 columns and 2,000,000 cells are shown.</source>
+        <comment>queries.tableTruncated</comment>
+        <translation>Nur die ersten 1.000 Spalten und 2.000.000 Zellen werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>%1 queries: at most %2 are accepted</source>
+        <comment>queries.tooMany</comment>
+        <translation>%1 Abfragen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>%1 queries in one request: at most %2 are accepted</source>
+        <comment>queries.tooManyInRequest</comment>
+        <translation>%1 Abfragen in einer Anfrage: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>The response exceeds the limit of %1 series</source>
+        <comment>queries.tooManySeries</comment>
+        <translation>Die Antwort hat mehr als die erlaubten %1 Serien</translation>
+    </message>
+    <message>
+        <source>The data source did not return a valid %1 response (HTTP status %2)</source>
+        <comment>queries.unexpectedResponse</comment>
+        <translation>Die Datenquelle hat keine gültige %1-Antwort geliefert (HTTP-Status %2)</translation>
+    </message>
+    <message>
+        <source>unknown query type &quot;%1&quot;: expected randomWalk or snapshot</source>
+        <comment>queries.unknownBuiltinType</comment>
+        <translation>unbekannter Abfragetyp „%1“: Erwartet wird randomWalk oder snapshot</translation>
+    </message>
+    <message>
+        <source>Data sources of type &quot;%1&quot; cannot be queried by this server</source>
+        <comment>queries.unsupportedType</comment>
+        <translation>Datenquellen vom Typ „%1“ kann dieser Server nicht abfragen</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; has no URL: expected a URL such as http://localhost:9090</source>
+        <comment>queries.urlMissing</comment>
+        <translation>Die Datenquelle „%1“ hat keine URL: Erwartet wird eine wie http://localhost:9090</translation>
+    </message>
+    <message>
+        <source>Variable query: the result has no column &quot;%1&quot;</source>
+        <comment>queries.variableColumnMissing</comment>
+        <translation>Die Abfrage der Variablen: Das Ergebnis hat keine Spalte „%1“</translation>
+    </message>
+    <message>
+        <source>expected a data source of type prometheus or loki, got one of type %1</source>
+        <comment>queries.wrongDataSourceType</comment>
+        <translation>erwartet wird eine Datenquelle vom Typ prometheus oder loki; erhalten: eine vom Typ %1</translation>
+    </message>
+    <message>
+        <source>Query in query history not found</source>
+        <comment>queryHistory.notFound</comment>
+        <translation>Abfrage im Verlauf nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Quotas not enabled</source>
+        <comment>quotas.disabled</comment>
+        <translation>Kontingente sind nicht eingeschaltet</translation>
+    </message>
+    <message>
+        <source>%1 Quota reached</source>
+        <comment>quotas.reached</comment>
+        <translation>Das Kontingent %1 ist ausgeschöpft</translation>
+    </message>
+    <message>
+        <source>unknown quota target &quot;%1&quot;: expected one of %2</source>
+        <comment>quotas.unknownTarget</comment>
+        <translation>das Kontingent „%1“ ist unbekannt: Erwartet wird eines von %2</translation>
+    </message>
+    <message>
+        <source>user not found</source>
+        <comment>quotas.userNotFound</comment>
+        <translation>Benutzer nicht gefunden</translation>
+    </message>
+    <message>
+        <source>regular expression: %1</source>
+        <comment>regex.invalid</comment>
+        <translation>regulärer Ausdruck: %1</translation>
+    </message>
+    <message>
+        <source>the regular expression &quot;%1&quot; exceeds the matching limit: simplify it</source>
+        <comment>regex.matchLimit</comment>
+        <translation>der reguläre Ausdruck „%1“ überschreitet den erlaubten Suchaufwand: Vereinfachen Sie ihn</translation>
+    </message>
+    <message>
+        <source>regular expression, at character %1: %2</source>
+        <comment>regex.syntaxError</comment>
+        <translation>regulärer Ausdruck, bei Zeichen %1: %2</translation>
+    </message>
+    <message>
+        <source>regular expression: at most %1 bytes are accepted</source>
+        <comment>regex.tooLong</comment>
+        <translation>regulärer Ausdruck: Erlaubt sind höchstens %1 Bytes</translation>
+    </message>
+    <message>
+        <source>this node is already rendering %1 images: try again in a moment</source>
+        <comment>rendering.busy</comment>
+        <translation>dieser Knoten zeichnet schon %1 Bilder: Versuchen Sie es gleich noch einmal</translation>
+    </message>
+    <message>
+        <source>rendering was cancelled</source>
+        <comment>rendering.cancelled</comment>
+        <translation>das Rendern wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>the data sources did not respond</source>
+        <comment>rendering.dataSourcesPending</comment>
+        <translation>die Datenquellen haben nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>the panels contain more than %1 MiB of data: render fewer panels</source>
+        <comment>rendering.dataTooLarge</comment>
+        <translation>die Panels enthalten mehr als %1 MiB: Zeichnen Sie weniger davon</translation>
+    </message>
+    <message>
+        <source>width, height and scale result in %1 × %2 pixels: the limit is %3 million pixels, and %4 per side</source>
+        <comment>rendering.imageTooLarge</comment>
+        <translation>width, height und scale ergeben %1 × %2 Pixel: Erwartet werden höchstens %3 Millionen und %4 pro Seite</translation>
+    </message>
+    <message>
+        <source>rendering did not finish</source>
+        <comment>rendering.notFinished</comment>
+        <translation>das Rendern wurde nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>the renderer is out of memory</source>
+        <comment>rendering.outOfMemory</comment>
+        <translation>dem Renderer fehlt Speicher</translation>
+    </message>
+    <message>
+        <source>panelId is %1: expected a panel that this dashboard shows</source>
+        <comment>rendering.panelNotFound</comment>
+        <translation>panelId ist %1: erwartet wird ein Panel, das dieses Dashboard zeigt</translation>
+    </message>
+    <message>
+        <source>the renderer exited without producing an image: see the node&apos;s standard error output</source>
+        <comment>rendering.rendererExited</comment>
+        <translation>der Renderer endete ohne Bild: Sehen Sie in der Fehlerausgabe des Knotens nach</translation>
+    </message>
+    <message>
+        <source>this node cannot render images: install metrics-dashboard-renderer in the same directory as the server</source>
+        <comment>rendering.rendererMissing</comment>
+        <translation>dieser Knoten zeichnet keine Bilder: Neben seinem Programm wird metrics-dashboard-renderer erwartet</translation>
+    </message>
+    <message>
+        <source>the renderer could not be started: %1</source>
+        <comment>rendering.startFailed</comment>
+        <translation>der Renderer ließ sich nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>%1 within the timeout of %2 s</source>
+        <comment>rendering.timeout</comment>
+        <translation>%1 (Zeitlimit: %2 s)</translation>
+    </message>
+    <message>
+        <source>width %1 results in too many pages: the limit is %2</source>
+        <comment>rendering.tooManyPages</comment>
+        <translation>width %1 ergibt zu viele Seiten: Erwartet werden höchstens %2</translation>
+    </message>
+    <message>
+        <source>Branding of reports (/api/reports/settings) is not supported.</source>
+        <comment>reports.brandingUnsupported</comment>
+        <translation>Das Branding von Berichten (/api/reports/settings) wird nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>The dashboard %1 does not exist. Restore it, or choose another dashboard.</source>
+        <comment>reports.dashboardNotFound</comment>
+        <translation>Das Dashboard %1 existiert nicht. Stellen Sie es wieder her oder wählen Sie ein anderes.</translation>
+    </message>
+    <message>
+        <source>No node could send the report within 24 hours.</source>
+        <comment>reports.expired</comment>
+        <translation>Kein Knoten konnte den Bericht innerhalb von 24 Stunden senden.</translation>
+    </message>
+    <message>
+        <source>dashboards has %1 entries: expected exactly one</source>
+        <comment>reports.invalidDashboardCount</comment>
+        <translation>dashboards hat %1 Einträge: erwartet wird genau einer</translation>
+    </message>
+    <message>
+        <source>Scheduled reports need a valid licence. %1</source>
+        <comment>reports.licenceRequired</comment>
+        <translation>Geplante Berichte brauchen eine gültige Lizenz. %1</translation>
+    </message>
+    <message>
+        <source>An organisation can have at most %1 reports. Delete one first.</source>
+        <comment>reports.limitReached</comment>
+        <translation>Eine Organisation kann höchstens %1 Berichte haben. Löschen Sie zuerst einen.</translation>
+    </message>
+    <message>
+        <source>The node was too busy to render the report.</source>
+        <comment>reports.nodeBusy</comment>
+        <translation>Der Knoten war zu ausgelastet, um den Bericht zu erzeugen.</translation>
+    </message>
+    <message>
+        <source>The node stopped or lost its database connection while preparing the report.</source>
+        <comment>reports.nodeLost</comment>
+        <translation>Der Knoten wurde beendet oder verlor die Datenbankverbindung, während er den Bericht erstellte.</translation>
+    </message>
+    <message>
+        <source>Report not found</source>
+        <comment>reports.notFound</comment>
+        <translation>Bericht nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Not sent to %1: %2</source>
+        <comment>reports.notSentTo</comment>
+        <translation>Nicht an %1 gesendet: %2</translation>
+    </message>
+    <message>
         <source>A server administrator owns this report. To send it to other addresses, save it first.</source>
+        <comment>reports.ownedByServerAdmin</comment>
         <translation>Dieser Bericht gehört einem Serveradministrator. Speichern Sie ihn zuerst, um ihn an andere Adressen zu senden.</translation>
+    </message>
+    <message>
+        <source>The owner was deleted. Save the report to become its owner.</source>
+        <comment>reports.ownerDeleted</comment>
+        <translation>Der Eigentümer wurde gelöscht. Speichern Sie den Bericht, um Eigentümer zu werden.</translation>
+    </message>
+    <message>
+        <source>The owner, %1, is disabled. Save the report to become its owner.</source>
+        <comment>reports.ownerDisabled</comment>
+        <translation>Der Eigentümer %1 ist deaktiviert. Speichern Sie den Bericht, um Eigentümer zu werden.</translation>
+    </message>
+    <message>
+        <source>The owner, %1, has no access to the dashboard. Grant it, or save the report to become its owner.</source>
+        <comment>reports.ownerHasNoAccess</comment>
+        <translation>Der Eigentümer %1 hat keinen Zugriff auf das Dashboard. Gewähren Sie ihn oder speichern Sie den Bericht, um Eigentümer zu werden.</translation>
+    </message>
+    <message>
+        <source>The owner, %1, has left the organisation. Save the report to become its owner.</source>
+        <comment>reports.ownerLeftOrg</comment>
+        <translation>Der Eigentümer %1 hat die Organisation verlassen. Speichern Sie den Bericht, um Eigentümer zu werden.</translation>
+    </message>
+    <message>
+        <source>A report needs an owner: save it as a user or with a service account token.</source>
+        <comment>reports.ownerRequired</comment>
+        <translation>Ein Bericht braucht einen Eigentümer: Speichern Sie ihn als Benutzer oder mit dem Token eines Dienstkontos.</translation>
+    </message>
+    <message>
+        <source>expected emails, or useEmailsFromReport set to true</source>
+        <comment>reports.recipientsMissing</comment>
+        <translation>erwartet wird emails oder useEmailsFromReport mit dem Wert true</translation>
+    </message>
+    <message>
+        <source>No PDF can be rendered. Install metrics-dashboard-renderer in the same directory as the server.</source>
+        <comment>reports.rendererMissing</comment>
+        <translation>Es kann kein PDF erzeugt werden. Installieren Sie metrics-dashboard-renderer neben dem Serverprogramm.</translation>
+    </message>
+    <message>
+        <source>No e-mail can be sent. Set up [smtp] in the configuration.</source>
+        <comment>reports.smtpNotConfigured</comment>
+        <translation>Es kann keine E-Mail gesendet werden. Richten Sie [smtp] in der Konfiguration ein.</translation>
+    </message>
+    <message>
+        <source>/api/reports/test-email is not supported. Save the report, then use /api/reports/email.</source>
+        <comment>reports.testEmailUnsupported</comment>
+        <translation>/api/reports/test-email wird nicht unterstützt. Speichern Sie den Bericht und verwenden Sie dann /api/reports/email.</translation>
+    </message>
+    <message>
+        <source>%1 runs of this report are already queued. See its history.</source>
+        <comment>reports.tooManyQueued</comment>
+        <translation>%1 Läufe dieses Berichts warten bereits. Siehe den Verlauf.</translation>
+    </message>
+    <message>
+        <source>%1 is not supported: a report is one PDF of dashboards[0], scheduled by schedule.startDate</source>
+        <comment>reports.unsupportedField</comment>
+        <translation>%1 wird nicht unterstützt: Ein Bericht ist ein PDF von dashboards[0], zur Zeit von schedule.startDate</translation>
+    </message>
+    <message>
+        <source>The dashboard has no variable &quot;%1&quot;. Remove it from the report.</source>
+        <comment>reports.variableNotFound</comment>
+        <translation>Das Dashboard hat keine Variable „%1“. Entfernen Sie sie aus dem Bericht.</translation>
+    </message>
+    <message>
+        <source>Someone else has changed the report. Reload it and try again.</source>
+        <comment>reports.versionConflict</comment>
+        <translation>Jemand anderes hat den Bericht geändert. Laden Sie ihn neu und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>bad matcher &quot;%1&quot;: expected a label, one of = != =~ !~ and a value, such as severity=&quot;high&quot;</source>
+        <comment>routing.badMatcher</comment>
+        <translation>ungültige Bedingung „%1“: Erwartet werden ein Label, eines von = != =~ !~ und ein Wert, etwa severity=&quot;high&quot;</translation>
+    </message>
+    <message>
+        <source>the configuration was changed by someone else: your edit is based on version %1, and the current version is %2</source>
+        <comment>routing.configurationConflict</comment>
+        <translation>jemand anderes hat die Konfiguration geändert: Diese Bearbeitung beruht auf Version %1, aktuell ist Version %2</translation>
+    </message>
+    <message>
+        <source>contact point %1: %2</source>
+        <comment>routing.contactPointError</comment>
+        <translation>Kontaktpunkt %1: %2</translation>
+    </message>
+    <message>
+        <source>there is no contact point &quot;%1&quot;</source>
+        <comment>routing.contactPointNotFound</comment>
+        <translation>es gibt keinen Kontaktpunkt „%1“</translation>
+    </message>
+    <message>
+        <source>a contact point with uid &quot;%1&quot; already exists</source>
+        <comment>routing.contactPointUidExists</comment>
+        <translation>einen Kontaktpunkt mit der uid „%1“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>object not found: contact point with uid &apos;%1&apos; not found</source>
+        <comment>routing.contactPointUidNotFound</comment>
+        <translation>es gibt keinen Kontaktpunkt mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>the default policy matches all alerts and cannot have matchers</source>
+        <comment>routing.defaultPolicyHasMatchers</comment>
+        <translation>die Standardrichtlinie gilt für alle Alarme und kann keine Bedingungen haben</translation>
+    </message>
+    <message>
+        <source>the default policy needs a contact point</source>
+        <comment>routing.defaultPolicyNeedsContactPoint</comment>
+        <translation>die Standardrichtlinie braucht einen Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>the label &quot;%1&quot; is empty or listed twice</source>
+        <comment>routing.duplicateGroupLabel</comment>
+        <translation>jedes Label wird nur einmal erwartet; „%1“ ist doppelt oder leer</translation>
+    </message>
+    <message>
+        <source>expected a token, because a webhook cannot edit its messages</source>
+        <comment>routing.editNeedsToken</comment>
+        <translation>erwartet wird ein Token, da ein Webhook seine Nachrichten nicht bearbeiten kann</translation>
+    </message>
+    <message>
+        <source>&quot;...&quot; means all labels and cannot be combined with others</source>
+        <comment>routing.groupByAllNotAlone</comment>
+        <translation>„...“ bedeutet alle Labels und steht allein</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1group_interval is %2, which would cause a flood of notifications: expected at least 1s, typically 5m</source>
+        <comment>routing.groupIntervalTooShort</comment>
+        <translation>ungültige Angaben: %1group_interval ist %2, was eine Flut von Benachrichtigungen ergäbe: Erwartet wird mindestens 1s, üblich sind 5m</translation>
+    </message>
+    <message>
+        <source>integrations of type %1 are stored, but send no notifications</source>
+        <comment>routing.integrationSendsNothing</comment>
+        <translation>Integrationen vom Typ %1 werden gespeichert, senden aber nichts</translation>
+    </message>
+    <message>
+        <source>invalid configuration: %1</source>
+        <comment>routing.invalidConfiguration</comment>
+        <translation>ungültige Konfiguration: %1</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot; has fallbackTo &quot;%2&quot;: expected another existing contact point</source>
+        <comment>routing.invalidFallback</comment>
+        <translation>der Kontaktpunkt „%1“ hat fallbackTo „%2“: Erwartet wird ein anderer, den es gibt</translation>
+    </message>
+    <message>
+        <source>expected a header name such as X-Team and a single-line value</source>
+        <comment>routing.invalidHeader</comment>
+        <translation>erwartet werden ein Name wie X-Team und ein einzeiliger Wert</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1 integration: %2</source>
+        <comment>routing.invalidIntegration</comment>
+        <translation>ungültige Angaben: Integration %1: %2</translation>
+    </message>
+    <message>
+        <source>matcher for &quot;%1&quot;: %2</source>
+        <comment>routing.invalidMatcher</comment>
+        <translation>Bedingung für „%1“: %2</translation>
+    </message>
+    <message>
+        <source>matcher for %1: &quot;%2&quot; is not a valid regular expression: %3</source>
+        <comment>routing.invalidMatcherRegex</comment>
+        <translation>Bedingung für %1: „%2“ ist kein regulärer Ausdruck: %3</translation>
+    </message>
+    <message>
+        <source>name of a %1: expected 1 to %2 characters, got %3</source>
+        <comment>routing.invalidNameLength</comment>
+        <translation>Name (%1): Erwartet werden 1 bis %2 Zeichen; erhalten: %3</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1</source>
+        <comment>routing.invalidObject</comment>
+        <translation>ungültige Angaben: %1</translation>
+    </message>
+    <message>
+        <source>expected [label, operator, value] with one of = != =~ !~, got %1</source>
+        <comment>routing.invalidObjectMatcher</comment>
+        <translation>erwartet wird [Label, Operator, Wert] mit einem von = != =~ !~; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>invalid object specification: time_intervals[%1]: %2</source>
+        <comment>routing.invalidTimeInterval</comment>
+        <translation>ungültige Angaben: time_intervals[%1]: %2</translation>
+    </message>
+    <message>
+        <source>%1 is managed by a panel alert: change it in the dashboard, or import it as a separate rule</source>
+        <comment>routing.managedByPanel</comment>
+        <translation>%1 folgt dem Alarm eines Panels: Ändern Sie ihn im Dashboard, oder importieren Sie ihn als eigene Regel</translation>
+    </message>
+    <message>
+        <source>A matcher or mute timing could not be applied to an alert: %1</source>
+        <comment>routing.matcherFailed</comment>
+        <translation>Eine Bedingung oder ein Zeitplan konnte nicht auf einen Alarm angewendet werden: %1</translation>
+    </message>
+    <message>
+        <source>Correct it. Until then, it does not suppress notifications.</source>
+        <comment>routing.matcherFailedAdvice</comment>
+        <translation>Korrigieren Sie das. Bis dahin wird dadurch keine Benachrichtigung unterdrückt.</translation>
+    </message>
+    <message>
+        <source>a matcher has no label: expected a label name such as severity</source>
+        <comment>routing.matcherLabelMissing</comment>
+        <translation>eine Bedingung hat kein Label: Erwartet wird sein Name, etwa severity</translation>
+    </message>
+    <message>
+        <source>mute timing</source>
+        <comment>routing.muteTiming</comment>
+        <translation>Zeitplan</translation>
+    </message>
+    <message>
+        <source>invalid object specification: a mute timing with this name already exists: &quot;%1&quot;</source>
+        <comment>routing.muteTimingExists</comment>
+        <translation>ungültige Angaben: Einen Zeitplan mit dem Namen „%1“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>mute timing &quot;%1&quot; is used by a notification policy: change the policy first</source>
+        <comment>routing.muteTimingInUse</comment>
+        <translation>der Zeitplan „%1“ wird von einer Benachrichtigungsrichtlinie verwendet: Ändern Sie diese zuerst</translation>
+    </message>
+    <message>
+        <source>%1there is no mute timing &quot;%2&quot;</source>
+        <comment>routing.muteTimingNotFound</comment>
+        <translation>%1es gibt keinen Zeitplan „%2“</translation>
+    </message>
+    <message>
+        <source>a %1 with this name already exists: &quot;%2&quot;</source>
+        <comment>routing.nameExists</comment>
+        <translation>%1: Den Namen „%2“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; was not found</source>
+        <comment>routing.nameNotFound</comment>
+        <translation>es gibt nichts mit dem Namen „%1“</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot;</source>
+        <comment>routing.namedContactPoint</comment>
+        <translation>Kontaktpunkt „%1“</translation>
+    </message>
+    <message>
+        <source>mute timing &quot;%1&quot;</source>
+        <comment>routing.namedMuteTiming</comment>
+        <translation>Zeitplan „%1“</translation>
+    </message>
+    <message>
+        <source>template &quot;%1&quot;</source>
+        <comment>routing.namedTemplate</comment>
+        <translation>Vorlage „%1“</translation>
+    </message>
+    <message>
+        <source>the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted</source>
+        <comment>routing.nestedTooDeeply</comment>
+        <translation>die Konfiguration ist zu tief verschachtelt: Erlaubt sind höchstens 55 Ebenen von Richtlinien und 110 Ebenen von Einstellungen</translation>
+    </message>
+    <message>
+        <source>the regular expression &quot;%1&quot; is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit</source>
+        <comment>routing.nonPortableRegex</comment>
+        <translation>der reguläre Ausdruck „%1“ ist in Grafana und Alertmanager ungültig; er läuft mit PCRE2 und begrenztem Suchaufwand</translation>
+    </message>
+    <message>
+        <source>the notification policy tree</source>
+        <comment>routing.policyTree</comment>
+        <translation>der Baum der Benachrichtigungsrichtlinien</translation>
+    </message>
+    <message>
+        <source>%1 was provisioned through the API and can only be changed there</source>
+        <comment>routing.provisionedByApi</comment>
+        <translation>%1 wurde über die API provisioniert und lässt sich nur dort ändern</translation>
+    </message>
+    <message>
+        <source>%1 was provisioned from a file and can only be changed there</source>
+        <comment>routing.provisionedByFile</comment>
+        <translation>%1 wurde aus einer Datei provisioniert und lässt sich nur dort ändern</translation>
+    </message>
+    <message>
+        <source>only administrators may set a proxy</source>
+        <comment>routing.proxyNeedsAdmin</comment>
+        <translation>nur Administratoren dürfen einen Proxy festlegen</translation>
+    </message>
+    <message>
+        <source>replace [REDACTED] with the credentials</source>
+        <comment>routing.redactedCredentials</comment>
+        <translation>erwartet werden die Zugangsdaten anstelle von [REDACTED]</translation>
+    </message>
+    <message>
+        <source>re-enter the secret, because the URL changed</source>
+        <comment>routing.secretRequired</comment>
+        <translation>geben Sie das Geheimnis erneut ein, da sich die URL geändert hat</translation>
+    </message>
+    <message>
+        <source>the stored matchers cannot be parsed</source>
+        <comment>routing.storedMatchersInvalid</comment>
+        <translation>die gespeicherten Bedingungen sind nicht lesbar</translation>
+    </message>
+    <message>
+        <source>the template &quot;%1&quot; is empty</source>
+        <comment>routing.templateEmpty</comment>
+        <translation>die Vorlage „%1“ ist leer</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is a template group and produces no text: call a template that it defines (%2)</source>
+        <comment>routing.templateIsGroup</comment>
+        <translation>„%1“ ist eine Vorlagengruppe und ergibt keinen Text: Rufen Sie eine darin definierte Vorlage auf (%2)</translation>
+    </message>
+    <message>
+        <source>the template &quot;%1&quot; is not defined, so the built-in text is sent</source>
+        <comment>routing.templateUndefined</comment>
+        <translation>die Vorlage „%1“ ist nicht definiert, daher wird der eingebaute Text gesendet</translation>
+    </message>
+    <message>
+        <source>expected a fixed host and a / before the first template, because the integration has secrets</source>
+        <comment>routing.templatedHost</comment>
+        <translation>erwartet werden ein fester Host und ein / vor der ersten Vorlage, da die Integration Geheimnisse hat</translation>
+    </message>
+    <message>
+        <source>there are %1 integrations: at most %2 are accepted</source>
+        <comment>routing.tooManyIntegrations</comment>
+        <translation>es sind %1 Integrationen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>%1 integration: the setting &quot;%2&quot; is unknown and has no effect</source>
+        <comment>routing.unknownIntegrationSetting</comment>
+        <translation>Integration %1: Die Einstellung „%2“ ist unbekannt und hat keine Wirkung</translation>
+    </message>
+    <message>
+        <source>invalid object specification: type: expected one of %1, got &quot;%2&quot;</source>
+        <comment>routing.unknownIntegrationType</comment>
+        <translation>ungültige Angaben: type: Erwartet wird eines von %1; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>unknown field, expected times, weekdays, days_of_month, months, years or location</source>
+        <comment>routing.unknownTimeIntervalField</comment>
+        <translation>unbekanntes Feld; erwartet wird times, weekdays, days_of_month, months, years oder location</translation>
+    </message>
+    <message>
+        <source>%1 is used by a notification policy: change the policy first</source>
+        <comment>routing.usedByPolicy</comment>
+        <translation>%1 wird von einer Benachrichtigungsrichtlinie verwendet: Ändern Sie diese zuerst</translation>
+    </message>
+    <message>
+        <source>expected %1, got &quot;%2&quot;: someone else has changed &quot;%3&quot;</source>
+        <comment>routing.versionConflict</comment>
+        <translation>erwartet wird %1; erhalten: „%2“: Jemand hat „%3“ inzwischen geändert</translation>
+    </message>
+    <message>
+        <source>the configuration has no version %1</source>
+        <comment>routing.versionNotFound</comment>
+        <translation>die Konfiguration hat keine Version %1</translation>
+    </message>
+    <message>
+        <source>Access denied: %1 of the rules are in folders that you cannot edit</source>
+        <comment>rules.bulkAccessDenied</comment>
+        <translation>Kein Zugriff: %1 der Regeln liegen dort, wo Sie nicht bearbeiten dürfen</translation>
+    </message>
+    <message>
+        <source>condition %1 does not exist, expected one of %2</source>
+        <comment>rules.conditionNotFound</comment>
+        <translation>die Bedingung %1 gibt es nicht; erwartet wird eine von %2</translation>
+    </message>
+    <message>
+        <source>expected the name of a contact point, got none</source>
+        <comment>rules.contactPointMissing</comment>
+        <translation>erwartet wird der Name eines Kontaktpunkts; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>__dashboardUid__ has %1 characters: at most %2 are accepted</source>
+        <comment>rules.dashboardUidTooLong</comment>
+        <translation>__dashboardUid__ hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>two queries have the refId %1, expected a unique refId for each</source>
+        <comment>rules.duplicateRefId</comment>
+        <translation>zwei Abfragen heißen %1; jede braucht eine eigene refId</translation>
+    </message>
+    <message>
+        <source>uid %1 occurs twice in the group</source>
+        <comment>rules.duplicateUid</comment>
+        <translation>die uid %1 kommt in der Gruppe zweimal vor</translation>
+    </message>
+    <message>
+        <source>there is no folder &quot;%1&quot;</source>
+        <comment>rules.folderNotFound</comment>
+        <translation>es gibt keinen Ordner „%1“</translation>
+    </message>
+    <message>
+        <source>the interval applies to the whole group, and its %1</source>
+        <comment>rules.groupIntervalLocked</comment>
+        <translation>das Intervall gilt für die ganze Gruppe, und deren %1</translation>
+    </message>
+    <message>
+        <source>rule group name</source>
+        <comment>rules.groupName</comment>
+        <translation>Name der Regelgruppe</translation>
+    </message>
+    <message>
+        <source>rulegroup not found</source>
+        <comment>rules.groupNotFound</comment>
+        <translation>Regelgruppe nicht gefunden</translation>
+    </message>
+    <message>
+        <source>the group has %1 rules: at most %2 are accepted</source>
+        <comment>rules.groupTooLarge</comment>
+        <translation>die Gruppe hat %1 Regeln: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>failed to update rule group: %1</source>
+        <comment>rules.groupUpdateFailed</comment>
+        <translation>die Regelgruppe wurde nicht geändert: %1</translation>
+    </message>
+    <message>
+        <source>expected at most %1 seconds, got %2</source>
+        <comment>rules.intervalTooLong</comment>
+        <translation>erwartet werden höchstens %1 Sekunden; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: %1</source>
+        <comment>rules.invalid</comment>
+        <translation>ungültige Alarmregel: %1</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: folderUID: %1</source>
+        <comment>rules.invalidFolder</comment>
+        <translation>ungültige Alarmregel: folderUID: %1</translation>
+    </message>
+    <message>
+        <source>expected a positive multiple of %1 seconds, got %2</source>
+        <comment>rules.invalidInterval</comment>
+        <translation>erwartet wird ein Vielfaches von %1 Sekunden über 0; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected a name of letters, digits, _ and : that does not start with a digit, got &quot;%1&quot;</source>
+        <comment>rules.invalidMetricName</comment>
+        <translation>erwartet wird ein Name aus Buchstaben, Ziffern, _ und :, der nicht mit einer Ziffer beginnt; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: &quot;%1&quot;: notification_settings.%2</source>
+        <comment>rules.invalidNotificationSettings</comment>
+        <translation>ungültige Alarmregel: „%1“: notification_settings.%2</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 queries and expressions, got %2</source>
+        <comment>rules.invalidQueryCount</comment>
+        <translation>erwartet werden 1 bis %1 Abfragen und Ausdrücke; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected seconds before the evaluation with from ≥ to ≥ 0, got %1</source>
+        <comment>rules.invalidRelativeTimeRange</comment>
+        <translation>erwartet werden Sekunden vor der Auswertung mit from ≥ to ≥ 0; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 rule uids, got %2</source>
+        <comment>rules.invalidUidCount</comment>
+        <translation>erwartet werden 1 bis %1 uids von Regeln; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>alert rule &quot;%1&quot;</source>
+        <comment>rules.named</comment>
+        <translation>Alarmregel „%1“</translation>
+    </message>
+    <message>
+        <source>no recently deleted rule has the uid &quot;%1&quot;</source>
+        <comment>rules.notInTrash</comment>
+        <translation>im Papierkorb liegt keine Regel mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>alert rule &quot;%1&quot; was not restored: %2</source>
+        <comment>rules.notRestored</comment>
+        <translation>die Alarmregel „%1“ wurde nicht wiederhergestellt: %2</translation>
+    </message>
+    <message>
+        <source>it has %1 bytes: at most %2 are accepted</source>
+        <comment>rules.tooLarge</comment>
+        <translation>sie hat %1 Bytes: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>a rule with uid &quot;%1&quot; already exists</source>
+        <comment>rules.uidExists</comment>
+        <translation>eine Regel mit der uid „%1“ gibt es schon</translation>
+    </message>
+    <message>
+        <source>alert rule with uid &quot;%1&quot; not found</source>
+        <comment>rules.uidNotFound</comment>
+        <translation>es gibt keine Alarmregel mit der uid „%1“</translation>
+    </message>
+    <message>
+        <source>expected the refId of one of the rule&apos;s queries, got &quot;%1&quot;</source>
+        <comment>rules.unknownRefId</comment>
+        <translation>erwartet wird die refId einer Abfrage der Regel; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>%1 is used by alert rules (%2): change them first</source>
+        <comment>rules.usedByRules</comment>
+        <translation>%1 wird von Alarmregeln verwendet (%2): Ändern Sie diese zuerst</translation>
+    </message>
+    <message>
+        <source>%1 was changed by someone else: your edit is based on version %2, and the current version is %3</source>
+        <comment>rules.versionConflict</comment>
+        <translation>%1 wurde von jemand anderem geändert: Diese Bearbeitung beruht auf Version %2, aktuell ist Version %3</translation>
+    </message>
+    <message>
+        <source>the rule has no version %1</source>
+        <comment>rules.versionNotFound</comment>
+        <translation>die Regel hat keine Version %1</translation>
+    </message>
+    <message>
+        <source>Auto grids become custom grids.</source>
+        <comment>schemaV2.autoGridsFixed</comment>
+        <translation>Automatische Raster werden zu festen.</translation>
+    </message>
+    <message>
+        <source>Show/hide rules are omitted.</source>
+        <comment>schemaV2.conditionsDropped</comment>
+        <translation>Regeln zum Ein- und Ausblenden entfallen.</translation>
+    </message>
+    <message>
+        <source>The element &quot;%1&quot; is referenced by the layout, but does not exist.</source>
+        <comment>schemaV2.elementMissing</comment>
+        <translation>Das Element „%1“ hat einen Platz im Layout, existiert aber nicht.</translation>
+    </message>
+    <message>
+        <source>The element &quot;%1&quot; is referenced too many times.</source>
+        <comment>schemaV2.elementRepeated</comment>
+        <translation>Das Element „%1“ ist zu oft platziert.</translation>
+    </message>
+    <message>
+        <source>The dashboard is stored in schema v2, so its rows and tabs cannot be rearranged in the classic format: get it with ?apiVersion=v2, edit that and save it</source>
+        <comment>schemaV2.layoutNotEditable</comment>
+        <translation>Das Dashboard ist in Schema v2 gespeichert, und seine Zeilen und Tabs lassen sich in der klassischen Ansicht nicht umordnen: Lesen Sie es mit ?apiVersion=v2, ändern Sie das, und speichern Sie es</translation>
+    </message>
+    <message>
+        <source>The legacy alert of panel &quot;%1&quot; is omitted.</source>
+        <comment>schemaV2.legacyAlertDropped</comment>
+        <translation>Der alte Alarm des Panels „%1“ entfällt.</translation>
+    </message>
+    <message>
+        <source>Nested rows and tabs are flattened.</source>
+        <comment>schemaV2.nestingFlattened</comment>
+        <translation>Verschachtelte Zeilen und Tabs stehen nacheinander.</translation>
+    </message>
+    <message>
+        <source>Rows with a hidden header get a visible one.</source>
+        <comment>schemaV2.rowHeadersAdded</comment>
+        <translation>Zeilen ohne Überschrift bekommen eine.</translation>
+    </message>
+    <message>
+        <source>Tabs become rows.</source>
+        <comment>schemaV2.tabsBecomeRows</comment>
+        <translation>Tabs werden zu Zeilen.</translation>
+    </message>
+    <message>
+        <source>The layout &quot;%1&quot; is unknown; its panels are not shown.</source>
+        <comment>schemaV2.unknownLayout</comment>
+        <translation>Das Layout „%1“ ist unbekannt; seine Panels entfallen.</translation>
+    </message>
+    <message>
+        <source>Panels that are not in the layout are omitted.</source>
+        <comment>schemaV2.unplacedPanelsDropped</comment>
+        <translation>Panels, die im Layout keinen Platz haben, entfallen.</translation>
+    </message>
+    <message>
+        <source>The variable &quot;%1&quot; has a type that schema v2 does not support.</source>
+        <comment>schemaV2.unsupportedVariable</comment>
+        <translation>Die Variable „%1“ hat einen Typ, den Schema v2 nicht kennt.</translation>
+    </message>
+    <message>
+        <source>Variables of rows and tabs become dashboard variables. If names are the same, the first is used.</source>
+        <comment>schemaV2.variablesMerged</comment>
+        <translation>Variablen von Zeilen und Tabs werden zu denen des Dashboards; bei gleichen Namen zählt die erste.</translation>
+    </message>
+    <message>
+        <source>Limit is above maximum allowed (5000), use page parameter to access hits beyond limit</source>
+        <comment>search.limitTooHigh</comment>
+        <translation>limit liegt über dem Höchstwert (5000); weitere Treffer erreichen Sie mit dem Parameter page</translation>
+    </message>
+    <message>
+        <source>search supports UIDs or IDs, not both</source>
+        <comment>search.uidsAndIds</comment>
+        <translation>die Suche nimmt UIDs oder IDs, nicht beides</translation>
+    </message>
+    <message>
+        <source>%1 needs series, not a number</source>
+        <comment>selfMetrics.needsSeries</comment>
+        <translation>%1 braucht Serien, keine Zahl</translation>
+    </message>
+    <message>
+        <source>Query %1, %2</source>
+        <comment>selfMetrics.queryError</comment>
+        <translation>Abfrage %1, %2</translation>
+    </message>
+    <message>
+        <source>the query has %1 characters: at most %2 are accepted</source>
+        <comment>selfMetrics.queryTooLong</comment>
+        <translation>die Abfrage hat %1 Zeichen: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>a range vector selector must be wrapped in a function such as rate</source>
+        <comment>selfMetrics.rangeNeedsFunction</comment>
+        <translation>ein Range-Vector-Selektor muss in einer Funktion wie rate stehen</translation>
+    </message>
+    <message>
+        <source>Nodes record their metrics every 15 s.</source>
+        <comment>selfMetrics.sampleInterval</comment>
+        <translation>Die Knoten schreiben ihre Kennzahlen alle 15 s.</translation>
+    </message>
+    <message>
+        <source>expected a selector such as md_up</source>
+        <comment>selfMetrics.selectorMissing</comment>
+        <translation>erwartet wird ein Selektor wie md_up</translation>
+    </message>
+    <message>
+        <source>%1 series with %2 steps each: the limit is %3 points</source>
+        <comment>selfMetrics.tooManyPoints</comment>
+        <translation>%1 Serien zu %2 Zeiten: Berechnet werden höchstens %3 Punkte</translation>
+    </message>
+    <message>
+        <source>The time range contains more than %1 node samples</source>
+        <comment>selfMetrics.tooManySamples</comment>
+        <translation>Der Zeitraum hat mehr als %1 Messwerte von Knoten</translation>
+    </message>
+    <message>
+        <source>Failed to create service account: service account already exists</source>
+        <comment>serviceAccounts.exists</comment>
+        <translation>Das Dienstkonto wurde nicht angelegt: Es existiert schon</translation>
+    </message>
+    <message>
+        <source>Number of seconds before expiration should be set</source>
+        <comment>serviceAccounts.expiryRequired</comment>
+        <translation>Die Gültigkeitsdauer in Sekunden muss angegeben werden</translation>
+    </message>
+    <message>
+        <source>Number of seconds before expiration is greater than the global limit</source>
+        <comment>serviceAccounts.expiryTooLong</comment>
+        <translation>Die Gültigkeitsdauer liegt über der allgemeinen Grenze</translation>
+    </message>
+    <message>
+        <source>invalid role specified</source>
+        <comment>serviceAccounts.invalidRole</comment>
+        <translation>die angegebene Rolle ist ungültig</translation>
+    </message>
+    <message>
+        <source>invalid SecondsToLive value</source>
+        <comment>serviceAccounts.invalidSecondsToLive</comment>
+        <translation>ungültiger Wert für SecondsToLive</translation>
+    </message>
+    <message>
+        <source>Failed to retrieve service account</source>
+        <comment>serviceAccounts.retrieveFailed</comment>
+        <translation>Dienstkonto nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Failed to delete service account token</source>
+        <comment>serviceAccounts.tokenDeleteFailed</comment>
+        <translation>Das Token des Dienstkontos wurde nicht gelöscht</translation>
+    </message>
+    <message>
+        <source>service account token with given name already exists in the organization</source>
+        <comment>serviceAccounts.tokenNameExists</comment>
+        <translation>ein Dienstkonto-Token mit diesem Namen gibt es in der Organisation schon</translation>
+    </message>
+    <message>
+        <source>someone else has just changed shadow mode</source>
+        <comment>shadow.changedConcurrently</comment>
+        <translation>jemand anderes hat inzwischen den Schattenmodus geändert</translation>
+    </message>
+    <message>
+        <source>shadow mode has ended</source>
+        <comment>shadow.ended</comment>
+        <translation>der Schattenmodus ist beendet</translation>
+    </message>
+    <message>
+        <source>shadow mode has not been started</source>
+        <comment>shadow.notStarted</comment>
+        <translation>der Schattenmodus wurde nicht gestartet</translation>
+    </message>
+    <message>
+        <source>someone else has just started shadow mode</source>
+        <comment>shadow.startedConcurrently</comment>
+        <translation>jemand anderes hat inzwischen den Schattenmodus gestartet</translation>
+    </message>
+    <message>
+        <source>this URL does not belong to an active shadow mode</source>
+        <comment>shadow.unknownUrl</comment>
+        <translation>diese URL gehört zu keinem aktiven Schattenmodus</translation>
+    </message>
+    <message>
+        <source>Invalid short URL path</source>
+        <comment>shortUrls.invalidPath</comment>
+        <translation>Ungültiger Pfad für einen Kurzlink</translation>
+    </message>
+    <message>
+        <source>Path should be relative</source>
+        <comment>shortUrls.pathNotRelative</comment>
+        <translation>Der Pfad muss relativ sein</translation>
+    </message>
+    <message>
+        <source>expected a time after startsAt</source>
+        <comment>silences.endBeforeStart</comment>
+        <translation>erwartet wird eine Zeit nach startsAt</translation>
+    </message>
+    <message>
+        <source>expected a time in the future</source>
+        <comment>silences.endInPast</comment>
+        <translation>erwartet wird eine Zeit in der Zukunft</translation>
+    </message>
+    <message>
+        <source>silence failed validation: %1</source>
+        <comment>silences.invalid</comment>
+        <translation>die Stummschaltung ist ungültig: %1</translation>
+    </message>
+    <message>
+        <source>expected at least one matcher that does not match the empty string, otherwise all alerts would be silenced</source>
+        <comment>silences.matchesEverything</comment>
+        <translation>erwartet wird eine Bedingung, auf die ein Alarm ohne Labels nicht passt, sonst wäre alles stummgeschaltet</translation>
+    </message>
+    <message>
+        <source>silence not found</source>
+        <comment>silences.notFound</comment>
+        <translation>Stummschaltung nicht gefunden</translation>
+    </message>
+    <message>
+        <source>the mail server requires [smtp] user and password, or encryption</source>
+        <comment>smtp.authenticationRequired</comment>
+        <translation>der Mailserver verlangt [smtp] user und password oder Verschlüsselung</translation>
+    </message>
+    <message>
+        <source>the mail server rejected [smtp] user and password</source>
+        <comment>smtp.credentialsRejected</comment>
+        <translation>der Mailserver nimmt [smtp] user und password nicht an</translation>
+    </message>
+    <message>
+        <source>the mail server did not confirm that it accepted the message</source>
+        <comment>smtp.deliveryUnconfirmed</comment>
+        <translation>der Mailserver hat die Annahme der Nachricht nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;: expected an e-mail address such as ada@example.org</source>
+        <comment>smtp.invalidAddress</comment>
+        <translation>„%1“: Erwartet wird eine E-Mail-Adresse wie ada@example.org</translation>
+    </message>
+    <message>
+        <source>the mail server temporarily rejected the message</source>
+        <comment>smtp.messageDeferred</comment>
+        <translation>der Mailserver nimmt die Nachricht gerade nicht an</translation>
+    </message>
+    <message>
+        <source>the mail server rejected the message</source>
+        <comment>smtp.messageRejected</comment>
+        <translation>der Mailserver hat die Nachricht abgelehnt</translation>
+    </message>
+    <message>
+        <source>no supported authentication mechanism</source>
+        <comment>smtp.noAuthMechanism</comment>
+        <translation>kein unterstütztes Anmeldeverfahren</translation>
+    </message>
+    <message>
+        <source>the node is stopping</source>
+        <comment>smtp.nodeStopping</comment>
+        <translation>der Knoten fährt herunter</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <comment>smtp.outOfMemory</comment>
+        <translation>kein Speicher mehr frei</translation>
+    </message>
+    <message>
+        <source>too many e-mails are queued for the mail server</source>
+        <comment>smtp.queueFull</comment>
+        <translation>zu viele E-Mails warten auf den Mailserver</translation>
+    </message>
+    <message>
+        <source>the mail server is not responding</source>
+        <comment>smtp.timeout</comment>
+        <translation>der Mailserver antwortet nicht</translation>
+    </message>
+    <message>
+        <source>TLS connection to the mail server failed</source>
+        <comment>smtp.tlsFailed</comment>
+        <translation>die TLS-Verbindung zum Mailserver ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>the mail server does not support STARTTLS, which is required by [smtp] startTLS_policy or for sending a password</source>
+        <comment>smtp.tlsUnsupported</comment>
+        <translation>der Mailserver bietet keine Verschlüsselung an, die [smtp] startTLS_policy oder ein Passwort verlangt</translation>
+    </message>
+    <message>
+        <source>the mail server cannot be reached</source>
+        <comment>smtp.unreachable</comment>
+        <translation>der Mailserver ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Access denied to this snapshot</source>
+        <comment>snapshots.accessDenied</comment>
+        <translation>Kein Zugriff auf diesen Snapshot</translation>
+    </message>
+    <message>
+        <source>Dashboard Snapshots are disabled</source>
+        <comment>snapshots.disabled</comment>
+        <translation>Snapshots von Dashboards sind ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>External dashboard creation is disabled</source>
+        <comment>snapshots.externalDisabled</comment>
+        <translation>Externe Snapshots sind ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>expected at most %1 letters, digits, hyphens or underscores</source>
+        <comment>snapshots.invalidKey</comment>
+        <translation>erwartet werden höchstens %1 Buchstaben, Ziffern, Bindestriche oder Unterstriche</translation>
+    </message>
+    <message>
+        <source>A snapshot with this key or deleteKey already exists</source>
+        <comment>snapshots.keyExists</comment>
+        <translation>Einen Snapshot mit diesem key oder deleteKey gibt es schon</translation>
+    </message>
+    <message>
+        <source>Snapshot not found</source>
+        <comment>snapshots.notFound</comment>
+        <translation>Snapshot nicht gefunden</translation>
+    </message>
+    <message>
+        <source>The snapshot would be larger than %1 MiB: take a snapshot of one panel, or choose fewer series.</source>
+        <comment>snapshots.tooLarge</comment>
+        <translation>Der Snapshot wäre größer als %1 MiB: Nehmen Sie ihn von einem Panel auf, oder wählen Sie weniger Serien.</translation>
+    </message>
+    <message>
+        <source>failed to initialise the client library</source>
+        <comment>sql.clientInitFailed</comment>
+        <translation>die Client-Bibliothek startet nicht</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: failed to connect: %2</source>
+        <comment>sql.connectFailed</comment>
+        <translation>Datenquelle „%1“: Verbindung gescheitert: %2</translation>
+    </message>
+    <message>
+        <source>the connection was lost</source>
+        <comment>sql.connectionLost</comment>
+        <translation>die Verbindung ging verloren</translation>
+    </message>
+    <message>
+        <source>connection refused</source>
+        <comment>sql.connectionRefused</comment>
+        <translation>Verbindung abgelehnt</translation>
+    </message>
+    <message>
+        <source>COPY from or to the client is not supported</source>
+        <comment>sql.copyUnsupported</comment>
+        <translation>COPY vom oder zum Client ist nicht möglich</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: %2</source>
+        <comment>sql.dataSourceError</comment>
+        <translation>Datenquelle „%1“: %2</translation>
+    </message>
+    <message>
+        <source>%1 refers to a file on the server: put its content in secureJsonData.%2 instead</source>
+        <comment>sql.fileReferenceUnsupported</comment>
+        <translation>%1 nennt eine Datei des Servers: Erwartet wird ihr Inhalt in secureJsonData.%2</translation>
+    </message>
+    <message>
+        <source>Gaps are not filled, because that would result in more than 2,000,000 points: choose a longer interval.</source>
+        <comment>sql.gapsNotFilled</comment>
+        <translation>Lücken werden nicht gefüllt, da das mehr als 2.000.000 Punkte ergäbe: Wählen Sie ein längeres Intervall.</translation>
+    </message>
+    <message>
+        <source>Database Connection OK</source>
+        <comment>sql.healthy</comment>
+        <translation>Die Verbindung zur Datenbank steht</translation>
+    </message>
+    <message>
+        <source>url has no host: expected host:port (Unix sockets are not allowed)</source>
+        <comment>sql.hostMissing</comment>
+        <translation>url hat keinen Host: Erwartet wird host:port, kein Socket des Servers</translation>
+    </message>
+    <message>
+        <source>connection refused, or no route to host</source>
+        <comment>sql.hostUnreachable</comment>
+        <translation>Verbindung abgelehnt oder keine Route zum Host</translation>
+    </message>
+    <message>
+        <source>interpolation failed: %1</source>
+        <comment>sql.interpolationFailed</comment>
+        <translation>das Einsetzen ist gescheitert: %1</translation>
+    </message>
+    <message>
+        <source>error parsing fill value %1: expected NULL, previous or a number</source>
+        <comment>sql.invalidFillValue</comment>
+        <translation>der Füllwert %1 ist nicht lesbar: Erwartet wird NULL, previous oder eine Zahl</translation>
+    </message>
+    <message>
+        <source>error parsing interval %1: expected a duration such as 5m</source>
+        <comment>sql.invalidInterval</comment>
+        <translation>das Intervall %1 ist nicht lesbar: Erwartet wird eines wie 5m</translation>
+    </message>
+    <message>
+        <source>sslmode is &quot;%1&quot;: expected one of %2</source>
+        <comment>sql.invalidSslMode</comment>
+        <translation>sslmode ist „%1“: Erwartet wird eines von %2</translation>
+    </message>
+    <message>
+        <source>macro __%1 needs time column and interval and optional fill value</source>
+        <comment>sql.macroNeedsInterval</comment>
+        <translation>das Makro __%1 braucht Zeitspalte und Intervall, wahlweise einen Füllwert</translation>
+    </message>
+    <message>
+        <source>missing time column argument for macro __%1</source>
+        <comment>sql.macroNeedsTimeColumn</comment>
+        <translation>dem Makro __%1 fehlt die Zeitspalte als Argument</translation>
+    </message>
+    <message>
+        <source>macro __%1 is nested inside three other macros</source>
+        <comment>sql.macroNestedTooDeeply</comment>
+        <translation>das Makro __%1 steht in drei anderen</translation>
+    </message>
+    <message>
+        <source>macro __%1 is missing its closing parenthesis</source>
+        <comment>sql.macroUnclosed</comment>
+        <translation>dem Makro __%1 fehlt die schließende Klammer</translation>
+    </message>
+    <message>
+        <source>rawSql must not contain the character U+0000</source>
+        <comment>sql.nulCharacter</comment>
+        <translation>rawSql enthält das Zeichen U+0000: Erwartet wird Text</translation>
+    </message>
+    <message>
+        <source>db query error: %1</source>
+        <comment>sql.queryError</comment>
+        <translation>Fehler der Datenbankabfrage: %1</translation>
+    </message>
+    <message>
+        <source>%1 queries are already waiting for data source &quot;%2&quot;</source>
+        <comment>sql.queueFull</comment>
+        <translation>%1 Abfragen warten schon auf die Datenquelle „%2“</translation>
+    </message>
+    <message>
+        <source>Results have been limited to %1 rows because %2 was reached.</source>
+        <comment>sql.resultsLimited</comment>
+        <translation>Das Ergebnis wurde auf %1 Zeilen begrenzt, da %2 erreicht war.</translation>
+    </message>
+    <message>
+        <source>%1 The transaction was rolled back.</source>
+        <comment>sql.rolledBack</comment>
+        <translation>%1 Die Transaktion wurde zurückgerollt.</translation>
+    </message>
+    <message>
+        <source>the SQL row limit</source>
+        <comment>sql.rowLimit</comment>
+        <translation>die SQL-Zeilengrenze</translation>
+    </message>
+    <message>
+        <source>Only the first 10,000 series are shown. Each combination of values in the string columns is one series.</source>
+        <comment>sql.seriesTruncated</comment>
+        <translation>Nur die ersten 10.000 Serien werden gezeigt: Jede Kombination der Textspalten ist eine.</translation>
+    </message>
+    <message>
+        <source>the limit of 64 MiB</source>
+        <comment>sql.sizeLimit</comment>
+        <translation>die Grenze von 64 MiB</translation>
+    </message>
+    <message>
+        <source>db has no time column: no time column found; add a column named time, or use the table format</source>
+        <comment>sql.timeColumnMissing</comment>
+        <translation>keine Zeitspalte gefunden; erwartet werden Zeiten in einer Spalte namens time oder das Format Tabelle</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; did not respond within %2 s</source>
+        <comment>sql.timeout</comment>
+        <translation>Die Datenquelle „%1“ hat nicht innerhalb von %2 s geantwortet</translation>
+    </message>
+    <message>
+        <source>the server does not support TLS</source>
+        <comment>sql.tlsUnsupported</comment>
+        <translation>TLS: Der Server bietet es nicht an</translation>
+    </message>
+    <message>
+        <source>unknown host: %1</source>
+        <comment>sql.unknownHost</comment>
+        <translation>unbekannter Host: %1</translation>
+    </message>
+    <message>
+        <source>unknown macro &quot;__%1&quot;</source>
+        <comment>sql.unknownMacro</comment>
+        <translation>unbekanntes Makro „__%1“</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; could not be reached</source>
+        <comment>sql.unreachable</comment>
+        <translation>Die Datenquelle „%1“ war nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>user is empty: expected a database username</source>
+        <comment>sql.userMissing</comment>
+        <translation>user ist leer: Erwartet wird der Name eines Kontos der Datenbank</translation>
+    </message>
+    <message>
+        <source>Invalid dashboard ID</source>
+        <comment>stars.invalidDashboardId</comment>
+        <translation>Ungültige Dashboard-ID</translation>
+    </message>
+    <message>
+        <source>User is already added to this team</source>
+        <comment>teams.alreadyMember</comment>
+        <translation>Der Benutzer gehört schon zu diesem Team</translation>
+    </message>
+    <message>
+        <source>Failed to delete Team. ID not found</source>
+        <comment>teams.deleteNotFound</comment>
+        <translation>Das Team wurde nicht gelöscht: ID nicht gefunden</translation>
+    </message>
+    <message>
+        <source>email must have at most %1 characters</source>
+        <comment>teams.emailTooLong</comment>
+        <translation>die E-Mail-Adresse darf höchstens %1 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>Team member not found.</source>
+        <comment>teams.memberNotFound</comment>
+        <translation>Teammitglied nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Team name taken</source>
+        <comment>teams.nameTaken</comment>
+        <translation>Der Teamname ist schon vergeben</translation>
+    </message>
+    <message>
+        <source>Team not found</source>
+        <comment>teams.notFound</comment>
+        <translation>Team nicht gefunden</translation>
+    </message>
+    <message>
+        <source>failed to set user permission: user %1 is not a member of this organization</source>
+        <comment>teams.permissionUserNotInOrg</comment>
+        <translation>Berechtigung nicht gesetzt: Benutzer %1 ist kein Mitglied dieser Organisation</translation>
+    </message>
+    <message>
+        <source>%1 is not a member of this organization</source>
+        <comment>teams.userNotInOrg</comment>
+        <translation>%1 ist kein Mitglied dieser Organisation</translation>
+    </message>
+    <message>
+        <source>template calls are nested more than %1 levels deep</source>
+        <comment>templates.callsTooDeep</comment>
+        <translation>Vorlagen rufen einander tiefer als %1 Ebenen auf</translation>
+    </message>
+    <message>
+        <source>%1line %2: %3</source>
+        <comment>templates.errorAtLine</comment>
+        <translation>%1Zeile %2: %3</translation>
+    </message>
+    <message>
+        <source>%1, line %2: %3</source>
+        <comment>templates.errorInTemplate</comment>
+        <translation>%1, Zeile %2: %3</translation>
+    </message>
+    <message>
+        <source>expected a function after |</source>
+        <comment>templates.functionMissing</comment>
+        <translation>nach | wird eine Funktion erwartet</translation>
+    </message>
+    <message>
+        <source>expected one character in single quotes: use double quotes for strings</source>
+        <comment>templates.invalidCharacterConstant</comment>
+        <translation>zwischen &apos; und &apos; wird ein Zeichen erwartet: Texte stehen zwischen &quot; und &quot;</translation>
+    </message>
+    <message>
+        <source>\%1 is not a valid escape sequence: write \\ for a backslash</source>
+        <comment>templates.invalidEscape</comment>
+        <translation>\%1 ist keine Escape-Sequenz: Schreiben Sie \\ für einen Backslash</translation>
+    </message>
+    <message>
+        <source>expected Unix time in seconds, before the year 2262, got %1</source>
+        <comment>templates.invalidUnixTime</comment>
+        <translation>erwartet werden Sekunden seit 1970, vor dem Jahr 2262; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>nested more than %1 levels deep</source>
+        <comment>templates.nestedTooDeeply</comment>
+        <translation>tiefer als %1 Ebenen verschachtelt</translation>
+    </message>
+    <message>
+        <source>expected a list, a map or a whole number, got %1</source>
+        <comment>templates.notIterable</comment>
+        <translation>erwartet wird eine Liste, eine Map oder eine ganze Zahl; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>the output is larger than %1 bytes</source>
+        <comment>templates.outputTooLarge</comment>
+        <translation>die Ausgabe ist größer als %1 Bytes</translation>
+    </message>
+    <message>
+        <source>%1 is outside a range</source>
+        <comment>templates.outsideRange</comment>
+        <translation>%1 steht außerhalb von range</translation>
+    </message>
+    <message>
+        <source>the result is larger than 4 MiB</source>
+        <comment>templates.stringTooLarge</comment>
+        <translation>das Ergebnis ist größer als 4 MiB</translation>
+    </message>
+    <message>
+        <source>execution takes too long</source>
+        <comment>templates.timeout</comment>
+        <translation>die Ausführung dauert zu lange</translation>
+    </message>
+    <message>
+        <source>expected at least %1 arguments, got %2</source>
+        <comment>templates.tooFewArguments</comment>
+        <translation>erwartet werden mindestens %1 Argumente; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected at most 1 MiB, got %1 bytes</source>
+        <comment>templates.tooLarge</comment>
+        <translation>erwartet wird höchstens 1 MiB; erhalten: %1 Bytes</translation>
+    </message>
+    <message>
+        <source>execution takes more than %1 steps</source>
+        <comment>templates.tooManySteps</comment>
+        <translation>die Ausführung braucht mehr als %1 Schritte</translation>
+    </message>
+    <message>
+        <source>there are more than %1 variables</source>
+        <comment>templates.tooManyVariables</comment>
+        <translation>es sind mehr als %1 Variablen</translation>
+    </message>
+    <message>
+        <source>{{ is not closed: expected }}</source>
+        <comment>templates.unclosedAction</comment>
+        <translation>{{ ist nicht geschlossen: Erwartet wird }}</translation>
+    </message>
+    <message>
+        <source>%1 is not closed: expected {{ end }}</source>
+        <comment>templates.unclosedBlock</comment>
+        <translation>%1 ist nicht geschlossen: Erwartet wird {{ end }}</translation>
+    </message>
+    <message>
+        <source>expected */}} at the end of the comment</source>
+        <comment>templates.unclosedComment</comment>
+        <translation>am Ende des Kommentars wird */}} erwartet</translation>
+    </message>
+    <message>
+        <source>unterminated string: expected %1</source>
+        <comment>templates.unclosedString</comment>
+        <translation>ein Text ist nicht geschlossen: Erwartet wird %1</translation>
+    </message>
+    <message>
+        <source>function &quot;%1&quot; is not defined</source>
+        <comment>templates.undefinedFunction</comment>
+        <translation>es gibt keine Funktion „%1“</translation>
+    </message>
+    <message>
+        <source>template &quot;%1&quot; is not defined</source>
+        <comment>templates.undefinedTemplate</comment>
+        <translation>es gibt keine Vorlage „%1“</translation>
+    </message>
+    <message>
+        <source>undefined variable %1</source>
+        <comment>templates.undefinedVariable</comment>
+        <translation>es gibt keine Variable %1</translation>
+    </message>
+    <message>
+        <source>unexpected %1 outside if, with, range or define</source>
+        <comment>templates.unexpectedKeyword</comment>
+        <translation>%1 gehört zu keinem if, with, range oder define</translation>
+    </message>
+    <message>
+        <source>cannot evaluate the field .%1 in %2</source>
+        <comment>templates.unknownField</comment>
+        <translation>an dieser Stelle steht %2; darin gibt es kein .%1</translation>
+    </message>
+    <message>
+        <source>%1 produces a value larger than 4 MiB or deeper than 32 levels</source>
+        <comment>templates.valueTooLarge</comment>
+        <translation>%1 erzeugt einen Wert von mehr als 4 MiB oder 32 Ebenen</translation>
+    </message>
+    <message>
+        <source>expected %1 arguments, got %2</source>
+        <comment>templates.wrongArgumentCount</comment>
+        <translation>erwartet werden %1 Argumente; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>CSV column &quot;%1&quot; is read as text, because its dates are ambiguous: expected dates such as 2024-05-31</source>
+        <comment>testData.ambiguousDates</comment>
+        <translation>Die CSV-Spalte „%1“ wird als Text gelesen, da ihre Datumsangaben mehrdeutig sind: Erwartet wird ein Datum wie 2024-05-31</translation>
+    </message>
+    <message>
+        <source>the first CSV row looks like a title: expected column names</source>
+        <comment>testData.headerMissing</comment>
+        <translation>die erste CSV-Zeile sieht wie ein Titel aus: Erwartet werden die Namen der Spalten</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number: expected numbers and null, separated by commas</source>
+        <comment>testData.invalidNumber</comment>
+        <translation>„%1“ ist keine Zahl: Erwartet werden Zahlen und null, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>timeStep and the number of values must be above 0</source>
+        <comment>testData.invalidTimeStep</comment>
+        <translation>timeStep und die Zahl der Werte müssen über 0 liegen</translation>
+    </message>
+    <message>
+        <source>CSV row %1 has %2 cells: expected at most %3, as in the first row</source>
+        <comment>testData.tooManyCells</comment>
+        <translation>CSV-Zeile %1 hat %2 Zellen: Erwartet werden höchstens %3, wie in der ersten Zeile</translation>
+    </message>
+    <message>
+        <source>The CSV text has more than %1 rows</source>
+        <comment>testData.tooManyRows</comment>
+        <translation>Der CSV-Text hat mehr als %1 Zeilen</translation>
+    </message>
+    <message>
+        <source>the CSV text has a double quote that is never closed</source>
+        <comment>testData.unclosedQuote</comment>
+        <translation>der CSV-Text hat ein doppeltes Anführungszeichen, das nicht geschlossen wird</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>text.and</comment>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <comment>text.or</comment>
+        <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>text.withReason</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is ambiguous, because day and month could be swapped: expected %2</source>
+        <comment>timeRange.ambiguousDate</comment>
+        <translation>bei „%1“ sind Tag und Monat nicht zu unterscheiden: Erwartet wird %2</translation>
+    </message>
+    <message>
+        <source>The time range ends (%1) before it starts (%2)</source>
+        <comment>timeRange.endBeforeStart</comment>
+        <translation>Der Zeitraum endet (%1), bevor er beginnt (%2)</translation>
+    </message>
+    <message>
+        <source>Expected a time such as now-6h, got &quot;%1&quot;</source>
+        <comment>timeRange.invalidTime</comment>
+        <translation>Erwartet wird eine Zeit wie now-6h; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>expected a time zone such as Europe/Berlin or UTC, got &quot;%1&quot;</source>
+        <comment>timeRange.invalidTimeZone</comment>
+        <translation>erwartet wird eine Zeitzone wie Europe/Berlin oder UTC; erhalten: „%1“</translation>
+    </message>
+    <message>
+        <source>last day</source>
+        <comment>timeRange.lastDay</comment>
+        <translation>letzter Tag</translation>
+    </message>
+    <message>
+        <source>last %1 days</source>
+        <comment>timeRange.lastDays</comment>
+        <translation>letzte %1 Tage</translation>
+    </message>
+    <message>
+        <source>last hour</source>
+        <comment>timeRange.lastHour</comment>
+        <translation>letzte Stunde</translation>
+    </message>
+    <message>
+        <source>last %1 hours</source>
+        <comment>timeRange.lastHours</comment>
+        <translation>letzte %1 Stunden</translation>
+    </message>
+    <message>
+        <source>last minute</source>
+        <comment>timeRange.lastMinute</comment>
+        <translation>letzte Minute</translation>
+    </message>
+    <message>
+        <source>last %1 minutes</source>
+        <comment>timeRange.lastMinutes</comment>
+        <translation>letzte %1 Minuten</translation>
+    </message>
+    <message>
+        <source>last month</source>
+        <comment>timeRange.lastMonth</comment>
+        <translation>letzter Monat</translation>
+    </message>
+    <message>
+        <source>last %1 months</source>
+        <comment>timeRange.lastMonths</comment>
+        <translation>letzte %1 Monate</translation>
+    </message>
+    <message>
+        <source>last second</source>
+        <comment>timeRange.lastSecond</comment>
+        <translation>letzte Sekunde</translation>
+    </message>
+    <message>
+        <source>last %1 seconds</source>
+        <comment>timeRange.lastSeconds</comment>
+        <translation>letzte %1 Sekunden</translation>
+    </message>
+    <message>
+        <source>last week</source>
+        <comment>timeRange.lastWeek</comment>
+        <translation>letzte Woche</translation>
+    </message>
+    <message>
+        <source>last %1 weeks</source>
+        <comment>timeRange.lastWeeks</comment>
+        <translation>letzte %1 Wochen</translation>
+    </message>
+    <message>
+        <source>last year</source>
+        <comment>timeRange.lastYear</comment>
+        <translation>letztes Jahr</translation>
+    </message>
+    <message>
+        <source>last %1 years</source>
+        <comment>timeRange.lastYears</comment>
+        <translation>letzte %1 Jahre</translation>
+    </message>
+    <message>
+        <source>this month so far</source>
+        <comment>timeRange.monthSoFar</comment>
+        <translation>dieser Monat bisher</translation>
+    </message>
+    <message>
+        <source>%1, shifted by %2</source>
+        <comment>timeRange.rangeShifted</comment>
+        <translation>%1, verschoben um %2</translation>
+    </message>
+    <message>
+        <source>shifted by %1</source>
+        <comment>timeRange.shifted</comment>
+        <translation>verschoben um %1</translation>
+    </message>
+    <message>
+        <source>since now%1</source>
+        <comment>timeRange.since</comment>
+        <translation>seit now%1</translation>
+    </message>
+    <message>
+        <source>today so far</source>
+        <comment>timeRange.todaySoFar</comment>
+        <translation>heute bisher</translation>
+    </message>
+    <message>
+        <source>until now%1</source>
+        <comment>timeRange.until</comment>
+        <translation>bis now%1</translation>
+    </message>
+    <message>
+        <source>this week so far</source>
+        <comment>timeRange.weekSoFar</comment>
+        <translation>diese Woche bisher</translation>
+    </message>
+    <message>
+        <source>this year so far</source>
+        <comment>timeRange.yearSoFar</comment>
+        <translation>dieses Jahr bisher</translation>
+    </message>
+    <message>
+        <source>no frame has both xFieldName &quot;%1&quot; and yFieldName &quot;%2&quot;</source>
+        <comment>transformations.fieldsNotFound</comment>
+        <translation>kein Frame hat sowohl xFieldName „%1“ als auch yFieldName „%2“</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected one of %3</source>
+        <comment>transformations.invalidOption</comment>
+        <translation>%1 ist „%2“; erwartet wird eines von %3</translation>
+    </message>
+    <message>
+        <source>window.windowSize is %1, expected a number above 0</source>
+        <comment>transformations.invalidWindowSize</comment>
+        <translation>window.windowSize ist %1; erwartet wird eine Zahl über 0</translation>
+    </message>
+    <message>
+        <source>the joined strings would be longer than 64 MiB</source>
+        <comment>transformations.joinedStringsTooLarge</comment>
+        <translation>die verbundenen Zeichenketten wären länger als 64 MiB</translation>
+    </message>
+    <message>
+        <source>it needs the name of the label whose values become columns</source>
+        <comment>transformations.labelMissing</comment>
+        <translation>sie braucht den Namen des Labels, dessen Werte zu Spalten werden</translation>
+    </message>
+    <message>
+        <source>no series has the label %1</source>
+        <comment>transformations.labelNotFound</comment>
+        <translation>keine Serie hat das Label %1</translation>
+    </message>
+    <message>
+        <source>no fields contain latitude and longitude, a geohash or a location to look up</source>
+        <comment>transformations.noLocationFields</comment>
+        <translation>kein Feld enthält Breite und Länge, einen Geohash oder einen Ort zum Nachschlagen</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a number</source>
+        <comment>transformations.optionNotNumber</comment>
+        <translation>%1 ist „%2“; erwartet wird eine Zahl</translation>
+    </message>
+    <message>
+        <source>the result would have %1 rows of %2 columns; the limit is %3 cells</source>
+        <comment>transformations.resultTooLarge</comment>
+        <translation>sie ergäbe %1 Zeilen mit %2 Spalten; möglich sind höchstens %3 Zellen</translation>
+    </message>
+    <message>
+        <source>Transformation %1 was skipped: %2.</source>
+        <comment>transformations.skipped</comment>
+        <translation>Die Transformation %1 wird ausgelassen: %2.</translation>
+    </message>
+    <message>
+        <source>%1 needs values for at least two different x values</source>
+        <comment>transformations.tooFewPoints</comment>
+        <translation>%1 braucht Zahlen bei mindestens zwei verschiedenen x</translation>
+    </message>
+    <message>
+        <source>Only the first %1 transformations are applied.</source>
+        <comment>transformations.tooMany</comment>
+        <translation>Nur die ersten %1 Transformationen werden ausgeführt.</translation>
+    </message>
+    <message>
+        <source>the result would have more than %1 cells</source>
+        <comment>transformations.tooManyCells</comment>
+        <translation>sie ergäbe mehr als %1 Zellen</translation>
+    </message>
+    <message>
+        <source>too many rows have equal values in the fields that all frames share</source>
+        <comment>transformations.tooManyDuplicates</comment>
+        <translation>zu viele Zeilen sind in den Feldern gleich, die alle Frames haben</translation>
+    </message>
+    <message>
+        <source>Transformation %1 is unknown and was skipped.</source>
+        <comment>transformations.unknown</comment>
+        <translation>Die Transformation %1 ist unbekannt und wird ausgelassen.</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a calculation such as last, mean or max</source>
+        <comment>transformations.unknownCalculation</comment>
+        <translation>%1 ist „%2“; erwartet wird eine Berechnung wie last, mean oder max</translation>
+    </message>
+    <message>
+        <source>the gazetteer %1 is not built in, only countries.json and usa-states.json are</source>
+        <comment>transformations.unknownGazetteer</comment>
+        <translation>das Ortsverzeichnis %1 ist nicht eingebaut, nur countries.json und usa-states.json</translation>
+    </message>
+    <message>
+        <source>%1 is not supported, only prepare, heading and distance are</source>
+        <comment>transformations.unsupportedSpatialOperation</comment>
+        <translation>%1 ist nicht möglich, nur prepare, heading und distance</translation>
+    </message>
+    <message>
+        <source>a public link or library panel of &quot;%1&quot; was not restored: its uid or token is in use</source>
+        <comment>trash.partlyRestored</comment>
+        <translation>ein öffentlicher Link oder ein Bibliothekspanel von „%1“ wurde nicht wiederhergestellt: uid oder Token ist vergeben</translation>
+    </message>
+    <message>
+        <source>folder &quot;%1&quot; would give more users access to &quot;%2&quot;: restore it to the top level, then move it</source>
+        <comment>trash.restoreWidensAccess</comment>
+        <translation>der Ordner „%1“ gäbe mehr Personen Zugriff auf „%2“: Stellen Sie es auf der obersten Ebene wieder her und verschieben Sie es dann</translation>
+    </message>
+    <message>
+        <source>User with email &apos;%1&apos; or username &apos;%2&apos; already exists</source>
+        <comment>users.exists</comment>
+        <translation>Es gibt schon einen Benutzer mit der E-Mail-Adresse „%1“ oder dem Benutzernamen „%2“</translation>
+    </message>
+    <message>
+        <source>Invalid old password</source>
+        <comment>users.invalidOldPassword</comment>
+        <translation>Das alte Passwort ist falsch</translation>
+    </message>
+    <message>
+        <source>Not a valid organization</source>
+        <comment>users.invalidOrg</comment>
+        <translation>Keine gültige Organisation</translation>
+    </message>
+    <message>
+        <source>cannot delete last server administrator</source>
+        <comment>users.lastAdminDelete</comment>
+        <translation>Der letzte Serveradministrator kann nicht gelöscht werden</translation>
+    </message>
+    <message>
+        <source>cannot remove last grafana admin</source>
+        <comment>users.lastAdminDemotion</comment>
+        <translation>der letzte Serveradministrator lässt sich nicht entfernen</translation>
+    </message>
+    <message>
+        <source>cannot disable last server administrator</source>
+        <comment>users.lastAdminDisable</comment>
+        <translation>Der letzte Serveradministrator kann nicht deaktiviert werden</translation>
+    </message>
+    <message>
+        <source>Update would result in user login conflict</source>
+        <comment>users.loginConflict</comment>
+        <translation>Dieser Benutzername oder diese E-Mail-Adresse gehört schon jemand anderem</translation>
+    </message>
+    <message>
+        <source>Validation error, need to specify either username or email</source>
+        <comment>users.loginOrEmailRequired</comment>
+        <translation>Benutzername oder E-Mail-Adresse muss angegeben werden</translation>
+    </message>
+    <message>
+        <source>New password too short</source>
+        <comment>users.newPasswordTooShort</comment>
+        <translation>Das neue Passwort ist zu kurz</translation>
+    </message>
+    <message>
+        <source>User not found</source>
+        <comment>users.notFound</comment>
+        <translation>Benutzer nicht gefunden</translation>
+    </message>
+    <message>
+        <source>organization not found</source>
+        <comment>users.orgNotFound</comment>
+        <translation>Organisation nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Passwords do not match</source>
+        <comment>users.passwordMismatch</comment>
+        <translation>Die Passwörter stimmen nicht überein</translation>
+    </message>
+    <message>
+        <source>Password is missing or too short</source>
+        <comment>users.passwordMissing</comment>
+        <translation>Das Passwort fehlt oder ist zu kurz</translation>
+    </message>
+    <message>
+        <source>the password has %1 bytes: at most %2 are accepted</source>
+        <comment>users.passwordTooLong</comment>
+        <translation>das Passwort hat %1 Bytes: Erlaubt sind höchstens %2</translation>
+    </message>
+    <message>
+        <source>an organization named &quot;%1&quot; already exists, so one cannot be created for the user</source>
+        <comment>users.personalOrgExists</comment>
+        <translation>eine Organisation „%1“ gibt es schon, daher kann der Benutzer keine mit diesem Namen bekommen</translation>
+    </message>
+    <message>
+        <source>expected at least one</source>
+        <comment>validation.atLeastOne</comment>
+        <translation>erwartet wird mindestens ein Eintrag</translation>
+    </message>
+    <message>
+        <source>expected a non-empty string</source>
+        <comment>validation.emptyString</comment>
+        <translation>erwartet wird ein Text, der nicht leer ist</translation>
+    </message>
+    <message>
+        <source>expected %1, got %2</source>
+        <comment>validation.expectedGot</comment>
+        <translation>erwartet wird %1; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected %1, got &quot;%2&quot;</source>
+        <comment>validation.expectedGotValue</comment>
+        <translation>erwartet wird %1; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>expected %1, got %2</source>
+        <comment>validation.expectedNot</comment>
+        <translation>erwartet wird %1, nicht %2</translation>
+    </message>
+    <message>
+        <source>%1 is %2: expected %3</source>
+        <comment>validation.fieldExpected</comment>
+        <translation>%1 ist %2: erwartet wird %3</translation>
+    </message>
+    <message>
+        <source>%1 has %2 characters: at most %3 are accepted</source>
+        <comment>validation.fieldTooLong</comment>
+        <translation>%1 hat %2 Zeichen: Erlaubt sind höchstens %3</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid duration: expected a number with a unit, such as 30s, 5m or 1h30m</source>
+        <comment>validation.invalidDuration</comment>
+        <translation>„%1“ ist keine Dauer: Erwartet wird eine Zahl mit Einheit, etwa 30s, 5m oder 1h30m</translation>
+    </message>
+    <message>
+        <source>id is invalid</source>
+        <comment>validation.invalidId</comment>
+        <translation>die id ist ungültig</translation>
+    </message>
+    <message>
+        <source>must not start with a control character</source>
+        <comment>validation.leadingControlCharacter</comment>
+        <translation>erwartet wird ein Text, der nicht mit einem Steuerzeichen beginnt</translation>
+    </message>
+    <message>
+        <source>expected at most 16 KiB</source>
+        <comment>validation.max16KiB</comment>
+        <translation>erwartet werden höchstens 16 KiB</translation>
+    </message>
+    <message>
+        <source>expected at most 1 KiB</source>
+        <comment>validation.max1KiB</comment>
+        <translation>erwartet wird höchstens 1 KiB</translation>
+    </message>
+    <message>
+        <source>expected 0 or more, got %1</source>
+        <comment>validation.negative</comment>
+        <translation>erwartet wird 0 oder mehr; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected an object of names and values</source>
+        <comment>validation.notKeyValueObject</comment>
+        <translation>erwartet wird ein Objekt aus Namen und Werten</translation>
+    </message>
+    <message>
+        <source>expected a list, got %1</source>
+        <comment>validation.notList</comment>
+        <translation>erwartet wird eine Liste; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected a mapping</source>
+        <comment>validation.notMapping</comment>
+        <translation>erwartet wird eine Zuordnung</translation>
+    </message>
+    <message>
+        <source>expected a number, got %1</source>
+        <comment>validation.notNumber</comment>
+        <translation>erwartet wird eine Zahl; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected an object, got %1</source>
+        <comment>validation.notObject</comment>
+        <translation>erwartet wird ein Objekt; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected one of %1, got &quot;%2&quot;</source>
+        <comment>validation.notOneOf</comment>
+        <translation>erwartet wird eines von %1; erhalten: „%2“</translation>
+    </message>
+    <message>
+        <source>expected a single value, got an object or a list</source>
+        <comment>validation.notScalar</comment>
+        <translation>erwartet wird ein einzelner Wert; erhalten: ein Objekt oder eine Liste</translation>
+    </message>
+    <message>
+        <source>expected a string, got %1</source>
+        <comment>validation.notString</comment>
+        <translation>erwartet wird Text; erhalten: %1</translation>
+    </message>
+    <message>
+        <source>expected an object</source>
+        <comment>validation.objectRequired</comment>
+        <translation>erwartet wird ein Objekt</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1, got %2</source>
+        <comment>validation.outOfRangeFromOne</comment>
+        <translation>erwartet wird 1 bis %1; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected 0 to %1, got %2</source>
+        <comment>validation.outOfRangeFromZero</comment>
+        <translation>erwartet wird 0 bis %1; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;: expected %3</source>
+        <comment>validation.parameterExpected</comment>
+        <translation>%1 ist „%2“: Erwartet wird %3</translation>
+    </message>
+    <message>
+        <source>expected a string</source>
+        <comment>validation.stringRequired</comment>
+        <translation>erwartet wird ein Text</translation>
+    </message>
+    <message>
+        <source>expected at most %1, got %2</source>
+        <comment>validation.tooMany</comment>
+        <translation>erwartet werden höchstens %1; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected at most %1 bytes, got %2</source>
+        <comment>validation.tooManyBytes</comment>
+        <translation>erwartet werden höchstens %1 Bytes; erhalten: %2</translation>
+    </message>
+    <message>
+        <source>expected at least %1 characters</source>
+        <comment>validation.tooShort</comment>
+        <translation>erwartet werden mindestens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>expected a value, got none</source>
+        <comment>validation.valueMissing</comment>
+        <translation>erwartet wird ein Wert; erhalten: nichts</translation>
+    </message>
+    <message>
+        <source>The variable has a circular dependency</source>
+        <comment>variables.circularReference</comment>
+        <translation>Die Variable hat eine zirkuläre Abhängigkeit</translation>
+    </message>
+    <message>
+        <source>label is &quot;%1&quot;: expected a label name</source>
+        <comment>variables.invalidLabel</comment>
+        <translation>label ist „%1“: Erwartet wird der Name eines Labels</translation>
+    </message>
+    <message>
+        <source>Variable not found</source>
+        <comment>variables.notFound</comment>
+        <translation>Variable nicht gefunden</translation>
+    </message>
+    <message>
+        <source>The query is longer than 4 MiB after its variables are expanded: select fewer values.</source>
+        <comment>variables.queryTooLong</comment>
+        <translation>Die Abfrage ist mit den Werten ihrer Variablen länger als 4 MiB: Wählen Sie weniger.</translation>
+    </message>
+    <message>
+        <source>Variables of type %1 are not supported</source>
+        <comment>variables.unsupportedType</comment>
+        <translation>Variablen vom Typ %1 werden nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>variable %1: expected one of its options, because its value is inserted unescaped</source>
+        <comment>variables.valueNotAllowed</comment>
+        <translation>Variable %1: erwartet wird eine ihrer Optionen, da sie unverändert eingesetzt wird</translation>
+    </message>
+    <message>
+        <source>%1 line %2: %3</source>
+        <comment>yaml.errorAtLine</comment>
+        <translation>%1 Zeile %2: %3</translation>
+    </message>
+    <message>
+        <source>%1the file: expected %2, got %3</source>
+        <comment>yaml.invalidRoot</comment>
+        <translation>%1die Datei: Erwartet wird %2; erhalten: %3</translation>
+    </message>
+    <message>
+        <source>%1; the file starts with a Markdown code fence (```)</source>
+        <comment>yaml.markdownFence</comment>
+        <translation>%1; die Datei beginnt mit dem ``` von Markdown</translation>
+    </message>
+    <message>
+        <source>%1; the file contains no-break spaces (U+00A0), expected ordinary spaces</source>
+        <comment>yaml.noBreakSpaces</comment>
+        <translation>%1; die Datei enthält geschützte Leerzeichen (U+00A0), erwartet werden gewöhnliche</translation>
+    </message>
+    <message>
+        <source>%1; lines are indented with tabs, expected spaces</source>
+        <comment>yaml.tabIndentation</comment>
+        <translation>%1; Zeilen sind mit Tabulatoren eingerückt, erwartet werden Leerzeichen</translation>
+    </message>
+    <message>
+        <source>the file is nested more than 64 levels deep, or its aliases expand it to more than ten times its size</source>
+        <comment>yaml.tooComplex</comment>
+        <translation>erwartet werden höchstens 64 Ebenen und Aliase, die die Datei höchstens verzehnfachen</translation>
+    </message>
+    <message>
+        <source>The filters are only applied to InfluxQL queries that have a WHERE clause.</source>
+        <comment>influxdb.filtersNeedWhere</comment>
+        <translation>Die Filter werden nur auf InfluxQL-Abfragen mit einer WHERE-Klausel angewendet.</translation>
+    </message>
+    <message>
+        <source>db query error: the data source is read-only (allowWrites is off): expected a statement such as SELECT, got %1</source>
+        <comment>sql.readOnly</comment>
+        <translation>Fehler bei der Datenbankabfrage: Die Datenquelle ist schreibgeschützt (allowWrites ist aus): erwartet wird eine Anweisung wie SELECT, erhalten: %1</translation>
     </message>
 </context>
 <context>
@@ -22131,7 +23654,7 @@ Browser: %3</translation>
 <context>
     <name>SignIn</name>
     <message>
-        <source>User or password is wrong.</source>
+        <source>Incorrect user name or password.</source>
         <translation>Benutzername oder Passwort ist falsch.</translation>
     </message>
     <message>
@@ -22261,85 +23784,61 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>ThingTexts</name>
+    <name>Trash</name>
     <message>
-        <source>User</source>
-        <translation>Benutzer</translation>
+        <source>Restore %1</source>
+        <translation>%1 wiederherstellen</translation>
     </message>
     <message>
-        <source>Dashboard</source>
-        <translation>Dashboard</translation>
-    </message>
-    <message>
-        <source>Rule</source>
-        <translation>Regel</translation>
-    </message>
-    <message>
-        <source>Team</source>
-        <translation>Team</translation>
-    </message>
-    <message>
-        <source>Data source</source>
-        <translation>Datenquelle</translation>
-    </message>
-    <message>
-        <source>Contact point</source>
-        <translation>Kontaktpunkt</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
+        <source>%1 is not among the recently deleted items.</source>
+        <translation>%1 ist nicht unter den kürzlich gelöschten Elementen.</translation>
     </message>
 </context>
 <context>
-    <name>TimingForm</name>
+    <name>TrayNotifier</name>
     <message>
-        <source>Times of day</source>
-        <translation>Uhrzeiten</translation>
+        <source>No node is ready</source>
+        <translation>Kein Knoten ist bereit</translation>
     </message>
     <message>
-        <source>Period %1</source>
-        <translation>Zeitraum %1</translation>
+        <source>Up</source>
+        <translation>In Betrieb</translation>
     </message>
     <message>
-        <source>Days of the week</source>
-        <translation>Wochentage</translation>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
     </message>
     <message>
-        <source>Days of the month</source>
-        <translation>Tage des Monats</translation>
+        <source>No node is responding</source>
+        <translation>Kein Knoten antwortet</translation>
     </message>
     <message>
-        <source>Months</source>
-        <translation>Monate</translation>
+        <source>The database is unavailable</source>
+        <translation>Die Datenbank ist nicht verfügbar</translation>
     </message>
     <message>
-        <source>Years</source>
-        <translation>Jahre</translation>
+        <source>Certificate not trusted</source>
+        <translation>Zertifikat nicht vertrauenswürdig</translation>
     </message>
     <message>
-        <source>Time zone</source>
-        <translation>Zeitzone</translation>
+        <source>Notifications are not delivered</source>
+        <translation>Benachrichtigungen werden nicht zugestellt</translation>
     </message>
     <message>
-        <source>Remove period %1</source>
-        <translation>Zeitraum %1 entfernen</translation>
+        <source>Local network problem</source>
+        <translation>Lokales Netzwerkproblem</translation>
     </message>
     <message>
-        <source>Add period</source>
-        <translation>Periode hinzufügen</translation>
+        <source>All clusters became unreachable at once, so this computer has probably lost its network connection.</source>
+        <translation>Alle Cluster sind gleichzeitig unerreichbar geworden. Wahrscheinlich hat dieser Computer die Netzwerkverbindung verloren.</translation>
     </message>
     <message>
-        <source>Any. For example: %1</source>
-        <translation>Beliebig. Zum Beispiel: %1</translation>
+        <source>The connection is restored.</source>
+        <translation>Die Verbindung ist wiederhergestellt.</translation>
     </message>
     <message>
-        <source>UTC. For example: %1</source>
-        <translation>UTC. Zum Beispiel: %1</translation>
-    </message>
-    <message>
-        <source>A mute timing applies during each of its periods. A period applies when all its fields match. An empty period always applies.</source>
-        <translation>Eine Ruhezeit gilt in jedem ihrer Zeiträume. Ein Zeitraum gilt, wenn alle seine Felder zutreffen. Ein leerer Zeitraum gilt immer.</translation>
+        <source>The problem is resolved.</source>
+        <translation>Das Problem ist behoben.</translation>
     </message>
 </context>
 <context>
@@ -23552,8 +25051,8 @@ Browser: %3</translation>
         <translation>%1 kann nicht gelesen werden: %2</translation>
     </message>
     <message>
-        <source>%1 is too long, expected at most 1 MiB.</source>
-        <translation>%1 ist zu lang, erwartet wird höchstens 1 MiB.</translation>
+        <source>%1 is too large, expected at most 1 MiB.</source>
+        <translation>%1 ist zu groß, erwartet wird höchstens 1 MiB.</translation>
     </message>
 </context>
 <context>
@@ -23831,7 +25330,7 @@ Browser: %3</translation>
         <translation>%1 fortsetzen</translation>
     </message>
     <message>
-        <source>You may not edit the rules of the folder %1.</source>
+        <source>You do not have permission to edit the rules in the folder %1.</source>
         <translation>Sie dürfen die Regeln des Ordners %1 nicht bearbeiten.</translation>
     </message>
     <message>
@@ -24094,8 +25593,8 @@ Browser: %3</translation>
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>This is production: type %1 to continue.</source>
-        <translation>Dies ist Produktion: Geben Sie %1 ein, um fortzufahren.</translation>
+        <source>This is a production cluster. Type %1 to confirm.</source>
+        <translation>Dies ist ein Produktionscluster. Geben Sie zur Bestätigung %1 ein.</translation>
     </message>
     <message>
         <source>Name to confirm</source>
@@ -24103,76 +25602,13 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::BinPane</name>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Deleted at</source>
-        <translation>Gelöscht</translation>
-    </message>
-    <message>
-        <source>Deleted dashboards and folders stay here for 30 days.</source>
-        <translation>Gelöschte Dashboards und Ordner bleiben 30 Tage hier.</translation>
-    </message>
-    <message>
-        <source>Top level</source>
-        <translation>Oberste Ebene</translation>
-    </message>
-    <message>
-        <source>Permissions, versions, annotations and stars are restored too.</source>
-        <translation>Berechtigungen, Versionen, Annotationen und Favoriten werden mit wiederhergestellt.</translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>Ordner</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Wiederherstellen…</translation>
-    </message>
-    <message>
-        <source>Recently deleted</source>
-        <translation>Kürzlich gelöscht</translation>
-    </message>
-    <message>
-        <source>Back to dashboards</source>
-        <translation>Zurück zu den Dashboards</translation>
-    </message>
-    <message>
-        <source>Filter by name or folder</source>
-        <translation>Nach Name oder Ordner filtern</translation>
-    </message>
-    <message>
-        <source>%1 is not among the recently deleted items.</source>
-        <translation>%1 ist nicht unter den kürzlich gelöschten Elementen.</translation>
-    </message>
-    <message>
-        <source>Restore %1?</source>
-        <translation>%1 wiederherstellen?</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>Wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Public links that are restored: %1.</source>
-        <translation>Wiederhergestellte öffentliche Links: %1.</translation>
-    </message>
-    <message>
-        <source>Alert rules that are restored: %1.</source>
-        <translation>Wiederhergestellte Alarmregeln: %1.</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::BrowserSignIn</name>
     <message>
-        <source>Signing in was refused in the browser.</source>
+        <source>The sign-in was denied in the browser.</source>
         <translation>Die Anmeldung wurde im Browser abgelehnt.</translation>
     </message>
     <message>
-        <source>The browser did not respond. Try again. Nodes of older releases do not support this sign-in.</source>
+        <source>The browser did not respond. Try again. Nodes that run an older version do not support this sign-in.</source>
         <translation>Der Browser hat nicht geantwortet. Versuchen Sie es erneut. Knoten älterer Versionen unterstützen diese Anmeldung nicht.</translation>
     </message>
     <message>
@@ -24258,14 +25694,14 @@ Browser: %3</translation>
         <translation>%1: Minimum %2, Maximum %3, zuletzt %4.</translation>
     </message>
     <message>
-        <source>Further lines: %1.</source>
-        <translation>Weitere Linien: %1.</translation>
+        <source>More series: %1.</source>
+        <translation>Weitere Serien: %1.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::ChartCursor</name>
     <message>
-        <source>Values of the chart</source>
+        <source>Chart values</source>
         <translation>Werte des Diagramms</translation>
     </message>
     <message>
@@ -24409,7 +25845,18 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::ClusterNews</name>
+    <name>mdash::console::ClusterMonitor</name>
+    <message>
+        <source>Notification for &quot;%1&quot; to %2 has been undelivered for more than 5 minutes.</source>
+        <translation>Die Benachrichtigung für „%1“ an %2 ist seit mehr als 5 Minuten nicht zugestellt.</translation>
+    </message>
+    <message>
+        <source>Notifications to %1: %2 overdue, %3 failed.</source>
+        <translation>Benachrichtigungen an %1: %2 überfällig, %3 fehlgeschlagen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClusterStatusFeed</name>
     <message>
         <source>%1 runs %2, and this console is %3. Features that only one of them supports are not shown.</source>
         <translation>Auf %1 läuft %2, diese Konsole ist %3. Funktionen, die nur eine Seite unterstützt, werden nicht angezeigt.</translation>
@@ -24444,14 +25891,6 @@ Browser: %3</translation>
     <message>
         <source>%L1 normal</source>
         <translation>%L1 normal</translation>
-    </message>
-    <message>
-        <source>%L1 failed</source>
-        <translation>%L1 fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>%L1 overdue</source>
-        <translation>%L1 überfällig</translation>
     </message>
     <message>
         <source>All delivered</source>
@@ -24521,7 +25960,7 @@ Browser: %3</translation>
         <translation>Profile exportieren</translation>
     </message>
     <message>
-        <source>Steps of the test</source>
+        <source>Test steps</source>
         <translation>Schritte des Tests</translation>
     </message>
     <message>
@@ -24541,7 +25980,7 @@ Browser: %3</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>This desktop has no tray.</source>
+        <source>This desktop has no system tray.</source>
         <translation>Dieser Desktop hat keinen Infobereich.</translation>
     </message>
     <message>
@@ -24706,7 +26145,7 @@ Browser: %3</translation>
         <translation>Browser</translation>
     </message>
     <message>
-        <source>No browser was found. Open this on this machine within 5 minutes: %1</source>
+        <source>No browser was found. Open this link on this computer within 5 minutes: %1</source>
         <translation>Kein Browser gefunden. Öffnen Sie innerhalb von 5 Minuten auf diesem Rechner: %1</translation>
     </message>
     <message>
@@ -24878,6 +26317,65 @@ Browser: %3</translation>
     <message>
         <source>Not a server administrator: some pages will be unavailable.</source>
         <translation>Kein Serveradministrator: Einige Seiten sind nicht verfügbar.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ConnectivityTab</name>
+    <message>
+        <source>Not used</source>
+        <translation>Nicht verwendet</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Data sources are not checked: %1</source>
+        <translation>Datenquellen werden nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>Receivers are not checked: %1</source>
+        <translation>Empfänger werden nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>Keine Antwort</translation>
+    </message>
+    <message>
+        <source>The node is busy, unreachable, or runs an older version.</source>
+        <translation>Der Knoten ist ausgelastet, nicht erreichbar oder hat eine ältere Version.</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>Verbunden</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Connectivity</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.</source>
+        <translation>Datenquellen und Empfänger dieser Organisation, Stand %1. Nur Verbindungstest: An Empfänger wird nichts gesendet.</translation>
     </message>
 </context>
 <context>
@@ -25305,24 +26803,24 @@ Browser: %3</translation>
         <translation>Prüfen</translation>
     </message>
     <message>
-        <source>Cancel the move</source>
-        <translation>Umzug abbrechen</translation>
+        <source>Cancel migration</source>
+        <translation>Migration abbrechen</translation>
     </message>
     <message>
-        <source>Progress of the move</source>
-        <translation>Fortschritt des Umzugs</translation>
+        <source>Migration progress</source>
+        <translation>Fortschritt der Migration</translation>
     </message>
     <message>
-        <source>Tables that were moved</source>
-        <translation>Umgezogene Tabellen</translation>
+        <source>Migrated tables</source>
+        <translation>Migrierte Tabellen</translation>
     </message>
     <message>
-        <source>Moving to %1.</source>
-        <translation>Umzug nach %1.</translation>
+        <source>Migrating to %1.</source>
+        <translation>Migration nach %1 läuft.</translation>
     </message>
     <message>
-        <source>Moved.</source>
-        <translation>Umgezogen.</translation>
+        <source>Migrated.</source>
+        <translation>Migriert.</translation>
     </message>
     <message>
         <source>Location</source>
@@ -25361,64 +26859,64 @@ Browser: %3</translation>
         <translation>Verbindungen</translation>
     </message>
     <message>
-        <source>Copying the rows that changed during the move.</source>
-        <translation>Während des Umzugs geänderte Zeilen werden kopiert.</translation>
+        <source>Copying the rows that changed during the migration.</source>
+        <translation>Während der Migration geänderte Zeilen werden kopiert.</translation>
     </message>
     <message>
         <source>Checksum in both databases</source>
         <translation>Prüfsumme in beiden Datenbanken</translation>
     </message>
     <message>
-        <source>Move now…</source>
-        <translation>Jetzt umziehen…</translation>
+        <source>Migrate now…</source>
+        <translation>Jetzt migrieren…</translation>
     </message>
     <message>
         <source>Current database</source>
         <translation>Aktuelle Datenbank</translation>
     </message>
     <message>
-        <source>After a move, each table will appear here with its checksum.</source>
-        <translation>Nach einem Umzug erscheint hier jede Tabelle mit ihrer Prüfsumme.</translation>
+        <source>After a migration, each table will appear here with its checksum.</source>
+        <translation>Nach einer Migration erscheint hier jede Tabelle mit ihrer Prüfsumme.</translation>
     </message>
     <message>
-        <source>Move to another database</source>
-        <translation>In eine andere Datenbank umziehen</translation>
+        <source>Migrate to another database</source>
+        <translation>In eine andere Datenbank migrieren</translation>
     </message>
     <message>
         <source>Copies all data to an empty PostgreSQL, MySQL or MariaDB database while the cluster keeps serving. Writes pause briefly at the end, then all nodes switch to the new database. Users stay signed in.</source>
         <translation>Kopiert im laufenden Betrieb alle Daten in eine leere PostgreSQL-, MySQL- oder MariaDB-Datenbank. Am Ende pausieren Schreibzugriffe kurz, dann wechseln alle Knoten zur neuen Datenbank. Benutzer bleiben angemeldet.</translation>
     </message>
     <message>
-        <source>[database] move_by_api is off. Run metrics-dashboard-server move on the machine of a node.</source>
-        <translation>[database] move_by_api ist ausgeschaltet. Führen Sie metrics-dashboard-server move auf dem Rechner eines Knotens aus.</translation>
+        <source>[database] migration_api_enabled is off. Run metrics-dashboard-server migrate-database on the host of a node.</source>
+        <translation>[database] migration_api_enabled ist ausgeschaltet. Führen Sie metrics-dashboard-server migrate-database auf dem Host eines Knotens aus.</translation>
     </message>
     <message>
-        <source>The move to %1 failed. No data was lost.</source>
-        <translation>Der Umzug nach %1 ist fehlgeschlagen. Es gingen keine Daten verloren.</translation>
+        <source>The migration to %1 failed. No data was lost.</source>
+        <translation>Die Migration nach %1 ist fehlgeschlagen. Es gingen keine Daten verloren.</translation>
     </message>
     <message>
-        <source>%1 started the move at %2, and writes paused for %3 ms. Set [database] url on each node before you remove %4. Every additional node needs the same [security] secret_key; if none is set, copy the file secret_key from the data directory.</source>
-        <translation>%1 hat den Umzug um %2 gestartet; Schreibzugriffe pausierten %3 ms. Setzen Sie [database] url auf jedem Knoten, bevor Sie %4 entfernen. Jeder weitere Knoten braucht denselben [security] secret_key; ist keiner gesetzt, kopieren Sie die Datei secret_key aus dem Datenverzeichnis.</translation>
+        <source>%1 started the migration at %2, and writes paused for %3 ms. Set [database] url on each node before you remove %4. Every additional node needs the same [security] secret_key. If none is set, copy the file secret_key from the data directory.</source>
+        <translation>%1 hat die Migration um %2 gestartet; Schreibzugriffe pausierten %3 ms. Setzen Sie [database] url auf jedem Knoten, bevor Sie %4 entfernen. Jeder weitere Knoten braucht denselben [security] secret_key. Ist keiner gesetzt, kopieren Sie die Datei secret_key aus dem Datenverzeichnis.</translation>
     </message>
     <message>
-        <source>Move the cluster to %1?</source>
-        <translation>Den Cluster nach %1 umziehen?</translation>
+        <source>Migrate the cluster to %1?</source>
+        <translation>Den Cluster nach %1 migrieren?</translation>
     </message>
     <message>
         <source>This cannot be undone: %1 accepts no writes afterwards.</source>
         <translation>Das lässt sich nicht rückgängig machen: %1 nimmt danach keine Schreibzugriffe mehr an.</translation>
     </message>
     <message>
-        <source>Move database</source>
-        <translation>Datenbank umziehen</translation>
+        <source>Migrate database</source>
+        <translation>Datenbank migrieren</translation>
     </message>
     <message>
         <source>Checking the new database…</source>
         <translation>Die neue Datenbank wird geprüft…</translation>
     </message>
     <message>
-        <source>%1 rows can be moved to %2.</source>
-        <translation>%1 Zeilen können nach %2 umziehen.</translation>
+        <source>%1 rows can be migrated to %2.</source>
+        <translation>%1 Zeilen können nach %2 migriert werden.</translation>
     </message>
 </context>
 <context>
@@ -25513,13 +27011,6 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::Desk</name>
-    <message>
-        <source>%1 is production, which an address does not open. Open it from the list of clusters to go there.</source>
-        <translation>%1 ist Produktion und wird von einer Adresse nicht geöffnet. Öffnen Sie den Cluster aus der Liste, um dorthin zu gelangen.</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::DetailPane</name>
     <message>
         <source>Details</source>
@@ -25527,22 +27018,22 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::DifferenceLines</name>
+    <name>mdash::console::DiffLines</name>
     <message>
-        <source>Difference by line</source>
-        <translation>Unterschied nach Zeile</translation>
+        <source>Changes by line</source>
+        <translation>Änderungen nach Zeile</translation>
     </message>
     <message>
         <source>Side by side</source>
         <translation>Nebeneinander</translation>
     </message>
     <message>
-        <source>Added lines of the difference</source>
-        <translation>Hinzugefügte Zeilen des Unterschieds</translation>
+        <source>Added lines</source>
+        <translation>Hinzugefügte Zeilen</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::DifferenceView</name>
+    <name>mdash::console::DiffView</name>
     <message>
         <source>Added</source>
         <translation>Hinzugefügt</translation>
@@ -25564,46 +27055,46 @@ Browser: %3</translation>
         <translation>Änderung</translation>
     </message>
     <message>
-        <source>What differs</source>
-        <translation>Was sich unterscheidet</translation>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
     <message>
-        <source>Difference by panel</source>
-        <translation>Unterschied nach Panel</translation>
+        <source>Changes by panel</source>
+        <translation>Änderungen nach Panel</translation>
     </message>
     <message>
         <source>Comparing</source>
         <translation>Wird verglichen</translation>
     </message>
     <message>
-        <source>They are the same.</source>
-        <translation>Sie sind gleich.</translation>
+        <source>No differences.</source>
+        <translation>Keine Unterschiede.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::DraftFiles</name>
     <message>
-        <source>%1 cannot be read as a draft. It stays as it is.</source>
+        <source>%1 is not a valid draft file and was left unchanged.</source>
         <translation>%1 ist nicht als Entwurf lesbar. Die Datei bleibt, wie sie ist.</translation>
     </message>
     <message>
-        <source>Drafts cannot be kept in %1, so they end with this window.</source>
-        <translation>Entwürfe lassen sich nicht in %1 aufbewahren und enden daher mit diesem Fenster.</translation>
+        <source>Drafts cannot be stored in %1, so they are lost when you close this window.</source>
+        <translation>Entwürfe lassen sich nicht in %1 speichern und gehen beim Schließen dieses Fensters verloren.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::EditorPane</name>
     <message>
-        <source>JSON of the dashboard</source>
+        <source>Dashboard JSON</source>
         <translation>JSON des Dashboards</translation>
     </message>
     <message>
-        <source>The editor takes at most 2 MiB. Export a longer dashboard, and import its file.</source>
+        <source>The editor supports at most 2 MiB. To change a larger dashboard, export it, edit the file and import it.</source>
         <translation>Der Editor nimmt höchstens 2 MiB. Exportieren Sie ein längeres Dashboard und importieren Sie seine Datei.</translation>
     </message>
     <message>
-        <source>What you changed, and why</source>
-        <translation>Was Sie geändert haben, und warum</translation>
+        <source>Describe your changes</source>
+        <translation>Beschreiben Sie Ihre Änderungen</translation>
     </message>
     <message>
         <source>Discard</source>
@@ -25630,7 +27121,7 @@ Browser: %3</translation>
         <translation>Zeile %1:</translation>
     </message>
     <message>
-        <source>%1 saved version %2, %3 ago. Merge brings their changes into your text.</source>
+        <source>%1 saved version %2, %3 ago. Choose Merge to add their changes to your draft.</source>
         <translation>%1 hat vor %3 Version %2 gespeichert. Zusammenführen bringt diese Änderungen in Ihren Text.</translation>
     </message>
     <message>
@@ -25701,7 +27192,7 @@ Browser: %3</translation>
         <translation>Im JSON suchen</translation>
     </message>
     <message>
-        <source>Find: Enter for the next, Shift+Enter for the previous</source>
+        <source>Find (Enter: next, Shift+Enter: previous)</source>
         <translation>Suchen: Eingabe für weiter, Umschalt+Eingabe für zurück</translation>
     </message>
     <message>
@@ -26241,35 +27732,20 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::KeySheet</name>
-    <message>
-        <source>Keys</source>
-        <translation>Tasten</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>Befehl</translation>
-    </message>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>Tastenkürzel</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::Keychain</name>
     <message>
-        <source>No keychain found, or it is locked. The password is kept until you close the program. The packages gnome-keyring and kwalletmanager each bring a keychain.</source>
+        <source>The keychain is missing or locked, so the password is kept only until you quit the console. To get a keychain, install gnome-keyring or kwalletmanager.</source>
         <translation>Kein Schlüsselbund gefunden, oder er ist gesperrt. Das Passwort bleibt erhalten, bis Sie das Programm schließen. Die Pakete gnome-keyring und kwalletmanager bringen je einen Schlüsselbund mit.</translation>
     </message>
     <message>
-        <source>The keychain did not confirm that the password is removed. If it has one, remove it there.</source>
+        <source>The keychain did not confirm that the password was removed. Check the keychain, and remove the password there.</source>
         <translation>Der Schlüsselbund hat nicht bestätigt, dass das Passwort entfernt ist. Falls er eines hat, entfernen Sie es dort.</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Layouts</name>
     <message>
-        <source>Type a name.</source>
+        <source>Enter a name.</source>
         <translation>Geben Sie einen Namen ein.</translation>
     </message>
     <message>
@@ -26324,11 +27800,11 @@ Browser: %3</translation>
         <translation>Lizenzdatei</translation>
     </message>
     <message>
-        <source>%1 is too long for a licence.</source>
+        <source>%1 is too large to be a licence.</source>
         <translation>%1 ist zu lang für eine Lizenz.</translation>
     </message>
     <message>
-        <source>This text is too long for a licence.</source>
+        <source>This text is too long to be a licence.</source>
         <translation>Dieser Text ist zu lang für eine Lizenz.</translation>
     </message>
     <message>
@@ -26539,7 +28015,7 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::LogDock</name>
     <message>
-        <source>Filter, such as event:! for what failed</source>
+        <source>Filter, such as event:! for failures</source>
         <translation>Filter, etwa event:! für Fehlgeschlagenes</translation>
     </message>
     <message>
@@ -26623,17 +28099,6 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::Lookout</name>
-    <message>
-        <source>&quot;%1&quot; has not reached %2 for more than 5 minutes.</source>
-        <translation>„%1“ hat %2 seit mehr als 5 Minuten nicht erreicht.</translation>
-    </message>
-    <message>
-        <source>Notifications to %1: %2 overdue, %3 failed.</source>
-        <translation>Benachrichtigungen an %1: %2 überfällig, %3 fehlgeschlagen.</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::MainWindow</name>
     <message>
         <source>%1 – Metrics Dashboard Console</source>
@@ -26644,7 +28109,7 @@ Browser: %3</translation>
         <translation>Ausblenden</translation>
     </message>
     <message>
-        <source>This window is read-only, by its profile or by --readonly.</source>
+        <source>This window is read-only because of its profile or the --readonly option.</source>
         <translation>Dieses Fenster ist schreibgeschützt, durch sein Profil oder durch --readonly.</translation>
     </message>
     <message>
@@ -26660,7 +28125,7 @@ Browser: %3</translation>
         <translation>Gespeichert.</translation>
     </message>
     <message>
-        <source>%1 has names and addresses, but no password, token or key.</source>
+        <source>%1 contains names and addresses, but no password, token or key.</source>
         <translation>%1 enthält Namen und Adressen, aber kein Passwort, kein Token und keinen Schlüssel.</translation>
     </message>
     <message>
@@ -26714,7 +28179,7 @@ Browser: %3</translation>
         <translation>Meine behalten</translation>
     </message>
     <message>
-        <source>Take theirs</source>
+        <source>Keep theirs</source>
         <translation>Fremde übernehmen</translation>
     </message>
     <message>
@@ -26734,7 +28199,7 @@ Browser: %3</translation>
         <translation>Meine</translation>
     </message>
     <message>
-        <source>One of you deleted it.</source>
+        <source>One version deleted it.</source>
         <translation>Eine Seite hat es gelöscht.</translation>
     </message>
     <message>
@@ -26744,132 +28209,6 @@ Browser: %3</translation>
     <message>
         <source>Both versions changed these parts. Choose one for each. Lines with − are theirs, and lines with + are yours. All other changes are kept.</source>
         <translation>Beide Versionen haben diese Teile geändert. Wählen Sie jeweils eine. Zeilen mit − stammen aus der anderen Version, Zeilen mit + von Ihnen. Alle übrigen Änderungen bleiben erhalten.</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::MessageLedgerView</name>
-    <message>
-        <source>Notifications</source>
-        <translation>Benachrichtigungen</translation>
-    </message>
-    <message>
-        <source>Newer</source>
-        <translation>Neuere</translation>
-    </message>
-    <message>
-        <source>Older</source>
-        <translation>Ältere</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Any result</source>
-        <translation>Jedes Ergebnis</translation>
-    </message>
-    <message>
-        <source>No notifications found among the rules that you can view.</source>
-        <translation>Keine Benachrichtigungen zu Regeln gefunden, die Sie sehen dürfen.</translation>
-    </message>
-    <message>
-        <source>Filter this page</source>
-        <translation>Diese Seite filtern</translation>
-    </message>
-    <message>
-        <source>Problems</source>
-        <translation>Probleme</translation>
-    </message>
-    <message>
-        <source>Pending</source>
-        <translation>Geplant</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::MessageStory</name>
-    <message>
-        <source>Open rule</source>
-        <translation>Regel öffnen</translation>
-    </message>
-    <message>
-        <source>Send again</source>
-        <translation>Erneut senden</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>Zeitverlauf</translation>
-    </message>
-    <message>
-        <source>Select a notification to see its attempts.</source>
-        <translation>Wählen Sie eine Benachrichtigung, um ihre Versuche zu sehen.</translation>
-    </message>
-    <message>
-        <source>Show earlier attempts</source>
-        <translation>Frühere Versuche anzeigen</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>Ausblenden</translation>
-    </message>
-    <message>
-        <source>Dismiss the notification %1</source>
-        <translation>Benachrichtigung %1 ausblenden</translation>
-    </message>
-    <message>
-        <source>Mark as delivered</source>
-        <translation>Als zugestellt markieren</translation>
-    </message>
-    <message>
-        <source>Mark the notification %1 as delivered</source>
-        <translation>Benachrichtigung %1 als zugestellt markieren</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>Was geschah</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>Art</translation>
-    </message>
-    <message>
-        <source>Contact point</source>
-        <translation>Kontaktpunkt</translation>
-    </message>
-    <message>
-        <source>Integration</source>
-        <translation>Integration</translation>
-    </message>
-    <message>
-        <source>Title</source>
-        <translation>Titel</translation>
-    </message>
-    <message>
-        <source>Attempts</source>
-        <translation>Versuche</translation>
-    </message>
-    <message>
-        <source>Cannot retry</source>
-        <translation>Nicht wiederholbar</translation>
-    </message>
-    <message>
-        <source>Retry the notification %1</source>
-        <translation>Benachrichtigung %1 erneut senden</translation>
-    </message>
-    <message>
-        <source>If the first attempt arrived, a retry sends a duplicate.</source>
-        <translation>Falls der erste Versuch ankam, erzeugt ein erneuter Versuch ein Duplikat.</translation>
-    </message>
-    <message>
-        <source>The notification was removed, or this node&apos;s version does not support the action.</source>
-        <translation>Die Benachrichtigung wurde entfernt, oder die Version dieses Knotens unterstützt die Aktion nicht.</translation>
     </message>
 </context>
 <context>
@@ -27053,7 +28392,7 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::NodeSearch</name>
+    <name>mdash::console::NodeFinder</name>
     <message>
         <source>%1 redirects to another URL. Use its public URL.</source>
         <translation>%1 leitet auf eine andere URL um. Verwenden Sie die öffentliche URL.</translation>
@@ -27061,6 +28400,17 @@ Browser: %3</translation>
     <message>
         <source>The server at %1 is not a Metrics Dashboard node.</source>
         <translation>Der Server unter %1 ist kein Knoten von Metrics Dashboard.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NodePoller</name>
+    <message>
+        <source>The current status is unknown.</source>
+        <translation>Der aktuelle Status ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Not ready or not responding: %1.</source>
+        <translation>Nicht bereit oder ohne Antwort: %1.</translation>
     </message>
 </context>
 <context>
@@ -27072,17 +28422,6 @@ Browser: %3</translation>
     <message>
         <source>Not supported by this node&apos;s version.</source>
         <translation>Von der Version dieses Knotens nicht unterstützt.</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::NodeWatch</name>
-    <message>
-        <source>The current status is unknown.</source>
-        <translation>Der aktuelle Status ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>Not ready or not responding: %1.</source>
-        <translation>Nicht bereit oder ohne Antwort: %1.</translation>
     </message>
 </context>
 <context>
@@ -27116,7 +28455,7 @@ Browser: %3</translation>
         <translation>Diagnose speichern</translation>
     </message>
     <message>
-        <source>About the selected node</source>
+        <source>Selected node details</source>
         <translation>Zum gewählten Knoten</translation>
     </message>
     <message>
@@ -27186,6 +28525,136 @@ Browser: %3</translation>
     <message>
         <source>Drain node</source>
         <translation>Knoten entlasten</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NotificationDetailView</name>
+    <message>
+        <source>Open rule</source>
+        <translation>Regel öffnen</translation>
+    </message>
+    <message>
+        <source>Send again</source>
+        <translation>Erneut senden</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitverlauf</translation>
+    </message>
+    <message>
+        <source>Select a notification to see its attempts.</source>
+        <translation>Wählen Sie eine Benachrichtigung, um ihre Versuche zu sehen.</translation>
+    </message>
+    <message>
+        <source>Show earlier attempts</source>
+        <translation>Frühere Versuche anzeigen</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>Dismiss the notification %1</source>
+        <translation>Benachrichtigung %1 ausblenden</translation>
+    </message>
+    <message>
+        <source>Mark as delivered</source>
+        <translation>Als zugestellt markieren</translation>
+    </message>
+    <message>
+        <source>Mark the notification %1 as delivered</source>
+        <translation>Benachrichtigung %1 als zugestellt markieren</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Was geschah</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>Kontaktpunkt</translation>
+    </message>
+    <message>
+        <source>Integration</source>
+        <translation>Integration</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Cannot retry</source>
+        <translation>Nicht wiederholbar</translation>
+    </message>
+    <message>
+        <source>Retry the notification %1</source>
+        <translation>Benachrichtigung %1 erneut senden</translation>
+    </message>
+    <message>
+        <source>If the first attempt arrived, a retry sends a duplicate.</source>
+        <translation>Falls der erste Versuch ankam, erzeugt ein erneuter Versuch ein Duplikat.</translation>
+    </message>
+    <message>
+        <source>The notification was removed, or this node&apos;s version does not support the action.</source>
+        <translation>Die Benachrichtigung wurde entfernt, oder die Version dieses Knotens unterstützt die Aktion nicht.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NotificationHistoryView</name>
+    <message>
+        <source>Notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>Newer</source>
+        <translation>Neuere</translation>
+    </message>
+    <message>
+        <source>Older</source>
+        <translation>Ältere</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Any result</source>
+        <translation>Jedes Ergebnis</translation>
+    </message>
+    <message>
+        <source>No notifications found among the rules that you can view.</source>
+        <translation>Keine Benachrichtigungen zu Regeln gefunden, die Sie sehen dürfen.</translation>
+    </message>
+    <message>
+        <source>Filter this page</source>
+        <translation>Diese Seite filtern</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Geplant</translation>
+    </message>
+    <message>
+        <source>Show all contact points</source>
+        <translation>Alle Kontaktpunkte anzeigen</translation>
     </message>
 </context>
 <context>
@@ -27345,7 +28814,7 @@ Browser: %3</translation>
         <translation>Knoten in der Simulation</translation>
     </message>
     <message>
-        <source>Groups that move</source>
+        <source>Groups that fail over</source>
         <translation>Gruppen, die wechseln</translation>
     </message>
     <message>
@@ -27381,7 +28850,7 @@ Browser: %3</translation>
         <translation>Ausfall simulieren von:</translation>
     </message>
     <message>
-        <source>No rule group moves.</source>
+        <source>No rule group fails over.</source>
         <translation>Keine Regelgruppe wechselt den Knoten.</translation>
     </message>
     <message>
@@ -27570,25 +29039,6 @@ Browser: %3</translation>
     <message>
         <source>No permission is granted here or on a parent folder.</source>
         <translation>Weder hier noch in einem übergeordneten Ordner ist eine Berechtigung erteilt.</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::Picture</name>
-    <message>
-        <source>The page had no data after 20 s.</source>
-        <translation>Die Seite hatte nach 20 s keine Daten.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written.</source>
-        <translation>%1 kann nicht geschrieben werden.</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 is not trusted (SHA-256 %2). Trust it in the window first.</source>
-        <translation>Das Zertifikat von %1 ist nicht vertrauenswürdig (SHA-256 %2). Vertrauen Sie ihm zuerst im Fenster.</translation>
-    </message>
-    <message>
-        <source>Credentials are required. See --help.</source>
-        <translation>Anmeldedaten sind erforderlich. Siehe --help.</translation>
     </message>
 </context>
 <context>
@@ -27847,11 +29297,11 @@ Browser: %3</translation>
         <translation>%1 kann nicht geschrieben werden.</translation>
     </message>
     <message>
-        <source>%1 is taken by &quot;%2&quot;.</source>
+        <source>%1 is already assigned to &quot;%2&quot;.</source>
         <translation>%1 ist durch „%2“ belegt.</translation>
     </message>
     <message>
-        <source>%1 is needed for typing. Expected other keys with Ctrl or Alt, or F1 to F12.</source>
+        <source>%1 is needed for typing. Use a combination with Ctrl or Alt, or F1 to F12.</source>
         <translation>%1 wird zum Schreiben gebraucht. Erwartet werden andere Tasten mit Strg oder Alt, oder F1 bis F12.</translation>
     </message>
     <message>
@@ -27886,7 +29336,7 @@ Browser: %3</translation>
         <translation>Schlüsselbund</translation>
     </message>
     <message>
-        <source>None found, or locked. Passwords are kept until the program ends.</source>
+        <source>Missing or locked. Passwords are kept until you quit the console.</source>
         <translation>Keiner gefunden, oder gesperrt. Passwörter bleiben bis zum Programmende erhalten.</translation>
     </message>
     <message>
@@ -28126,16 +29576,16 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::ProfileStore</name>
     <message>
-        <source>The profile is &quot;%1&quot;, but there are none yet.</source>
-        <translation>Das Profil ist „%1“, aber es gibt noch keine.</translation>
+        <source>The profile &quot;%1&quot; does not exist. There are no profiles yet.</source>
+        <translation>Das Profil „%1“ existiert nicht. Es gibt noch keine Profile.</translation>
     </message>
     <message>
-        <source>The profile is &quot;%1&quot;, expected one of %2.</source>
-        <translation>Das Profil ist „%1“, erwartet wird eines von %2.</translation>
+        <source>The profile &quot;%1&quot; does not exist. Expected one of %2.</source>
+        <translation>Das Profil „%1“ existiert nicht. Erwartet wird eines von %2.</translation>
     </message>
     <message>
-        <source>The name is &quot;%1&quot;, expected one that no other profile has.</source>
-        <translation>Der Name ist „%1“, erwartet wird einer, den kein anderes Profil hat.</translation>
+        <source>A profile named &quot;%1&quot; already exists. Choose another name.</source>
+        <translation>Ein Profil namens „%1“ existiert bereits. Wählen Sie einen anderen Namen.</translation>
     </message>
     <message>
         <source>%1 is not a valid profiles file: %2</source>
@@ -28183,65 +29633,6 @@ Browser: %3</translation>
     <message>
         <source>Loading…</source>
         <translation>Wird geladen…</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::ReachTab</name>
-    <message>
-        <source>Not used</source>
-        <translation>Nicht verwendet</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>Datenbank</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>Data sources are not checked: %1</source>
-        <translation>Datenquellen werden nicht geprüft: %1</translation>
-    </message>
-    <message>
-        <source>Not checked</source>
-        <translation>Nicht geprüft</translation>
-    </message>
-    <message>
-        <source>Check again</source>
-        <translation>Erneut prüfen</translation>
-    </message>
-    <message>
-        <source>Receivers are not checked: %1</source>
-        <translation>Empfänger werden nicht geprüft: %1</translation>
-    </message>
-    <message>
-        <source>No response</source>
-        <translation>Keine Antwort</translation>
-    </message>
-    <message>
-        <source>The node is busy, unreachable, or of an older release.</source>
-        <translation>Der Knoten ist ausgelastet, nicht erreichbar oder hat eine ältere Version.</translation>
-    </message>
-    <message>
-        <source>Connected</source>
-        <translation>Verbunden</translation>
-    </message>
-    <message>
-        <source>Unreachable</source>
-        <translation>Nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>Connectivity</source>
-        <translation>Erreichbarkeit</translation>
-    </message>
-    <message>
-        <source>Target</source>
-        <translation>Ziel</translation>
-    </message>
-    <message>
-        <source>Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.</source>
-        <translation>Datenquellen und Empfänger dieser Organisation, Stand %1. Nur Verbindungstest: An Empfänger wird nichts gesendet.</translation>
     </message>
 </context>
 <context>
@@ -28632,7 +30023,7 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::RevertQuestion</name>
+    <name>mdash::console::RevertPrompt</name>
     <message>
         <source>Revert…</source>
         <translation>Zurücknehmen…</translation>
@@ -28671,7 +30062,7 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::RoutingActs</name>
+    <name>mdash::console::RoutingActions</name>
     <message>
         <source>Edit</source>
         <translation>Bearbeiten</translation>
@@ -28788,7 +30179,7 @@ Browser: %3</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::RowActs</name>
+    <name>mdash::console::RowActions</name>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
@@ -28858,6 +30249,25 @@ Browser: %3</translation>
     <message>
         <source>Stop queries</source>
         <translation>Abfragen beenden</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Screenshot</name>
+    <message>
+        <source>The page had no data after 20 s.</source>
+        <translation>Die Seite hatte nach 20 s keine Daten.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation>%1 kann nicht geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 is not trusted (SHA-256 %2). Trust it in the window first.</source>
+        <translation>Das Zertifikat von %1 ist nicht vertrauenswürdig (SHA-256 %2). Vertrauen Sie ihm zuerst im Fenster.</translation>
+    </message>
+    <message>
+        <source>Credentials are required. See --help.</source>
+        <translation>Anmeldedaten sind erforderlich. Siehe --help.</translation>
     </message>
 </context>
 <context>
@@ -29037,7 +30447,7 @@ Browser: %3</translation>
         <translation>Tastenkürzel</translation>
     </message>
     <message>
-        <source>Settings of the cluster</source>
+        <source>Cluster settings</source>
         <translation>Einstellungen des Clusters</translation>
     </message>
     <message>
@@ -29064,32 +30474,47 @@ Browser: %3</translation>
         <translation>Befehl</translation>
     </message>
     <message>
-        <source>Keys</source>
-        <translation>Tasten</translation>
+        <source>Shortcut</source>
+        <translation>Tastenkürzel</translation>
     </message>
     <message>
-        <source>Usual keys</source>
-        <translation>Übliche Tasten</translation>
+        <source>Default</source>
+        <translation>Standard</translation>
     </message>
     <message>
         <source>Shortcuts</source>
         <translation>Tastenkürzel</translation>
     </message>
     <message>
-        <source>Change the keys…</source>
-        <translation>Tasten ändern…</translation>
+        <source>Change shortcut…</source>
+        <translation>Tastenkürzel ändern…</translation>
     </message>
     <message>
-        <source>No keys</source>
-        <translation>Keine Tasten</translation>
+        <source>Clear shortcut</source>
+        <translation>Tastenkürzel entfernen</translation>
     </message>
     <message>
-        <source>Reset all keys</source>
-        <translation>Alle Tasten zurücksetzen</translation>
+        <source>Reset all shortcuts</source>
+        <translation>Alle Tastenkürzel zurücksetzen</translation>
     </message>
     <message>
-        <source>Press the keys for &quot;%1&quot;, or Esc to leave them.</source>
-        <translation>Drücken Sie die Tasten für „%1“, oder Esc, um sie zu lassen.</translation>
+        <source>Press the new shortcut for &quot;%1&quot;, or Esc to cancel.</source>
+        <translation>Drücken Sie das neue Tastenkürzel für „%1“ oder Esc zum Abbrechen.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ShortcutSheet</name>
+    <message>
+        <source>Command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>Tastenkürzel</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>Tastenkürzel</translation>
     </message>
 </context>
 <context>
@@ -29391,8 +30816,8 @@ Browser: %3</translation>
         <translation>Geben Sie einen Namen ein.</translation>
     </message>
     <message>
-        <source>Enter the address, such as %1.</source>
-        <translation>Geben Sie die Adresse ein, etwa %1.</translation>
+        <source>Enter the URL, such as %1.</source>
+        <translation>Geben Sie die URL ein, etwa %1.</translation>
     </message>
     <message>
         <source>Saving…</source>
@@ -29406,11 +30831,11 @@ Browser: %3</translation>
 <context>
     <name>mdash::console::StateTimeline</name>
     <message>
-        <source>Timeline of states</source>
+        <source>State timeline</source>
         <translation>Zeitleiste der Zustände</translation>
     </message>
     <message>
-        <source>Instances: %1. Changes of state: %2. The table History lists them.</source>
+        <source>Instances: %1. State changes: %2. The History table lists them.</source>
         <translation>Instanzen: %1. Zustandswechsel: %2. Die Tabelle „Verlauf“ führt sie auf.</translation>
     </message>
 </context>
@@ -29467,7 +30892,7 @@ Browser: %3</translation>
         <translation>&amp;Passwort</translation>
     </message>
     <message>
-        <source>The URL has no user for the password, expected one like postgres://user@host/name</source>
+        <source>The URL needs a user name when you enter a password, such as postgres://user@host/name</source>
         <translation>Die URL enthält keinen Benutzer zum Passwort; erwartet wird etwa postgres://benutzer@host/name</translation>
     </message>
 </context>
@@ -29568,6 +30993,69 @@ Browser: %3</translation>
     <message>
         <source>This team has no permissions on folders or dashboards.</source>
         <translation>Dieses Team hat keine Berechtigungen für Ordner oder Dashboards.</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::TrashPane</name>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Deleted at</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Deleted dashboards and folders stay here for 30 days.</source>
+        <translation>Gelöschte Dashboards und Ordner bleiben 30 Tage hier.</translation>
+    </message>
+    <message>
+        <source>Top level</source>
+        <translation>Oberste Ebene</translation>
+    </message>
+    <message>
+        <source>Permissions, versions, annotations and stars are restored too.</source>
+        <translation>Berechtigungen, Versionen, Annotationen und Favoriten werden mit wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Recently deleted</source>
+        <translation>Kürzlich gelöscht</translation>
+    </message>
+    <message>
+        <source>Back to dashboards</source>
+        <translation>Zurück zu den Dashboards</translation>
+    </message>
+    <message>
+        <source>Filter by name or folder</source>
+        <translation>Nach Name oder Ordner filtern</translation>
+    </message>
+    <message>
+        <source>%1 is not among the recently deleted items.</source>
+        <translation>%1 ist nicht unter den kürzlich gelöschten Elementen.</translation>
+    </message>
+    <message>
+        <source>Restore %1?</source>
+        <translation>%1 wiederherstellen?</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Public links that are restored: %1.</source>
+        <translation>Wiederhergestellte öffentliche Links: %1.</translation>
+    </message>
+    <message>
+        <source>Alert rules that are restored: %1.</source>
+        <translation>Wiederhergestellte Alarmregeln: %1.</translation>
     </message>
 </context>
 <context>
@@ -29977,6 +31465,25 @@ Browser: %3</translation>
         <source>There is no earlier version.</source>
         <translation>Es gibt keine frühere Version.</translation>
     </message>
+    <message>
+        <source>Initial save</source>
+        <translation>Erstmals gespeichert</translation>
+    </message>
+    <message>
+        <source>Provisioned from a file</source>
+        <translation>Per Datei provisioniert</translation>
+    </message>
+    <message>
+        <source>Restored from version %1</source>
+        <translation>Wiederhergestellt aus Version %1</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WindowManager</name>
+    <message>
+        <source>%1 is a production cluster, so a link cannot open it. Open it from the Clusters window.</source>
+        <translation>%1 ist ein Produktionscluster und lässt sich nicht per Link öffnen. Öffnen Sie ihn im Fenster „Cluster“.</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::WindowMenus</name>
@@ -30087,8 +31594,8 @@ Browser: %3</translation>
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>%1 is production.</source>
-        <translation>%1 ist Produktion.</translation>
+        <source>%1 is a production cluster.</source>
+        <translation>%1 ist ein Produktionscluster.</translation>
     </message>
     <message>
         <source>Reason: &quot;%1&quot;. %2</source>
@@ -30107,11 +31614,11 @@ Browser: %3</translation>
         <translation>Geben Sie einen Grund ein, um den Schreibzugriff zu aktivieren.</translation>
     </message>
     <message>
-        <source>Your change waits for a reason and has not been made.</source>
+        <source>Your change has not been applied yet. Enter a reason first.</source>
         <translation>Ihre Änderung wartet auf einen Grund und wurde nicht ausgeführt.</translation>
     </message>
     <message>
-        <source>Your change waits for a reason and has not been made: %1.</source>
+        <source>Your change has not been applied yet: %1. Enter a reason first.</source>
         <translation>Ihre Änderung wartet auf einen Grund und wurde nicht ausgeführt: %1.</translation>
     </message>
     <message>

@@ -13,7 +13,7 @@
         <translation>%1 – Metrics Dashboard</translation>
     </message>
     <message id="app.needsScript">
-        <source>This page needs JavaScript. Allow it for this address and load the page again.</source>
+        <source>This page needs JavaScript. Enable it for this site and reload the page.</source>
         <translation>此页面需要 JavaScript。请允许此地址运行 JavaScript，然后重新加载页面。</translation>
     </message>
     <message id="app.pageReady">
@@ -82,16 +82,16 @@
         <translation>主题：%1</translation>
     </message>
     <message id="notFound.title">
-        <source>No such page</source>
+        <source>Page not found</source>
         <translation>页面不存在</translation>
     </message>
     <message id="notFound.sentence">
-        <source>Nothing is at %1. It may have been moved or deleted.</source>
+        <source>There is no page at %1. It may have been moved or deleted.</source>
         <extracomment>%1: path of the address</extracomment>
         <translation>%1 下没有内容，可能已被移动或删除。</translation>
     </message>
     <message id="notFound.home">
-        <source>Go home</source>
+        <source>Go to home page</source>
         <translation>返回首页</translation>
     </message>
     <message id="nav.menu">
@@ -131,16 +131,16 @@
         <translation>退出登录</translation>
     </message>
     <message id="connection.word">
-        <source>No answer.</source>
-        <translation>无响应。</translation>
+        <source>Connection lost.</source>
+        <translation>连接已断开。</translation>
     </message>
     <message id="connection.sentence">
-        <source>The node has gone away or the network is cut. What you see stays, and the page goes on by itself.</source>
-        <translation>节点已离线或网络已中断。当前内容会保留，页面会自动恢复。</translation>
+        <source>The node is down or the network is unavailable. The data shown may be outdated. The page reconnects automatically.</source>
+        <translation>节点已宕机或网络不可用。显示的数据可能已过时。页面会自动重新连接。</translation>
     </message>
     <message id="connection.busyWord">
-        <source>Waiting.</source>
-        <translation>等待中。</translation>
+        <source>Reconnecting.</source>
+        <translation>正在重新连接。</translation>
     </message>
     <message id="connection.busy">
         <source>The database is unavailable. The data shown may be outdated. The page reconnects automatically.</source>
@@ -148,22 +148,22 @@
         <translation>数据库不可用。显示的数据可能已过时。页面会自动重新连接。</translation>
     </message>
     <message id="connection.try">
-        <source>Try now</source>
+        <source>Retry now</source>
         <translation>立即重试</translation>
     </message>
     <message id="connection.oldWord">
-        <source>Old data.</source>
+        <source>Outdated data.</source>
         <extracomment>first word of a banner</extracomment>
         <translation>数据已过时。</translation>
     </message>
     <message id="connection.old">
-        <source>The database does not answer. Dashboards are shown as they were at %1; saving waits until it is back.</source>
+        <source>The database is unavailable. Dashboards are shown as they were at %1. You cannot save until it is back.</source>
         <extracomment>%1: a date with its time of the day</extracomment>
-        <translation>数据库无响应。仪表板显示的是 %1 时的版本；数据库恢复后才能保存。</translation>
+        <translation>数据库不可用。仪表板显示的是 %1 时的状态。数据库恢复前无法保存。</translation>
     </message>
     <message id="connection.back">
-        <source>%1 answers again</source>
-        <translation>%1 已恢复响应</translation>
+        <source>Reconnected to %1</source>
+        <translation>已重新连接到 %1</translation>
     </message>
     <message id="state.up">
         <source>Up</source>
@@ -194,8 +194,8 @@
         <translation>%1/%2 个节点在线</translation>
     </message>
     <message id="cluster.youAreHere">
-        <source>Answering node</source>
-        <translation>当前响应节点</translation>
+        <source>Connected node</source>
+        <translation>已连接的节点</translation>
     </message>
     <message id="cluster.sources">
         <source>Data sources</source>
@@ -260,11 +260,11 @@
         <translation>主题：%1</translation>
     </message>
     <message id="palette.compact">
-        <source>Make lists compact</source>
+        <source>Use compact lists</source>
         <translation>使用紧凑列表</translation>
     </message>
     <message id="palette.comfortable">
-        <source>Make lists comfortable</source>
+        <source>Use comfortable lists</source>
         <translation>使用宽松列表</translation>
     </message>
     <message id="help.title">
@@ -272,11 +272,11 @@
         <translation>快捷键</translation>
     </message>
     <message id="help.open">
-        <source>Show the keys</source>
+        <source>Show keyboard shortcuts</source>
         <translation>显示快捷键</translation>
     </message>
     <message id="help.everywhere">
-        <source>Everywhere</source>
+        <source>Global</source>
         <translation>全局</translation>
     </message>
     <message id="help.acts">
@@ -284,7 +284,7 @@
         <translation>搜索操作</translation>
     </message>
     <message id="help.goHome">
-        <source>Go home</source>
+        <source>Go to home page</source>
         <translation>前往首页</translation>
     </message>
     <message id="help.goDashboards">
@@ -292,7 +292,7 @@
         <translation>前往仪表板</translation>
     </message>
     <message id="help.goExplore">
-        <source>Go to explore</source>
+        <source>Go to Explore</source>
         <translation>前往探索</translation>
     </message>
     <message id="help.goAlerting">
@@ -304,11 +304,11 @@
         <translation>前往偏好设置</translation>
     </message>
     <message id="help.theme">
-        <source>Change between light and dark</source>
+        <source>Toggle light and dark theme</source>
         <translation>切换浅色与深色</translation>
     </message>
     <message id="help.singleKeys">
-        <source>Use keys without Ctrl or Alt</source>
+        <source>Enable shortcuts without Ctrl or Alt</source>
         <translation>启用不带 Ctrl 或 Alt 的快捷键</translation>
     </message>
     <message id="choice.search">
@@ -316,20 +316,20 @@
         <translation>输入以搜索</translation>
     </message>
     <message id="choice.only">
-        <source>Only this</source>
+        <source>Select only this</source>
         <translation>仅选此项</translation>
     </message>
     <message id="choice.nothing">
-        <source>Nothing has these letters.</source>
-        <translation>没有匹配项。</translation>
+        <source>No options found.</source>
+        <translation>未找到选项。</translation>
     </message>
     <message id="choice.more" numerus="yes">
-        <source>%n more, type to narrow</source>
+        <source>%n more, type to filter</source>
         <translation>
             <numerusform>还有 %n 项，输入以缩小范围</numerusform>
         </translation>
-        <extra-one>%n more, type to narrow</extra-one>
-        <extra-other>%n more, type to narrow</extra-other>
+        <extra-one>%n more, type to filter</extra-one>
+        <extra-other>%n more, type to filter</extra-other>
     </message>
     <message id="choice.count" numerus="yes">
         <source>%n selected</source>
@@ -352,8 +352,8 @@
         <translation>取消</translation>
     </message>
     <message id="dialog.typeFirst">
-        <source>Type “%1” to go on</source>
-        <translation>输入“%1”以继续</translation>
+        <source>Type “%1” to confirm</source>
+        <translation>输入“%1”以确认</translation>
     </message>
     <message id="toast.close">
         <source>Close message</source>
@@ -368,8 +368,8 @@
         <translation>隐藏密码</translation>
     </message>
     <message id="field.missing">
-        <source>Something is expected here.</source>
-        <translation>此项不能为空。</translation>
+        <source>This field is required.</source>
+        <translation>此字段为必填项。</translation>
     </message>
     <message id="states.loading">
         <source>Loading</source>
@@ -429,23 +429,23 @@
         <translation>收藏 %1</translation>
     </message>
     <message id="star.remove">
-        <source>Remove the star of %1</source>
+        <source>Unstar %1</source>
         <translation>取消收藏 %1</translation>
     </message>
     <message id="error.unreachable">
-        <source>No node answers</source>
+        <source>No node is responding</source>
         <translation>没有节点响应</translation>
     </message>
     <message id="error.unreachableDo">
-        <source>The node has gone away or the network is cut. Retry in a moment.</source>
+        <source>The node is down or the network is unavailable. Retry in a moment.</source>
         <translation>节点已离线或网络已中断。请稍后重试。</translation>
     </message>
     <message id="error.busy">
-        <source>The node cannot serve this now</source>
-        <translation>节点暂时无法处理此请求</translation>
+        <source>Service unavailable</source>
+        <translation>服务不可用</translation>
     </message>
     <message id="error.busyDo">
-        <source>Its database or a server behind it does not answer. Retry in a moment.</source>
+        <source>The database or an upstream server is not responding. Retry in a moment.</source>
         <translation>其数据库或后端服务器无响应。请稍后重试。</translation>
     </message>
     <message id="error.signedOut">
@@ -453,12 +453,12 @@
         <translation>您已退出登录</translation>
     </message>
     <message id="error.signedOutDo">
-        <source>Sign in again to go on.</source>
+        <source>Sign in again to continue.</source>
         <translation>请重新登录以继续。</translation>
     </message>
     <message id="error.forbidden">
-        <source>You may not see this</source>
-        <translation>您无权查看此内容</translation>
+        <source>Permission denied</source>
+        <translation>权限不足</translation>
     </message>
     <message id="error.forbiddenDo">
         <source>You do not have permission for this. An administrator can grant it.</source>
@@ -466,15 +466,15 @@
         <translation>您没有此权限。管理员可以授予。</translation>
     </message>
     <message id="error.missing">
-        <source>This does not exist</source>
-        <translation>此内容不存在</translation>
+        <source>Not found</source>
+        <translation>未找到</translation>
     </message>
     <message id="error.missingDo">
         <source>It may have been moved or deleted.</source>
         <translation>可能已被移动或删除。</translation>
     </message>
     <message id="error.conflict">
-        <source>Somebody else changed this</source>
+        <source>Someone else changed this</source>
         <translation>其他人已更改此内容</translation>
     </message>
     <message id="error.throttled">
@@ -490,12 +490,12 @@
         <translation>请稍后重试。</translation>
     </message>
     <message id="error.refused">
-        <source>The node refused this</source>
-        <translation>节点拒绝了此请求</translation>
+        <source>Request rejected</source>
+        <translation>请求被拒绝</translation>
     </message>
     <message id="error.otherAddress">
-        <source>It takes changes only from its own address, not from %1. Open the address of [server] root_url, or name this one in [security] csrf_trusted_origins.</source>
-        <translation>节点只接受来自自身地址的更改，不接受来自 %1 的更改。请打开 [server] root_url 中的地址，或将当前地址加入 [security] csrf_trusted_origins。</translation>
+        <source>The origin %1 is not allowed to make changes. Open the URL in [server] root_url, or add this origin to [security] csrf_trusted_origins.</source>
+        <translation>不允许来源 %1 进行更改。请打开 [server] root_url 中的 URL，或将此来源添加到 [security] csrf_trusted_origins。</translation>
     </message>
     <message id="error.malformed">
         <source>Unexpected response</source>
@@ -503,15 +503,15 @@
         <translation>意外的响应</translation>
     </message>
     <message id="error.malformedDo">
-        <source>The node may be of another release than this page. Load the page again.</source>
+        <source>The node may run a different version than this page. Reload the page.</source>
         <translation>节点与此页面的版本可能不同。请重新加载页面。</translation>
     </message>
     <message id="error.broken">
-        <source>Something failed in the node</source>
-        <translation>节点内部出错</translation>
+        <source>Internal server error</source>
+        <translation>服务器内部错误</translation>
     </message>
     <message id="error.brokenDo">
-        <source>Retry. If it stays, give the request number below to an administrator.</source>
+        <source>Retry. If the error persists, give the request ID below to an administrator.</source>
         <translation>请重试。如果问题仍然存在，请将下方的请求编号提供给管理员。</translation>
     </message>
     <message id="connection.label">
@@ -528,11 +528,11 @@
         <translation>数据库不可用</translation>
     </message>
     <message id="import.notPermitted">
-        <source>Importing needs the role Editor. An administrator can grant it.</source>
+        <source>You need the Editor role to import dashboards. An administrator can grant it.</source>
         <translation>导入需要“编辑者”角色，可请管理员授予。</translation>
     </message>
     <message id="datasources.notPermitted">
-        <source>Adding data sources needs the role Admin. An administrator can grant it.</source>
+        <source>You need the Admin role to add data sources. An administrator can grant it.</source>
         <translation>添加数据源需要“管理员”角色，可请管理员授予。</translation>
     </message>
     <message id="account.switchOrganisation">
@@ -634,8 +634,8 @@
         <translation>移除</translation>
     </message>
     <message id="admin.notChosen">
-        <source>%1: nothing is chosen.</source>
-        <translation>%1：尚未选择。</translation>
+        <source>%1 is required.</source>
+        <translation>%1 为必填项。</translation>
     </message>
     <message id="permission.edit">
         <source>Edit</source>
@@ -668,11 +668,11 @@
         <translation>权限</translation>
     </message>
     <message id="permission.for">
-        <source>For</source>
+        <source>Granted to</source>
         <translation>授予对象</translation>
     </message>
     <message id="admin.linkEnds">
-        <source>Its link stops working, for everybody who has it.</source>
+        <source>The link stops working for everyone.</source>
         <translation>其链接将对所有持有者失效。</translation>
     </message>
     <message id="admin.mailed">
@@ -697,7 +697,7 @@
         <translation>已向 %1 发送邀请</translation>
     </message>
     <message id="admin.invited">
-        <source>Invited %1. Copy the link and pass it on.</source>
+        <source>Invited %1. Copy the link and send it to them.</source>
         <translation>已邀请 %1。请复制链接并转交对方。</translation>
     </message>
     <message id="admin.inviteTitle">
@@ -705,7 +705,7 @@
         <translation>邀请加入本组织</translation>
     </message>
     <message id="admin.joined">
-        <source>%1 has an account and is a member now</source>
+        <source>%1 already has an account and is now a member</source>
         <translation>%1 已有账号，现已成为成员</translation>
     </message>
     <message id="admin.emailOrLogin">
@@ -722,7 +722,7 @@
         <translation>通过邮件发送链接</translation>
     </message>
     <message id="admin.noMail">
-        <source>This server sends no e-mail: you get a link to pass on.</source>
+        <source>E-mail is not configured on this server. You get a link to share instead.</source>
         <translation>此服务器不发送邮件：您会得到一个链接，请自行转交。</translation>
     </message>
     <message id="admin.access">
@@ -738,8 +738,8 @@
         <translation>用户</translation>
     </message>
     <message id="why.of">
-        <source>What may %1 do, and why?</source>
-        <translation>%1 能做什么，依据是什么？</translation>
+        <source>Effective permissions of %1</source>
+        <translation>%1 的有效权限</translation>
     </message>
     <message id="admin.ownRoleTitle">
         <source>Change your own role?</source>
@@ -780,7 +780,7 @@
         <translation>组织拥有独立的仪表板、数据源和告警，其他组织不可见。您将成为其管理员。</translation>
     </message>
     <message id="admin.deleteOrganisationEffect">
-        <source>Everything in it is deleted, for everybody. User accounts are kept.</source>
+        <source>Everything in the organisation is deleted. User accounts are kept.</source>
         <oldsource>Everything in it is deleted, for everybody. The accounts of people stay.</oldsource>
         <translation>其中的所有内容都将被删除，对所有人生效。人员的账号会保留。</translation>
     </message>
@@ -821,8 +821,8 @@
         <translation>以权限最高的条目为准。文件夹的权限适用于其中的所有内容。更改立即生效。</translation>
     </message>
     <message id="why.title">
-        <source>Who may do what, and why</source>
-        <translation>谁能做什么及其依据</translation>
+        <source>Effective permissions</source>
+        <translation>有效权限</translation>
     </message>
     <message id="admin.members">
         <source>Members</source>
@@ -905,11 +905,11 @@
         <translation>公开仪表板</translation>
     </message>
     <message id="admin.accountsAbout">
-        <source>A program signs in with a token of a service account, not with the password of a person.</source>
+        <source>Programs authenticate with a service account token instead of a user’s password.</source>
         <translation>程序使用服务账号的令牌登录，而不是使用个人密码。</translation>
     </message>
     <message id="admin.deleteAccountEffect">
-        <source>Programs that use its tokens are refused from now on.</source>
+        <source>Programs that use its tokens lose access immediately.</source>
         <translation>使用其令牌的程序将从此被拒绝访问。</translation>
     </message>
     <message id="admin.account">
@@ -917,12 +917,12 @@
         <translation>服务账号</translation>
     </message>
     <message id="admin.accountDisabled">
-        <source>Disabled: its tokens are refused</source>
+        <source>Disabled: its tokens are rejected</source>
         <translation>已禁用：其令牌会被拒绝</translation>
     </message>
     <message id="admin.teamsAbout">
-        <source>A team gets permissions on folders and dashboards for all its members at once.</source>
-        <translation>通过团队可一次为所有成员授予文件夹和仪表板的权限。</translation>
+        <source>Permissions that you grant to a team apply to all its members.</source>
+        <translation>授予团队的权限适用于其所有成员。</translation>
     </message>
     <message id="admin.deleteTeamEffect">
         <source>Its members lose the team’s permissions. Their accounts are kept.</source>
@@ -934,11 +934,11 @@
         <translation>团队</translation>
     </message>
     <message id="admin.tokenUsed">
-        <source>It was last used %1. Programs that have it are refused from now on.</source>
+        <source>The token was last used %1. Programs that use it lose access immediately.</source>
         <translation>上次使用：%1。持有它的程序将从此被拒绝访问。</translation>
     </message>
     <message id="admin.tokenUnused">
-        <source>It was never used.</source>
+        <source>The token was never used.</source>
         <translation>从未使用过。</translation>
     </message>
     <message id="admin.revoked">
@@ -962,7 +962,7 @@
         <translation>新建令牌</translation>
     </message>
     <message id="admin.days">
-        <source>Days until it expires</source>
+        <source>Expires in (days)</source>
         <translation>有效天数</translation>
     </message>
     <message id="admin.daysHelp">
@@ -998,7 +998,7 @@
         <translation>服务器管理员可管理所有用户、组织以及集群。</translation>
     </message>
     <message id="admin.disableEffect">
-        <source>All sessions end, and nobody can sign in with this account. Its roles and permissions stay.</source>
+        <source>The user is signed out everywhere and cannot sign in. Their roles and permissions are kept.</source>
         <translation>所有会话都将结束，任何人都无法再用此账号登录。其角色和权限会保留。</translation>
     </message>
     <message id="admin.disable">
@@ -1054,19 +1054,19 @@
         <translation>文件夹或仪表板</translation>
     </message>
     <message id="why.admin">
-        <source>%1 may view, edit and delete it, and give permissions on it.</source>
+        <source>%1 can view, edit and delete it, and manage its permissions.</source>
         <translation>%1 可以查看、编辑和删除它，并可为其授权。</translation>
     </message>
     <message id="why.edit">
-        <source>%1 may view, edit and delete it.</source>
+        <source>%1 can view, edit and delete it.</source>
         <translation>%1 可以查看、编辑和删除它。</translation>
     </message>
     <message id="why.view">
-        <source>%1 may view it.</source>
+        <source>%1 can view it.</source>
         <translation>%1 可以查看它。</translation>
     </message>
     <message id="why.none">
-        <source>%1 cannot see it.</source>
+        <source>%1 cannot view it.</source>
         <translation>%1 无法查看它。</translation>
     </message>
     <message id="why.team">
@@ -1074,23 +1074,23 @@
         <translation>%1：因为是团队“%2”的成员</translation>
     </message>
     <message id="why.personal">
-        <source>%1, given to this account</source>
+        <source>%1, granted to this account</source>
         <translation>%1：直接授予此账号</translation>
     </message>
     <message id="why.roleAdmin">
-        <source>%1, as every admin of the organisation</source>
+        <source>%1, as an organisation admin</source>
         <translation>%1：组织的所有管理员均有此权限</translation>
     </message>
     <message id="why.lowerRole">
-        <source>%1, by the role %2, which the role %3 includes</source>
+        <source>%1, from the role %2, which the role %3 includes</source>
         <translation>%1：来自角色“%2”，该角色包含在角色“%3”中</translation>
     </message>
     <message id="why.default">
-        <source>%1, by the default of the role %2</source>
+        <source>%1, by default for the role %2</source>
         <translation>%1：来自角色“%2”的默认权限</translation>
     </message>
     <message id="why.role">
-        <source>%1, given to the role %2</source>
+        <source>%1, granted to the role %2</source>
         <translation>%1：授予角色“%2”</translation>
     </message>
     <message id="why.disabled">
@@ -1108,11 +1108,11 @@
         <translation>在文件夹“%1”上</translation>
     </message>
     <message id="why.serverAdmin">
-        <source>A server administrator can take any role.</source>
+        <source>A server administrator can assign themselves any role.</source>
         <translation>服务器管理员可以担任任何角色。</translation>
     </message>
     <message id="why.queries">
-        <source>Apart from that, this account may send queries of its own to every data source.</source>
+        <source>This account can also send its own queries to every data source.</source>
         <translation>此外，此账号可以自行向所有数据源发送查询。</translation>
     </message>
     <message id="collections.openFolder">
@@ -1125,7 +1125,7 @@
         <translation>文件夹中的所有内容也会被删除。可在 30 天内从“最近删除”中恢复。</translation>
     </message>
     <message id="source.hostExpected">
-        <source>Expected a host and a port, like localhost:5432.</source>
+        <source>Expected a host and a port, such as localhost:5432.</source>
         <translation>应为主机和端口，例如 localhost:5432。</translation>
     </message>
     <message id="source.countExpected">
@@ -1164,7 +1164,7 @@
         <translation>每个节点的最大连接数</translation>
     </message>
     <message id="source.allowWrites">
-        <source>Let queries change data</source>
+        <source>Allow queries to change data</source>
         <translation>允许查询修改数据</translation>
     </message>
     <message id="source.allowWritesHelp">
@@ -1191,7 +1191,7 @@
         <translation>索引</translation>
     </message>
     <message id="source.indexHelp">
-        <source>A name such as logs-*, or, with an index pattern, such as [logs-]YYYY.MM.DD.</source>
+        <source>An index name such as logs-*, or [logs-]YYYY.MM.DD if you select an index pattern.</source>
         <oldsource>A name such as logs-*, or with a period below such as [logs-]YYYY.MM.DD.</oldsource>
         <translation>名称，例如 logs-*；若在下方选择了周期，则形如 [logs-]YYYY.MM.DD。</translation>
     </message>
@@ -1215,11 +1215,11 @@
         <translation>日志级别字段</translation>
     </message>
     <message id="source.sql">
-        <source>Tables and series by SQL</source>
+        <source>Tables and time series with SQL</source>
         <translation>通过 SQL 查询表和序列</translation>
     </message>
     <message id="source.graphite">
-        <source>Series by paths and functions</source>
+        <source>Time series with metric paths and functions</source>
         <translation>通过路径和函数查询序列</translation>
     </message>
     <message id="source.search">
@@ -1246,16 +1246,16 @@
         <translation>节点</translation>
     </message>
     <message id="source.fromNodes">
-        <source>From each node</source>
-        <translation>各节点的结果</translation>
+        <source>Status per node</source>
+        <translation>各节点状态</translation>
     </message>
     <message id="collections.hidden" numerus="yes">
-        <source>%n dashboards that you may not see</source>
+        <source>%n dashboards that you cannot view</source>
         <translation>
             <numerusform>%n 个您无权查看的仪表板</numerusform>
         </translation>
-        <extra-one>%n dashboard that you may not see</extra-one>
-        <extra-other>%n dashboards that you may not see</extra-other>
+        <extra-one>%n dashboard that you cannot view</extra-one>
+        <extra-other>%n dashboards that you cannot view</extra-other>
     </message>
     <message id="collections.panel">
         <source>Library panel</source>
@@ -1290,7 +1290,7 @@
         <extra-other>%n dashboards</extra-other>
     </message>
     <message id="collections.libraryAbout">
-        <source>A library panel is kept once and shown in many dashboards.</source>
+        <source>A library panel is a reusable panel that you can add to many dashboards.</source>
         <translation>库面板只保存一份，可在多个仪表板中显示。</translation>
     </message>
     <message id="collections.inUse">
@@ -1298,8 +1298,8 @@
         <translation>“%1”正在使用中</translation>
     </message>
     <message id="collections.inUseDo">
-        <source>It can be deleted when no dashboard shows it any more.</source>
-        <translation>不再有仪表板使用它时才能删除。</translation>
+        <source>Remove it from all dashboards before you delete it.</source>
+        <translation>请先将其从所有仪表板中移除，再删除。</translation>
     </message>
     <message id="collections.noItems">
         <source>A playlist needs a dashboard or a tag.</source>
@@ -1314,15 +1314,15 @@
         <translation>添加带某个标记的所有仪表板</translation>
     </message>
     <message id="collections.tagged">
-        <source>All with the tag “%1”</source>
+        <source>All dashboards tagged “%1”</source>
         <translation>所有带标记“%1”的仪表板</translation>
     </message>
     <message id="collections.numbered">
-        <source>Dashboard number %1</source>
+        <source>Dashboard with ID %1</source>
         <translation>编号为 %1 的仪表板</translation>
     </message>
     <message id="collections.gone">
-        <source>%1 (deleted, or not for you to see)</source>
+        <source>%1 (deleted, or you cannot view it)</source>
         <translation>%1（已删除，或您无权查看）</translation>
     </message>
     <message id="collections.up">
@@ -1342,15 +1342,15 @@
         <translation>大屏模式</translation>
     </message>
     <message id="collections.deletePlaylistEffect">
-        <source>Screens can no longer play it. Its dashboards stay.</source>
+        <source>The playlist can no longer be played. Its dashboards are kept.</source>
         <translation>各屏幕将无法再播放它。其中的仪表板会保留。</translation>
     </message>
     <message id="collections.interval">
-        <source>Time for each dashboard</source>
+        <source>Time per dashboard</source>
         <translation>每个仪表板的停留时间</translation>
     </message>
     <message id="collections.playlistsAbout">
-        <source>A playlist shows dashboards in turn, as on a screen at the wall.</source>
+        <source>A playlist cycles through dashboards, for example on a wall display.</source>
         <translation>播放列表会轮流显示仪表板，适用于监控大屏等场景。</translation>
     </message>
     <message id="account.switch">
@@ -1366,7 +1366,7 @@
         <translation>个人资料</translation>
     </message>
     <message id="account.changeProfile">
-        <source>Change profile</source>
+        <source>Edit profile</source>
         <translation>修改个人资料</translation>
     </message>
     <message id="sessions.endAll">
@@ -1374,15 +1374,15 @@
         <translation>在所有设备上退出登录…</translation>
     </message>
     <message id="sessions.none">
-        <source>Signed in nowhere.</source>
-        <translation>未在任何设备上登录。</translation>
+        <source>No active sessions.</source>
+        <translation>没有活动会话。</translation>
     </message>
     <message id="collections.snapshotsAbout">
-        <source>A snapshot keeps what a dashboard showed, for everybody who has its link. Make one with Share on a dashboard.</source>
+        <source>A snapshot shares a dashboard’s data at one point in time with anyone who has the link. To create one, choose Share on a dashboard.</source>
         <translation>快照保留仪表板当时显示的内容，持有链接的人都可查看。可通过仪表板上的“分享”创建。</translation>
     </message>
     <message id="collections.revokeEffect">
-        <source>Its public link stops working for good. The dashboard stays.</source>
+        <source>The public link stops working permanently. The dashboard is kept.</source>
         <translation>其公开链接将永久失效。仪表板会保留。</translation>
     </message>
     <message id="collections.dashboard">
@@ -1398,15 +1398,15 @@
         <translation>公开一个仪表板</translation>
     </message>
     <message id="collections.publicAbout">
-        <source>Everybody who has the link of a public dashboard sees its live data, without signing in.</source>
+        <source>Anyone with the link to a public dashboard can view its live data without signing in.</source>
         <translation>持有公开仪表板链接的人无需登录即可查看其实时数据。</translation>
     </message>
     <message id="collections.enabled">
-        <source>The link works</source>
+        <source>Link enabled</source>
         <translation>启用链接</translation>
     </message>
     <message id="collections.timeSelection">
-        <source>Visitors choose the time range</source>
+        <source>Visitors can change the time range</source>
         <translation>访客可选择时间范围</translation>
     </message>
     <message id="collections.annotations">
@@ -1454,8 +1454,8 @@
         <translation>其他</translation>
     </message>
     <message id="uses.unsearched">
-        <source>there may be more than could be listed</source>
-        <translation>可能还有未能列出的项</translation>
+        <source>the list may be incomplete</source>
+        <translation>列表可能不完整</translation>
     </message>
     <message id="alerting.rules">
         <source>Alert rules</source>
@@ -1809,7 +1809,7 @@
         <translation>被拒绝</translation>
     </message>
     <message id="alerting.noAnswer">
-        <source>No clear response</source>
+        <source>Ambiguous response</source>
         <oldsource>No answer</oldsource>
         <translation>无明确响应</translation>
     </message>
@@ -1858,9 +1858,9 @@
         <translation>%1 条告警中，%2 条已恢复</translation>
     </message>
     <message id="alerting.key">
-        <source>Key</source>
+        <source>Idempotency key</source>
         <extracomment>name of a message that stays the same when it is repeated</extracomment>
-        <translation>唯一键</translation>
+        <translation>幂等键</translation>
     </message>
     <message id="alerting.payload">
         <source>Payload</source>
@@ -1919,11 +1919,11 @@
         <translation>编辑</translation>
     </message>
     <message id="alerting.end">
-        <source>End</source>
+        <source>Expire</source>
         <translation>结束</translation>
     </message>
     <message id="alerting.endTitle">
-        <source>End the silence?</source>
+        <source>Expire the silence?</source>
         <translation>结束此静默？</translation>
     </message>
     <message id="alerting.endEffect">
@@ -1933,7 +1933,7 @@
         <translation>从所在分组的下次检查起，匹配 %1 的告警将重新发出通知。</translation>
     </message>
     <message id="alerting.endDone">
-        <source>Silence ended</source>
+        <source>Silence expired</source>
         <oldsource>The silence has ended</oldsource>
         <translation>静默已结束</translation>
     </message>
@@ -2119,7 +2119,7 @@
         <translation>%1 在此期间保存了此规则。</translation>
     </message>
     <message id="alerting.somebody">
-        <source>Somebody</source>
+        <source>Someone</source>
         <translation>其他人</translation>
     </message>
     <message id="alerting.overwrite">
@@ -2230,8 +2230,8 @@
         <translation>面板</translation>
     </message>
     <message id="alerting.nobody">
-        <source>Nobody</source>
-        <translation>无人</translation>
+        <source>No contact point</source>
+        <translation>无联络点</translation>
     </message>
     <message id="alerting.preview">
         <source>Preview</source>
@@ -2265,8 +2265,8 @@
         <translation>随机游走</translation>
     </message>
     <message id="alerting.givenValues">
-        <source>Given values</source>
-        <translation>指定值</translation>
+        <source>CSV metric values</source>
+        <translation>CSV 指标值</translation>
     </message>
     <message id="alerting.asksFor">
         <source>Query type</source>
@@ -2301,7 +2301,7 @@
         <translation>更多设置</translation>
     </message>
     <message id="alerting.alertName">
-        <source>Its alerts are called %1, as in the file that it came from (alert_name in YAML).</source>
+        <source>Its alerts keep the name %1 from the imported file (alert_name in YAML).</source>
         <translation>其告警名为 %1，与来源文件一致（YAML 中的 alert_name）。</translation>
     </message>
     <message id="alerting.addPoint">
@@ -2611,7 +2611,7 @@
         <translation>应为时长，例如 30s、5m 或 1h</translation>
     </message>
     <message id="alerting.labelsExpected">
-        <source>Expected labels like team=core, with commas between them</source>
+        <source>Expected comma-separated labels, such as team=core</source>
         <translation>应为标签，例如 team=core，多个标签用英文逗号分隔</translation>
     </message>
     <message id="alerting.jsonExpected">
@@ -2641,7 +2641,7 @@
         <translation>添加标签</translation>
     </message>
     <message id="alerting.nameTaken">
-        <source>This name is taken</source>
+        <source>This name is already in use</source>
         <translation>此名称已被占用</translation>
     </message>
     <message id="alerting.remove">
@@ -2709,11 +2709,11 @@
         <translation>影子模式</translation>
     </message>
     <message id="alerting.byFile">
-        <source>Provisioned by a file</source>
+        <source>Provisioned from a file</source>
         <translation>由文件预配</translation>
     </message>
     <message id="alerting.byApi">
-        <source>Provisioned by the API</source>
+        <source>Provisioned through the API</source>
         <translation>由 API 预配</translation>
     </message>
     <message id="alerting.byDashboard">
@@ -2871,7 +2871,7 @@
         <translation>分组依据</translation>
     </message>
     <message id="alerting.groupByHelp">
-        <source>Alerts with the same values for these labels share a notification. Three dots mean all labels.</source>
+        <source>Alerts with the same values for these labels share a notification. Use ... to group by all labels.</source>
         <oldsource>Alerts that agree in these labels share a message. Three dots stand for all labels.</oldsource>
         <translation>这些标签相同的告警会合并为一条消息。三个英文句点表示所有标签。</translation>
     </message>
@@ -2924,15 +2924,15 @@
         <translation>规则自身的设置</translation>
     </message>
     <message id="alerting.inhibitions">
-        <source>Inhibit rules</source>
+        <source>Inhibition rules</source>
         <translation>抑制规则</translation>
     </message>
     <message id="alerting.newInhibition">
-        <source>New inhibit rule</source>
+        <source>New inhibition rule</source>
         <translation>新建抑制规则</translation>
     </message>
     <message id="alerting.noInhibitions">
-        <source>An inhibit rule suppresses notifications for some alerts while another alert is firing.</source>
+        <source>An inhibition rule suppresses notifications for some alerts while another alert is firing.</source>
         <oldsource>An inhibit rule holds back some alerts while another one fires.</oldsource>
         <translation>抑制规则可在某条告警触发期间抑制其他一些告警。</translation>
     </message>
@@ -2957,7 +2957,7 @@
         <translation>请指定起抑制作用的告警的一个标签。</translation>
     </message>
     <message id="alerting.inhibition">
-        <source>Inhibit rule</source>
+        <source>Inhibition rule</source>
         <translation>抑制规则</translation>
     </message>
     <message id="alerting.integrations">
@@ -3069,7 +3069,7 @@
         <translation>所有告警</translation>
     </message>
     <message id="alerting.continues">
-        <source>Continues</source>
+        <source>Continue matching</source>
         <translation>继续匹配</translation>
     </message>
     <message id="alerting.takesIt">
@@ -3078,7 +3078,7 @@
         <translation>匹配</translation>
     </message>
     <message id="alerting.templatesAbout">
-        <source>To use a template in a contact point, call the name after “define”, not the name of its group.</source>
+        <source>To use a template in a contact point, refer to it by the name after “define”, not by the name of its group.</source>
         <oldsource>A contact point uses what is defined here as {{ template &quot;name&quot; . }}.</oldsource>
         <translation>在联络点中使用模板时，请调用 “define” 之后的名称，而不是模板组的名称。</translation>
     </message>
@@ -3091,9 +3091,9 @@
         <translation>没有模板</translation>
     </message>
     <message id="alerting.noTemplatesDo">
-        <source>Notifications use the built-in text.</source>
+        <source>Notifications use the default template.</source>
         <oldsource>Messages have the built-in text.</oldsource>
-        <translation>消息使用内置文本。</translation>
+        <translation>通知使用默认模板。</translation>
     </message>
     <message id="alerting.template">
         <source>Template</source>
@@ -3123,8 +3123,8 @@
         <translation>时间表用于指定策略被屏蔽或生效的时间，例如周末。</translation>
     </message>
     <message id="alerting.when">
-        <source>When</source>
-        <translation>时间</translation>
+        <source>Time intervals</source>
+        <translation>时间间隔</translation>
     </message>
     <message id="alerting.periods">
         <source>Time intervals (an empty field matches any time)</source>
@@ -3233,7 +3233,7 @@
         <translation>编辑…</translation>
     </message>
     <message id="alerting.selectNone">
-        <source>Select none</source>
+        <source>Clear selection</source>
         <translation>取消选择</translation>
     </message>
     <message id="alerting.editRules" numerus="yes">
@@ -3261,7 +3261,7 @@
         <translation>任意</translation>
     </message>
     <message id="alerting.replaceWith">
-        <source>With</source>
+        <source>Replace with</source>
         <translation>替换为</translation>
     </message>
     <message id="alerting.unchanged">
@@ -3417,7 +3417,7 @@
         <translation>版本</translation>
     </message>
     <message id="alerting.noVersions">
-        <source>No earlier version is kept.</source>
+        <source>There are no earlier versions.</source>
         <translation>没有保留更早的版本。</translation>
     </message>
     <message id="alerting.version">
@@ -3500,7 +3500,7 @@
         <translation>完整</translation>
     </message>
     <message id="alerting.trialTitle">
-        <source>Run in shadow mode beside your old system</source>
+        <source>Run in shadow mode alongside your old system</source>
         <oldsource>Try it beside your old system</oldsource>
         <translation>以影子模式与旧系统并行运行</translation>
     </message>
@@ -3530,7 +3530,7 @@
         <translation>等待对应消息</translation>
     </message>
     <message id="alerting.onlyOurs">
-        <source>Only here</source>
+        <source>Only in this system</source>
         <translation>仅本系统有</translation>
     </message>
     <message id="alerting.onlyTheirs">
@@ -3573,7 +3573,7 @@
         <translation>影子模式已开启。</translation>
     </message>
     <message id="alerting.real">
-        <source>Notifications are sent from here.</source>
+        <source>This system now sends the notifications.</source>
         <oldsource>Messages are sent from here.</oldsource>
         <translation>消息由本系统发送。</translation>
     </message>
@@ -3644,9 +3644,9 @@
         <translation>发往 %1 的通知未送达。</translation>
     </message>
     <message id="alerting.whoWasTold">
-        <source>Who was notified, and why</source>
+        <source>Notifications</source>
         <oldsource>Who was told, and why</oldsource>
-        <translation>通知了谁及原因</translation>
+        <translation>通知</translation>
     </message>
     <message id="alerting.allMessages">
         <source>All notifications of this rule</source>
@@ -3721,20 +3721,20 @@
         <translation>下载 OpenAPI</translation>
     </message>
     <message id="apidocs.credentials">
-        <source>Programs send the token of a service account in the header Authorization: Bearer TOKEN.</source>
+        <source>Authenticate with a service account token in the header Authorization: Bearer TOKEN.</source>
         <translation>程序通过请求头 Authorization: Bearer TOKEN 发送服务账号的令牌。</translation>
     </message>
     <message id="apidocs.search">
-        <source>Find a route</source>
-        <translation>查找路由</translation>
+        <source>Search endpoints</source>
+        <translation>搜索端点</translation>
     </message>
     <message id="apidocs.none">
-        <source>No route has these words.</source>
-        <translation>没有包含这些词的路由。</translation>
+        <source>No endpoint matches the search.</source>
+        <translation>没有与搜索匹配的端点。</translation>
     </message>
     <message id="apidocs.who">
-        <source>Who may ask</source>
-        <translation>谁可以调用</translation>
+        <source>Required access</source>
+        <translation>所需权限</translation>
     </message>
     <message id="apidocs.query">
         <source>Query parameters</source>
@@ -3745,12 +3745,12 @@
         <translation>请求体</translation>
     </message>
     <message id="apidocs.answer">
-        <source>Answer %1</source>
+        <source>Response %1</source>
         <extracomment>%1: an HTTP status</extracomment>
         <translation>响应 %1</translation>
     </message>
     <message id="apidocs.otherwise">
-        <source>Other answers</source>
+        <source>Other responses</source>
         <translation>其他响应</translation>
     </message>
     <message id="apidocs.noBody">
@@ -3784,7 +3784,7 @@
         <translation>已暂停，%1 秒前更新</translation>
     </message>
     <message id="cluster.oldWord">
-        <source>Old data.</source>
+        <source>Outdated data.</source>
         <extracomment>first word of a banner</extracomment>
         <translation>数据已过时。</translation>
     </message>
@@ -3881,7 +3881,7 @@
         <translation>全部</translation>
     </message>
     <message id="cluster.fewEvents">
-        <source>Fewer</source>
+        <source>Show fewer</source>
         <translation>收起</translation>
     </message>
     <message id="cluster.noEvents">
@@ -4030,7 +4030,7 @@
         <translation>它会完成当前工作，将租约交给其他节点，且不再接受新请求。在恢复或停止之前会继续运行。</translation>
     </message>
     <message id="node.drainLast">
-        <source>It is the last node that serves: nobody can use the cluster until a node is resumed or started.</source>
+        <source>This is the last ready node. The cluster will be unavailable until you resume or start a node.</source>
         <translation>这是最后一个提供服务的节点：在有节点恢复服务或启动之前，任何人都无法使用集群。</translation>
     </message>
     <message id="node.drain">
@@ -4051,7 +4051,7 @@
         <translation>让 %1 恢复服务</translation>
     </message>
     <message id="node.resumeEffect">
-        <source>It takes requests and leases again.</source>
+        <source>The node accepts requests and acquires leases again.</source>
         <translation>节点将重新接受请求和租约。</translation>
     </message>
     <message id="node.resume">
@@ -4089,7 +4089,7 @@
         <translation>不一致</translation>
     </message>
     <message id="setting.same">
-        <source>the same</source>
+        <source>same</source>
         <translation>一致</translation>
     </message>
     <message id="setting.search">
@@ -4097,7 +4097,7 @@
         <translation>搜索设置项</translation>
     </message>
     <message id="setting.onlyDiffering">
-        <source>Only what differs from other nodes</source>
+        <source>Only settings that differ between nodes</source>
         <translation>仅显示与其他节点不一致的项</translation>
     </message>
     <message id="setting.allSame">
@@ -4162,7 +4162,7 @@
         <translation>%1 已启动</translation>
     </message>
     <message id="job.runsAlready">
-        <source>%1 is running already.</source>
+        <source>%1 is already running.</source>
         <translation>%1 已在运行。</translation>
     </message>
     <message id="dash.ready">
@@ -4233,7 +4233,7 @@
         <translation>编辑仪表板以添加面板。</translation>
     </message>
     <message id="dash.noPanel">
-        <source>This dashboard has no such panel</source>
+        <source>Panel not found in this dashboard</source>
         <translation>此仪表板中没有该面板</translation>
     </message>
     <message id="dash.toList">
@@ -4241,7 +4241,7 @@
         <translation>所有仪表板</translation>
     </message>
     <message id="dash.asSaved">
-        <source>Open it as it was saved</source>
+        <source>Open with saved defaults</source>
         <extracomment>opens a dashboard without the range and the values that its address asked for</extracomment>
         <translation>按保存时的状态打开</translation>
     </message>
@@ -4286,7 +4286,7 @@
         <translation>数据库不可用。仪表板显示的是 %1 时的状态。</translation>
     </message>
     <message id="notice.somebody">
-        <source>somebody</source>
+        <source>someone</source>
         <extracomment>who saved or deleted the dashboard, where no name is known</extracomment>
         <translation>其他人</translation>
     </message>
@@ -4367,13 +4367,13 @@
         <translation>此范围内没有标注</translation>
     </message>
     <message id="panel.unsupported">
-        <source>panels cannot be drawn here.</source>
+        <source>panels are not supported.</source>
         <extracomment>follows the name of a panel type</extracomment>
-        <translation>面板无法在此绘制。</translation>
+        <translation>面板不受支持。</translation>
     </message>
     <message id="panel.notDrawn">
-        <source>Not drawn</source>
-        <translation>未绘制</translation>
+        <source>Not supported</source>
+        <translation>不支持</translation>
     </message>
     <message id="menu.of">
         <source>Menu of %1</source>
@@ -4476,7 +4476,7 @@
         <translation>节点图</translation>
     </message>
     <message id="panelType.geomap">
-        <source>Map</source>
+        <source>Geomap</source>
         <translation>地图</translation>
     </message>
     <message id="panelType.canvas">
@@ -4492,7 +4492,7 @@
         <translation>告警列表</translation>
     </message>
     <message id="panelType.annolist">
-        <source>Annotation list</source>
+        <source>Annotations list</source>
         <translation>标注列表</translation>
     </message>
     <message id="panelType.news">
@@ -4581,7 +4581,7 @@
         <translation>名称</translation>
     </message>
     <message id="legend.off">
-        <source>switched off</source>
+        <source>hidden</source>
         <extracomment>a series that has been switched off</extracomment>
         <translation>已隐藏</translation>
     </message>
@@ -4838,11 +4838,11 @@
         <translation>刷新</translation>
     </message>
     <message id="refresh.every">
-        <source>Refresh period</source>
+        <source>Refresh interval</source>
         <translation>刷新间隔</translation>
     </message>
     <message id="refresh.everyNow">
-        <source>Refresh period: %1</source>
+        <source>Refresh interval: %1</source>
         <extracomment>%1: period, such as 10s, or Off</extracomment>
         <translation>刷新间隔：%1</translation>
     </message>
@@ -4873,7 +4873,7 @@
         <translation>添加筛选条件</translation>
     </message>
     <message id="filter.change">
-        <source>Change filter %1</source>
+        <source>Edit filter %1</source>
         <extracomment>%1: the filter, such as job = api</extracomment>
         <translation>修改筛选条件 %1</translation>
     </message>
@@ -4888,16 +4888,16 @@
         <translation>标签</translation>
     </message>
     <message id="filter.comparison">
-        <source>Comparison</source>
+        <source>Operator</source>
         <extracomment>how a label is compared with a value</extracomment>
-        <translation>比较方式</translation>
+        <translation>运算符</translation>
     </message>
     <message id="filter.equals">
         <source>equals</source>
         <translation>等于</translation>
     </message>
     <message id="filter.differs">
-        <source>differs from</source>
+        <source>does not equal</source>
         <translation>不等于</translation>
     </message>
     <message id="filter.matches">
@@ -4915,7 +4915,7 @@
         <translation>值</translation>
     </message>
     <message id="filter.expectedLabel">
-        <source>Expected the name of a label, such as job</source>
+        <source>Expected a label name, such as job</source>
         <translation>应为标签名，例如 job</translation>
     </message>
     <message id="filter.noList">
@@ -4967,11 +4967,11 @@
         <translation>链接已复制。</translation>
     </message>
     <message id="share.notCopied">
-        <source>The browser does not let this page write to the clipboard. Copy this:</source>
+        <source>The browser blocked access to the clipboard. Copy this manually:</source>
         <translation>浏览器不允许此页面写入剪贴板。请复制以下内容：</translation>
     </message>
     <message id="share.pasteHere">
-        <source>The browser does not let this page read the clipboard. Paste here:</source>
+        <source>The browser blocked access to the clipboard. Paste here:</source>
         <translation>浏览器不允许此页面读取剪贴板。请粘贴到这里：</translation>
     </message>
     <message id="dash.export">
@@ -5006,7 +5006,7 @@
         <translation>仪表板</translation>
     </message>
     <message id="keys.panel">
-        <source>Panel with the focus or under the pointer</source>
+        <source>Focused or hovered panel</source>
         <translation>获得焦点或指针所指的面板</translation>
     </message>
     <message id="keys.zoomIn">
@@ -5014,35 +5014,35 @@
         <translation>放大</translation>
     </message>
     <message id="keys.earlier">
-        <source>Earlier</source>
+        <source>Move time range back</source>
         <translation>向前移动</translation>
     </message>
     <message id="keys.later">
-        <source>Later</source>
+        <source>Move time range forward</source>
         <translation>向后移动</translation>
     </message>
     <message id="keys.absolute">
-        <source>Make the range absolute</source>
+        <source>Make the time range absolute</source>
         <translation>转为绝对时间范围</translation>
     </message>
     <message id="keys.leave">
-        <source>Leave the full view or kiosk mode</source>
+        <source>Exit panel view or kiosk mode</source>
         <translation>退出全屏视图或大屏模式</translation>
     </message>
     <message id="keys.noPanel">
-        <source>Point at a panel first, or move the focus into one.</source>
+        <source>Hover over a panel or focus it first.</source>
         <translation>请先将指针或焦点移到某个面板上。</translation>
     </message>
     <message id="keys.sharing">
-        <source>Crosshair: alone, shared, with tooltips</source>
+        <source>Cycle shared crosshair and tooltip</source>
         <translation>十字线：独立、共享、连同提示框共享</translation>
     </message>
     <message id="keys.openRows">
-        <source>Open all rows</source>
+        <source>Expand all rows</source>
         <translation>展开所有行</translation>
     </message>
     <message id="keys.closeRows">
-        <source>Close all rows</source>
+        <source>Collapse all rows</source>
         <translation>折叠所有行</translation>
     </message>
     <message id="keys.sharingOff">
@@ -5058,19 +5058,19 @@
         <translation>已共享提示框</translation>
     </message>
     <message id="sources.word">
-        <source>Other data sources.</source>
-        <translation>使用了其他数据源。</translation>
+        <source>Data source not found.</source>
+        <translation>未找到数据源。</translation>
     </message>
     <message id="sources.shownFrom">
-        <source>“%1” is not here; its data is shown from “%2”.</source>
+        <source>“%1” does not exist. “%2” is used instead.</source>
         <translation>这里没有“%1”，改为显示“%2”的数据。</translation>
     </message>
     <message id="sources.severalFit">
-        <source>“%1” is not here. Which data source is meant? Somebody who may edit the dashboard can choose.</source>
-        <translation>这里没有“%1”。应使用哪个数据源？有权编辑此仪表板的人可以选择。</translation>
+        <source>“%1” does not exist. Anyone who can edit the dashboard can choose a substitute.</source>
+        <translation>“%1”不存在。有权编辑此仪表板的用户可以选择替代数据源。</translation>
     </message>
     <message id="sources.noneFits">
-        <source>“%1” is not here, nor any other data source of the kind %2.</source>
+        <source>“%1” does not exist, and there is no other data source of type %2.</source>
         <translation>这里没有“%1”，也没有其他 %2 类型的数据源。</translation>
     </message>
     <message id="sources.unnamed">
@@ -5083,15 +5083,15 @@
         <translation>选择数据源</translation>
     </message>
     <message id="sources.insteadOf">
-        <source>Instead of “%1”</source>
+        <source>Substitute for “%1”</source>
         <translation>代替“%1”</translation>
     </message>
     <message id="sources.effect">
-        <source>This holds for all panels and for everybody, also for later versions of the dashboard. Its JSON stays as it is.</source>
+        <source>This applies to all panels, all users and later versions of the dashboard. The dashboard JSON is not changed.</source>
         <translation>此选择对所有面板和所有人生效，也适用于仪表板的后续版本。其 JSON 保持不变。</translation>
     </message>
     <message id="sources.keep">
-        <source>Use these</source>
+        <source>Use these data sources</source>
         <translation>使用这些数据源</translation>
     </message>
     <message id="edit.addPanel">
@@ -5153,11 +5153,11 @@
         <translation>添加行</translation>
     </message>
     <message id="edit.copied">
-        <source>“%1” is copied. Paste it while editing any dashboard.</source>
+        <source>Copied “%1”. Paste it while editing any dashboard.</source>
         <translation>已复制“%1”。编辑任意仪表板时均可粘贴。</translation>
     </message>
     <message id="edit.placeOf">
-        <source>%1: column %2, line %3, %4 wide, %5 high</source>
+        <source>%1: column %2, row %3, %4 wide, %5 high</source>
         <translation>%1：第 %2 列，第 %3 行，宽 %4，高 %5</translation>
     </message>
     <message id="edit.panel">
@@ -5189,7 +5189,7 @@
         <translation>设置</translation>
     </message>
     <message id="edit.place">
-        <source>place</source>
+        <source>position</source>
         <translation>位置</translation>
     </message>
     <message id="edit.panelNumber">
@@ -5209,12 +5209,12 @@
         <translation>%1 的值是 %2：应为%3。</translation>
     </message>
     <message id="edit.schemaText">
-        <source>text</source>
-        <translation>文本</translation>
+        <source>a string</source>
+        <translation>字符串</translation>
     </message>
     <message id="edit.schemaWord">
-        <source>text that is not empty</source>
-        <translation>非空文本</translation>
+        <source>a non-empty string</source>
+        <translation>非空字符串</translation>
     </message>
     <message id="edit.schemaFlag">
         <source>true or false</source>
@@ -5245,7 +5245,7 @@
         <translation>对象</translation>
     </message>
     <message id="edit.schemaTwice">
-        <source>%1 is %2 more than once: expected each to have its own.</source>
+        <source>%1 is %2 more than once: expected unique values.</source>
         <translation>%1 的值 %2 出现了多次：应各不相同。</translation>
     </message>
     <message id="edit.schemaDeep">
@@ -5253,12 +5253,12 @@
         <translation>JSON 嵌套超过 %1 层。</translation>
     </message>
     <message id="edit.schemaElement">
-        <source>the panel that the layout names</source>
+        <source>the panel that the layout refers to</source>
         <translation>布局所引用的面板</translation>
     </message>
     <message id="edit.takeDraft">
-        <source>Continue the draft</source>
-        <translation>继续编辑草稿</translation>
+        <source>Restore draft</source>
+        <translation>恢复草稿</translation>
     </message>
     <message id="edit.undone">
         <source>Undone: %1</source>
@@ -5293,7 +5293,7 @@
         <translation>自动网格中的面板大小由网格决定。</translation>
     </message>
     <message id="edit.heldAt">
-        <source>Column %1, line %2, %3 wide, %4 high</source>
+        <source>Column %1, row %2, %3 wide, %4 high</source>
         <translation>第 %1 列，第 %2 行，宽 %3，高 %4</translation>
     </message>
     <message id="edit.move">
@@ -5326,7 +5326,7 @@
         <translation>按规则显示或隐藏</translation>
     </message>
     <message id="edit.unlink">
-        <source>Unlink from the library</source>
+        <source>Unlink library panel</source>
         <translation>取消与库的关联</translation>
     </message>
     <message id="edit.toLibrary">
@@ -5536,15 +5536,15 @@
         <translation>未找到库面板。可通过面板的菜单创建。</translation>
     </message>
     <message id="edit.libraryClash">
-        <source>Somebody else changed %2 of the library panel “%1”. Undo that change, or unlink the panel to keep yours.</source>
+        <source>Someone else changed %2 of the library panel “%1”. Undo your change, or unlink the panel to keep it.</source>
         <translation>其他人更改了库面板“%1”的 %2。请撤销该项更改，或取消面板与库的关联以保留您的更改。</translation>
     </message>
     <message id="edit.otherDraft">
-        <source>Unsaved draft of %1.</source>
+        <source>Unsaved draft from %1.</source>
         <translation>有一份 %1 的未保存草稿。</translation>
     </message>
     <message id="edit.otherDraftFrom">
-        <source>It is from another tab, or from one that was closed.</source>
+        <source>The draft is from another browser tab, which may have been closed.</source>
         <translation>它来自另一个标签页或已关闭的标签页。</translation>
     </message>
     <message id="edit.willMerge">
@@ -5552,7 +5552,7 @@
         <translation>保存时会显示这些更改，并与您的更改合并。</translation>
     </message>
     <message id="edit.lockedWord">
-        <source>Not saved here.</source>
+        <source>Cannot be saved here.</source>
         <translation>无法在此保存。</translation>
     </message>
     <message id="edit.provisionedWord">
@@ -5560,7 +5560,7 @@
         <translation>已预配。</translation>
     </message>
     <message id="edit.provisioned">
-        <source>The next change of the file %1 replaces what is saved here.</source>
+        <source>The next change to the file %1 overwrites what you save here.</source>
         <translation>文件 %1 下次变更时，会覆盖在此保存的内容。</translation>
     </message>
     <message id="edit.twiceWord">
@@ -5569,7 +5569,7 @@
         <translation>同一面板出现在多个位置。</translation>
     </message>
     <message id="edit.twice">
-        <source>Saving gives each place a copy of its own.</source>
+        <source>Saving creates a separate copy for each place.</source>
         <translation>保存后，每个位置都会有独立的副本。</translation>
     </message>
     <message id="edit.upgradedWord">
@@ -5587,15 +5587,15 @@
         <translation>库面板“%1”。</translation>
     </message>
     <message id="edit.libraryUsers" numerus="yes">
-        <source>Saving changes it wherever it is used: on %n dashboards so far.</source>
+        <source>Saving changes it everywhere. It is used on %n dashboards.</source>
         <translation>
             <numerusform>保存后，所有使用它的地方都会改变：目前有 %n 个仪表板。</numerusform>
         </translation>
-        <extra-one>Saving changes it wherever it is used: on %n dashboard so far.</extra-one>
-        <extra-other>Saving changes it wherever it is used: on %n dashboards so far.</extra-other>
+        <extra-one>Saving changes it everywhere. It is used on %n dashboard.</extra-one>
+        <extra-other>Saving changes it everywhere. It is used on %n dashboards.</extra-other>
     </message>
     <message id="edit.lockedRight">
-        <source>You may not change this dashboard. You can save a copy.</source>
+        <source>You do not have permission to change this dashboard. You can save a copy.</source>
         <translation>您无权更改此仪表板，但可以保存副本。</translation>
     </message>
     <message id="edit.lockedFile">
@@ -5611,7 +5611,7 @@
         <translation>内容过多，无法在此排列</translation>
     </message>
     <message id="edit.tooLargeDo">
-        <source>The grid takes %1 panels, rows and tabs; this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings.</source>
+        <source>The layout editor supports up to %1 panels, rows and tabs, and this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings.</source>
         <translation>网格最多容纳 %1 个面板、行和选项卡，而此仪表板有 %2 个。请在仪表板上通过面板菜单编辑面板，或在设置中修改 JSON。</translation>
     </message>
     <message id="edit.makeEditable">
@@ -5632,12 +5632,12 @@
         <translation>通过提问添加面板</translation>
     </message>
     <message id="edit.noMetric" numerus="yes">
-        <source>None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.</source>
+        <source>None of the data source’s %n metrics matches “%1”. Try fewer words, or part of a metric name.</source>
         <translation>
             <numerusform>数据源的 %n 个指标中没有与“%1”匹配的。请减少关键词，或使用指标名称中的词。</numerusform>
         </translation>
-        <extra-one>The source has %n metric, and it does not fit “%1”.</extra-one>
-        <extra-other>None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.</extra-other>
+        <extra-one>The data source’s %n metric does not match “%1”. Try fewer words, or part of a metric name.</extra-one>
+        <extra-other>None of the data source’s %n metrics matches “%1”. Try fewer words, or part of a metric name.</extra-other>
     </message>
     <message id="edit.noneTicked">
         <source>Enter a question and select at least one panel.</source>
@@ -5715,17 +5715,17 @@
         <translation>没有差异。</translation>
     </message>
     <message id="edit.bothChanged">
-        <source>Both changed %1</source>
-        <translation>双方都更改了 %1</translation>
+        <source>Conflict in %1</source>
+        <translation>%1 存在冲突</translation>
     </message>
     <message id="edit.mine">
         <source>Keep mine</source>
         <translation>保留我的</translation>
     </message>
     <message id="edit.theirs">
-        <source>Use the saved one</source>
+        <source>Keep theirs</source>
         <oldsource>Take the saved one</oldsource>
-        <translation>采用已保存的</translation>
+        <translation>保留对方的</translation>
     </message>
     <message id="edit.discard">
         <source>Discard</source>
@@ -5748,7 +5748,7 @@
         <translation>对库面板的更改会留在此仪表板的草稿中。</translation>
     </message>
     <message id="edit.libraryUnsaved">
-        <source>The dashboard is saved, the library panel “%1” is not. %2</source>
+        <source>The dashboard was saved, but the library panel “%1” was not. %2</source>
         <translation>仪表板已保存，但库面板“%1”未保存。%2</translation>
     </message>
     <message id="edit.takeSaved">
@@ -5769,24 +5769,24 @@
         <translation>您在别处保存了版本 %1。</translation>
     </message>
     <message id="edit.theySaved">
-        <source>%1 saved version %2 meanwhile.</source>
+        <source>%1 saved version %2 while you were editing.</source>
         <translation>%1 在此期间保存了版本 %2。</translation>
     </message>
     <message id="edit.choose" numerus="yes">
-        <source>Both changed %n things: choose what holds. The rest is merged.</source>
+        <source>%n changes conflict. Choose which version to keep for each. The other changes are merged.</source>
         <translation>
             <numerusform>有 %n 处双方都做了更改，请选择保留哪一方。其余更改会自动合并。</numerusform>
         </translation>
-        <extra-one>Both changed %n thing: choose what holds. The rest is merged.</extra-one>
-        <extra-other>Both changed %n things: choose what holds. The rest is merged.</extra-other>
+        <extra-one>%n change conflicts. Choose which version to keep. The other changes are merged.</extra-one>
+        <extra-other>%n changes conflict. Choose which version to keep for each. The other changes are merged.</extra-other>
     </message>
     <message id="edit.mergedWell">
-        <source>The changes of both are kept.</source>
+        <source>Your changes and theirs are merged.</source>
         <translation>双方的更改都会保留。</translation>
     </message>
     <message id="edit.theirChanges">
-        <source>Saved meanwhile</source>
-        <translation>在此期间保存的更改</translation>
+        <source>Their changes</source>
+        <translation>对方的更改</translation>
     </message>
     <message id="edit.saveTitle">
         <source>Save dashboard</source>
@@ -5809,8 +5809,8 @@
         <translation>说明</translation>
     </message>
     <message id="edit.messageHint">
-        <source>What changed, and why</source>
-        <translation>更改内容及原因</translation>
+        <source>Describe your changes</source>
+        <translation>描述您的更改</translation>
     </message>
     <message id="edit.keepView">
         <source>Save the current time range and variable values as defaults</source>
@@ -5832,8 +5832,8 @@
         <translation>此后仪表板将以经典格式保存。</translation>
     </message>
     <message id="edit.myChanges">
-        <source>What this save changes</source>
-        <translation>本次保存的更改</translation>
+        <source>Changes to save</source>
+        <translation>待保存的更改</translation>
     </message>
     <message id="edit.gone">
         <source>This dashboard has been deleted. Your draft can be saved as a new one.</source>
@@ -5970,8 +5970,8 @@
         <translation>选项卡、自动网格、显示规则和分区变量需要 Schema v2。</translation>
     </message>
     <message id="edit.grid">
-        <source>Grid of 24 columns</source>
-        <translation>24 列网格</translation>
+        <source>Custom grid</source>
+        <translation>自定义网格</translation>
     </message>
     <message id="edit.autoGrid">
         <source>Auto grid</source>
@@ -5987,8 +5987,8 @@
         <translation>选项卡</translation>
     </message>
     <message id="edit.arrangedIn">
-        <source>Arranged in</source>
-        <translation>排列方式</translation>
+        <source>Layout type</source>
+        <translation>布局类型</translation>
     </message>
     <message id="edit.flattens">
         <source>All panels move into one grid. The rows or tabs are removed, with their rules and variables.</source>
@@ -6012,8 +6012,8 @@
         <translation>取决于</translation>
     </message>
     <message id="edit.comparison">
-        <source>Comparison</source>
-        <translation>比较方式</translation>
+        <source>Operator</source>
+        <translation>运算符</translation>
     </message>
     <message id="edit.equals">
         <source>is</source>
@@ -6032,7 +6032,7 @@
         <translation>不匹配</translation>
     </message>
     <message id="edit.hasData">
-        <source>There is data</source>
+        <source>Has data</source>
         <translation>有数据</translation>
     </message>
     <message id="edit.shorterThan">
@@ -6074,8 +6074,8 @@
         <translation>满足任一条件</translation>
     </message>
     <message id="edit.fixedWord">
-        <source>Fixed place.</source>
-        <translation>位置固定。</translation>
+        <source>Custom grid.</source>
+        <translation>自定义网格。</translation>
     </message>
     <message id="edit.useAutoGrid">
         <source>Use an auto grid</source>
@@ -6088,11 +6088,11 @@
         <translation>只有在自动网格中才能按规则显示或隐藏单个面板。整行和选项卡在任何布局中都可设置规则。</translation>
     </message>
     <message id="edit.rulesOf">
-        <source>When “%1” is shown</source>
-        <translation>何时显示“%1”</translation>
+        <source>Show/hide rules of “%1”</source>
+        <translation>“%1”的显示/隐藏规则</translation>
     </message>
     <message id="edit.noSection">
-        <source>This row or tab is no longer there.</source>
+        <source>This row or tab no longer exists.</source>
         <translation>此行或选项卡已不存在。</translation>
     </message>
     <message id="edit.repeat">
@@ -6147,7 +6147,7 @@
         <translation>跟随浏览器</translation>
     </message>
     <message id="edit.weekStart">
-        <source>First day of the week</source>
+        <source>Week start</source>
         <translation>每周第一天</translation>
     </message>
     <message id="edit.monday">
@@ -6163,7 +6163,7 @@
         <translation>星期日</translation>
     </message>
     <message id="edit.fiscal">
-        <source>First month of the fiscal year</source>
+        <source>Fiscal year start month</source>
         <translation>财年起始月份</translation>
     </message>
     <message id="edit.refreshChoices">
@@ -6184,7 +6184,7 @@
         <translation>应为时间，例如 now-6h 或 2026-01-31 08:00。</translation>
     </message>
     <message id="edit.periodExpected">
-        <source>Expected a period such as 30s or 5m, or nothing.</source>
+        <source>Expected a duration such as 30s or 5m, or an empty field.</source>
         <translation>应为时长，例如 30s 或 5m，也可留空。</translation>
     </message>
     <message id="edit.time">
@@ -6201,8 +6201,8 @@
         <translation>当前时间延迟</translation>
     </message>
     <message id="edit.noJson">
-        <source>This is not JSON: %1</source>
-        <translation>这不是 JSON：%1</translation>
+        <source>This is not valid JSON: %1</source>
+        <translation>JSON 无效：%1</translation>
     </message>
     <message id="edit.editJson">
         <source>Edit JSON</source>
@@ -6219,16 +6219,16 @@
         <translation>经典格式。通过检查的内容会立即写入草稿。</translation>
     </message>
     <message id="edit.jsonLabel">
-        <source>JSON of the dashboard</source>
+        <source>Dashboard JSON</source>
         <translation>仪表板的 JSON</translation>
     </message>
     <message id="edit.problems" numerus="yes">
-        <source>Not in the draft: %n problems</source>
+        <source>Not applied: %n problems</source>
         <translation>
             <numerusform>未写入草稿：有 %n 个问题</numerusform>
         </translation>
-        <extra-one>Not in the draft: %n problem</extra-one>
-        <extra-other>Not in the draft: %n problems</extra-other>
+        <extra-one>Not applied: %n problem</extra-one>
+        <extra-other>Not applied: %n problems</extra-other>
     </message>
     <message id="edit.leadsTo">
         <source>Link type</source>
@@ -6489,7 +6489,7 @@
         <extra-other>Preview: %n values</extra-other>
     </message>
     <message id="edit.nameExpected">
-        <source>Expected letters, digits and _, with no digit or __ in front.</source>
+        <source>Use only letters, digits and _. The name cannot start with a digit or __.</source>
         <translation>应由英文字母、数字和 _ 组成，且不能以数字或 __ 开头。</translation>
     </message>
     <message id="edit.nameTaken">
@@ -6510,12 +6510,12 @@
         <translation>布局</translation>
     </message>
     <message id="edit.usedBy" numerus="yes">
-        <source>%n parts use it: %1</source>
+        <source>Used in %n places: %1</source>
         <translation>
             <numerusform>有 %n 处使用它：%1</numerusform>
         </translation>
-        <extra-one>%n part uses it: %1</extra-one>
-        <extra-other>%n parts use it: %1</extra-other>
+        <extra-one>Used in %n place: %1</extra-one>
+        <extra-other>Used in %n places: %1</extra-other>
     </message>
     <message id="edit.editVariables">
         <source>Edit variables</source>
@@ -6535,7 +6535,7 @@
         <translation>它将立即保存为新版本，并取代您未保存的更改。可通过撤销找回这些更改。</translation>
     </message>
     <message id="edit.restoreEffect">
-        <source>It is saved at once as a new version. The versions in between stay.</source>
+        <source>It is saved immediately as a new version. The other versions are kept.</source>
         <translation>它将立即保存为新版本。中间的各版本会保留。</translation>
     </message>
     <message id="edit.restore">
@@ -6583,7 +6583,7 @@
         <translation>版本</translation>
     </message>
     <message id="edit.older">
-        <source>Show older ones</source>
+        <source>Show older versions</source>
         <translation>显示更早的版本</translation>
     </message>
     <message id="edit.startWith">
@@ -6723,35 +6723,35 @@
         <translation>登录</translation>
     </message>
     <message id="login.userMissing">
-        <source>Type your user name or e-mail address.</source>
+        <source>Enter your user name or e-mail address.</source>
         <translation>请输入用户名或邮箱地址。</translation>
     </message>
     <message id="login.passwordMissing">
-        <source>Type your password.</source>
+        <source>Enter your password.</source>
         <translation>请输入密码。</translation>
     </message>
     <message id="login.notSignedIn">
-        <source>Not signed in.</source>
+        <source>Sign-in failed.</source>
         <translation>登录失败。</translation>
     </message>
     <message id="login.codeUsed">
-        <source>This sign-in link does not work any more. Sign in with your password, or make another link.</source>
+        <source>This sign-in link is no longer valid. Sign in with your password, or create a new link.</source>
         <translation>此登录链接已失效。请使用密码登录，或重新生成链接。</translation>
     </message>
     <message id="login.wrong">
-        <source>User name and password do not fit together.</source>
+        <source>Incorrect user name or password.</source>
         <translation>用户名或密码错误。</translation>
     </message>
     <message id="login.disabled">
-        <source>Signing in with a password is switched off here.</source>
+        <source>Password sign-in is disabled on this server.</source>
         <translation>此处已禁用密码登录。</translation>
     </message>
     <message id="login.throttled">
-        <source>Too many tries. Wait a moment, then try again.</source>
+        <source>Too many attempts. Wait a moment, then try again.</source>
         <translation>尝试次数过多。请稍后重试。</translation>
     </message>
     <message id="login.throttledFor">
-        <source>Too many tries. Wait %1 s, then try again.</source>
+        <source>Too many attempts. Wait %1 s, then try again.</source>
         <translation>尝试次数过多。请等待 %1 秒后重试。</translation>
     </message>
     <message id="login.noDatabase">
@@ -6759,35 +6759,35 @@
         <translation>节点无法连接数据库。请稍后重试。</translation>
     </message>
     <message id="login.unreachable">
-        <source>No node answers. Try again in a moment.</source>
+        <source>No node is responding. Try again in a moment.</source>
         <translation>没有节点响应。请稍后重试。</translation>
     </message>
     <message id="login.broken">
-        <source>Something failed in the node. Try again.</source>
-        <translation>节点内部出错。请重试。</translation>
+        <source>Internal server error. Try again.</source>
+        <translation>服务器内部错误。请重试。</translation>
     </message>
     <message id="login.forgotten">
-        <source>Forgotten the password? An administrator can set a new one.</source>
+        <source>Forgot your password? An administrator can reset it.</source>
         <translation>忘记密码？可请管理员设置新密码。</translation>
     </message>
     <message id="login.stateUp">
-        <source>This node is up, sign-in works</source>
+        <source>This node is up. You can sign in.</source>
         <translation>本节点在线，可以登录</translation>
     </message>
     <message id="login.stateNodes">
-        <source>%1 of %2 nodes are up, sign-in works</source>
+        <source>%1 of %2 nodes are up. You can sign in.</source>
         <translation>%1/%2 个节点在线，可以登录</translation>
     </message>
     <message id="login.stateAsking">
-        <source>Asking the node</source>
-        <translation>正在查询节点状态</translation>
+        <source>Checking node status</source>
+        <translation>正在检查节点状态</translation>
     </message>
     <message id="login.stateAway">
-        <source>No node answers</source>
+        <source>No node is responding</source>
         <translation>没有节点响应</translation>
     </message>
     <message id="login.stateNoDatabase">
-        <source>The node waits for its database</source>
+        <source>The node is waiting for its database</source>
         <translation>节点正在等待数据库</translation>
     </message>
     <message id="reset.forgotten">
@@ -6795,15 +6795,15 @@
         <translation>忘记密码？</translation>
     </message>
     <message id="reset.send">
-        <source>Send a link</source>
+        <source>Send reset link</source>
         <translation>发送链接</translation>
     </message>
     <message id="reset.underWay">
-        <source>Asked for.</source>
-        <translation>已提交请求。</translation>
+        <source>Link requested.</source>
+        <translation>已请求链接。</translation>
     </message>
     <message id="reset.sent">
-        <source>If there is such a user with an e-mail address, a link is on its way. It works for 20 minutes.</source>
+        <source>If this user exists and has an e-mail address, a reset link is on its way. It is valid for 20 minutes.</source>
         <translation>如果该用户存在且设有邮箱地址，链接即会发出，20 分钟内有效。</translation>
     </message>
     <message id="reset.back">
@@ -6815,23 +6815,23 @@
         <translation>设置新密码</translation>
     </message>
     <message id="reset.help">
-        <source>All browsers are signed out when the password changes.</source>
+        <source>Changing the password signs you out everywhere.</source>
         <translation>密码更改后，所有浏览器都将退出登录。</translation>
     </message>
     <message id="reset.done">
-        <source>Sign in with it.</source>
+        <source>Sign in with your new password.</source>
         <translation>请使用新密码登录。</translation>
     </message>
     <message id="reset.unchanged">
-        <source>Not changed.</source>
-        <translation>未更改。</translation>
+        <source>Password not changed.</source>
+        <translation>密码未更改。</translation>
     </message>
     <message id="reset.expired">
-        <source>This link does not work any more.</source>
+        <source>This link is no longer valid.</source>
         <translation>此链接已失效。</translation>
     </message>
     <message id="reset.again">
-        <source>Ask for a new link</source>
+        <source>Request a new link</source>
         <translation>获取新链接</translation>
     </message>
     <message id="invitation.title">
@@ -6839,7 +6839,7 @@
         <translation>接受邀请</translation>
     </message>
     <message id="invitation.by">
-        <source>%1 invites you.</source>
+        <source>%1 invited you.</source>
         <translation>%1 邀请您加入。</translation>
     </message>
     <message id="invitation.name">
@@ -6855,19 +6855,19 @@
         <translation>接受并登录</translation>
     </message>
     <message id="invitation.notOpen">
-        <source>Not open.</source>
-        <translation>无法打开邀请。</translation>
+        <source>Invitation unavailable.</source>
+        <translation>邀请不可用。</translation>
     </message>
     <message id="invitation.notAccepted">
         <source>Not accepted.</source>
         <translation>未能接受邀请。</translation>
     </message>
     <message id="invitation.gone">
-        <source>This invitation does not work any more. Ask who sent it for another.</source>
+        <source>This invitation is no longer valid. Ask the sender for a new one.</source>
         <translation>此邀请已失效。请联系邀请人重新发送。</translation>
     </message>
     <message id="start.title">
-        <source>First steps</source>
+        <source>Getting started</source>
         <extracomment>heading over what a new installation needs next</extracomment>
         <translation>快速上手</translation>
     </message>
@@ -6876,12 +6876,12 @@
         <translation>隐藏</translation>
     </message>
     <message id="start.look">
-        <source>See it work</source>
-        <translation>看看效果</translation>
+        <source>View a live dashboard</source>
+        <translation>查看实时仪表板</translation>
     </message>
     <message id="start.lookText">
-        <source>This server measures itself: live figures, with no other program.</source>
-        <translation>此服务器会监测自身：无需其他程序即可看到实时数据。</translation>
+        <source>The bundled dashboard shows this server’s own metrics and needs no setup.</source>
+        <translation>内置仪表板显示此服务器自身的指标，无需任何设置。</translation>
     </message>
     <message id="start.lookDo">
         <source>Open “This cluster”</source>
@@ -6892,15 +6892,15 @@
         <translation>接入数据</translation>
     </message>
     <message id="start.connectText">
-        <source>Say where your Prometheus, Loki, database or other source answers. The address is tested at once.</source>
-        <translation>填写 Prometheus、Loki、数据库或其他数据源的地址，系统会立即测试。</translation>
+        <source>Enter the URL of your Prometheus, Loki, database or other data source. The connection is tested immediately.</source>
+        <translation>输入 Prometheus、Loki、数据库或其他数据源的 URL。系统会立即测试连接。</translation>
     </message>
     <message id="start.bring">
-        <source>Bring your dashboards</source>
-        <translation>迁入仪表板</translation>
+        <source>Import your dashboards</source>
+        <translation>导入您的仪表板</translation>
     </message>
     <message id="start.bringText">
-        <source>Import the JSON of dashboards that you have. You see beforehand what will be missing.</source>
+        <source>Import existing dashboards as JSON. A preview lists anything that is not supported.</source>
         <translation>导入现有仪表板的 JSON。导入前即可看到会缺少什么。</translation>
     </message>
     <message id="start.bringDo">
@@ -6916,7 +6916,7 @@
         <translation>没有需要关注的事项。</translation>
     </message>
     <message id="home.sourceDown">
-        <source>Data source “%1” does not work</source>
+        <source>Data source “%1” is failing</source>
         <translation>数据源“%1”不可用</translation>
     </message>
     <message id="home.firing" numerus="yes">
@@ -6928,7 +6928,7 @@
         <extra-other>%n alert rules are firing</extra-other>
     </message>
     <message id="home.nodesGone">
-        <source>The other nodes do the work. Look at why one is gone.</source>
+        <source>The other nodes have taken over. Check why the node is down.</source>
         <translation>其他节点已接手工作。请排查节点失联的原因。</translation>
     </message>
     <message id="home.recent">
@@ -6944,8 +6944,8 @@
         <translation>所有仪表板</translation>
     </message>
     <message id="home.opened">
-        <source>You opened</source>
-        <translation>上次打开</translation>
+        <source>Last viewed</source>
+        <translation>最近查看</translation>
     </message>
     <message id="home.starred">
         <source>Starred</source>
@@ -6998,8 +6998,8 @@
         <translation>已创建 %1</translation>
     </message>
     <message id="browse.folderMenu">
-        <source>More for this folder</source>
-        <translation>此文件夹的更多操作</translation>
+        <source>Folder actions</source>
+        <translation>文件夹操作</translation>
     </message>
     <message id="browse.rename">
         <source>Rename…</source>
@@ -7018,7 +7018,7 @@
         <translation>已重命名为 %1</translation>
     </message>
     <message id="browse.nameMissing">
-        <source>A folder needs a name.</source>
+        <source>Enter a folder name.</source>
         <translation>请输入文件夹名称。</translation>
     </message>
     <message id="browse.move">
@@ -7100,12 +7100,12 @@
         <extra-other>Deleted %n items</extra-other>
     </message>
     <message id="browse.someFailed" numerus="yes">
-        <source>%n were left as they are, first %1. %2</source>
+        <source>%n items were not changed. The first is %1. %2</source>
         <translation>
             <numerusform>有 %n 项未能处理，第一项是 %1。%2</numerusform>
         </translation>
-        <extra-one>%n was left as it is: %1. %2</extra-one>
-        <extra-other>%n were left as they are, first %1. %2</extra-other>
+        <extra-one>%n item was not changed: %1. %2</extra-one>
+        <extra-other>%n items were not changed. The first is %1. %2</extra-other>
     </message>
     <message id="browse.bulk">
         <source>Actions for the selected items</source>
@@ -7121,7 +7121,7 @@
         <extra-other>%n selected</extra-other>
     </message>
     <message id="browse.unselect">
-        <source>Select none</source>
+        <source>Clear selection</source>
         <translation>取消选择</translation>
     </message>
     <message id="browse.search">
@@ -7141,8 +7141,8 @@
         <translation>清除搜索</translation>
     </message>
     <message id="browse.clearFilter">
-        <source>Show everything</source>
-        <translation>显示全部</translation>
+        <source>Clear filters</source>
+        <translation>清除筛选</translation>
     </message>
     <message id="browse.noneFound">
         <source>Nothing found</source>
@@ -7188,7 +7188,7 @@
         <translation>新仪表板将包含您带来的面板。</translation>
     </message>
     <message id="newDashboard.notPermitted">
-        <source>Creating dashboards needs the role Editor.</source>
+        <source>You need the Editor role to create dashboards.</source>
         <oldsource>Making dashboards takes the role Editor.</oldsource>
         <translation>创建仪表板需要“编辑者”角色。</translation>
     </message>
@@ -7329,7 +7329,7 @@
         <translation>值</translation>
     </message>
     <message id="datasources.headerExpected">
-        <source>Expected the name of a header, such as X-Scope-OrgID.</source>
+        <source>Expected a header name, such as X-Scope-OrgID.</source>
         <translation>应为请求头名称，例如 X-Scope-OrgID。</translation>
     </message>
     <message id="datasources.addHeader">
@@ -7384,7 +7384,7 @@
         <translation>抓取间隔</translation>
     </message>
     <message id="datasources.intervalHelp">
-        <source>How often the values are collected. The smallest step of a query.</source>
+        <source>How often the metrics are scraped. This is the minimum step of a query.</source>
         <translation>采集数据的频率，也是查询的最小步长。</translation>
     </message>
     <message id="datasources.intervalExpected">
@@ -7412,15 +7412,15 @@
         <translation>数据源有响应。</translation>
     </message>
     <message id="datasources.worksWord">
-        <source>Works.</source>
-        <translation>可用。</translation>
+        <source>Test passed.</source>
+        <translation>测试通过。</translation>
     </message>
     <message id="datasources.failsWord">
-        <source>Does not work.</source>
-        <translation>不可用。</translation>
+        <source>Test failed.</source>
+        <translation>测试失败。</translation>
     </message>
     <message id="datasources.readOnlyWord">
-        <source>Read only.</source>
+        <source>Read-only.</source>
         <translation>只读。</translation>
     </message>
     <message id="datasources.readOnly">
@@ -7451,16 +7451,16 @@
         <translation>已删除 %1</translation>
     </message>
     <message id="kind.prometheus">
-        <source>Metrics by PromQL, also from compatible servers</source>
+        <source>Metrics with PromQL, also from compatible servers</source>
         <oldsource>Metrics by PromQL; also servers that speak it</oldsource>
         <translation>通过 PromQL 查询指标，也支持兼容的服务器</translation>
     </message>
     <message id="kind.loki">
-        <source>Logs by LogQL</source>
+        <source>Logs with LogQL</source>
         <translation>通过 LogQL 查询日志</translation>
     </message>
     <message id="kind.influxdb">
-        <source>Series by InfluxQL or Flux</source>
+        <source>Time series with InfluxQL or Flux</source>
         <translation>通过 InfluxQL 或 Flux 查询序列</translation>
     </message>
     <message id="kind.testdata">
@@ -7473,12 +7473,12 @@
         <translation>仅限此浏览器</translation>
     </message>
     <message id="preferences.everywhere">
-        <source>Wherever you sign in</source>
-        <translation>所有登录位置</translation>
+        <source>In all browsers</source>
+        <translation>在所有浏览器中</translation>
     </message>
     <message id="preferences.density">
-        <source>Lists</source>
-        <translation>列表</translation>
+        <source>List density</source>
+        <translation>列表密度</translation>
     </message>
     <message id="preferences.densityHelp">
         <source>Dashboards are always compact.</source>
@@ -7493,11 +7493,11 @@
         <translation>紧凑</translation>
     </message>
     <message id="preferences.theme">
-        <source>Theme of a new browser</source>
-        <translation>新浏览器的主题</translation>
+        <source>Default theme</source>
+        <translation>默认主题</translation>
     </message>
     <message id="preferences.themeHelp">
-        <source>A choice made in a browser wins there.</source>
+        <source>A theme that you choose in a browser overrides this default there.</source>
         <translation>在某个浏览器中另行选择后，以该选择为准。</translation>
     </message>
     <message id="preferences.zone">
@@ -7505,11 +7505,11 @@
         <translation>时区</translation>
     </message>
     <message id="preferences.zoneBrowser">
-        <source>As the browser</source>
+        <source>Browser default</source>
         <translation>跟随浏览器</translation>
     </message>
     <message id="preferences.week">
-        <source>First day of the week</source>
+        <source>Week start</source>
         <translation>每周第一天</translation>
     </message>
     <message id="preferences.weekDefault">
@@ -7537,7 +7537,7 @@
         <translation>语言</translation>
     </message>
     <message id="preferences.languageHelp">
-        <source>Of pages and e-mails. What people wrote, such as titles of dashboards, stays as it is.</source>
+        <source>Applies to pages and e-mails. Content such as dashboard titles is not translated.</source>
         <oldsource>More languages come in a later release.</oldsource>
         <translation>用于页面和邮件。用户撰写的内容（如仪表板标题）保持原样。</translation>
     </message>
@@ -7550,7 +7550,7 @@
         <translation>偏好设置已保存</translation>
     </message>
     <message id="password.old">
-        <source>Present password</source>
+        <source>Current password</source>
         <translation>当前密码</translation>
     </message>
     <message id="password.new">
@@ -7558,7 +7558,7 @@
         <translation>新密码</translation>
     </message>
     <message id="password.help">
-        <source>Your other sessions end when the password changes.</source>
+        <source>Changing the password signs you out of your other sessions.</source>
         <translation>密码更改后，您的其他会话将结束。</translation>
     </message>
     <message id="password.change">
@@ -7570,7 +7570,7 @@
         <translation>密码已更改</translation>
     </message>
     <message id="password.wrongOld">
-        <source>This is not your present password.</source>
+        <source>The current password is incorrect.</source>
         <translation>当前密码不正确。</translation>
     </message>
     <message id="sessions.device">
@@ -7586,15 +7586,15 @@
         <translation>未知设备</translation>
     </message>
     <message id="sessions.this">
-        <source>This one</source>
+        <source>This session</source>
         <translation>当前会话</translation>
     </message>
     <message id="sessions.address">
-        <source>Address</source>
-        <translation>地址</translation>
+        <source>IP address</source>
+        <translation>IP 地址</translation>
     </message>
     <message id="sessions.seen">
-        <source>Seen</source>
+        <source>Last seen</source>
         <translation>最近活动</translation>
     </message>
     <message id="sessions.created">
@@ -7602,27 +7602,27 @@
         <translation>登录时间</translation>
     </message>
     <message id="sessions.end">
-        <source>End session</source>
+        <source>Revoke session</source>
         <translation>结束会话</translation>
     </message>
     <message id="sessions.endTitle">
-        <source>End the session of %1</source>
+        <source>Revoke the session of %1</source>
         <translation>结束 %1 的会话</translation>
     </message>
     <message id="sessions.endAllTitle" numerus="yes">
-        <source>End %n other sessions</source>
+        <source>Revoke %n other sessions</source>
         <translation>
             <numerusform>结束其他 %n 个会话</numerusform>
         </translation>
-        <extra-one>End %n other session</extra-one>
-        <extra-other>End %n other sessions</extra-other>
+        <extra-one>Revoke %n other session</extra-one>
+        <extra-other>Revoke %n other sessions</extra-other>
     </message>
     <message id="sessions.endEffect">
-        <source>Whoever uses it must sign in again.</source>
+        <source>Anyone who uses it must sign in again.</source>
         <translation>其使用者需要重新登录。</translation>
     </message>
     <message id="sessions.endOthers">
-        <source>End all others…</source>
+        <source>Revoke all others…</source>
         <translation>结束其他所有会话…</translation>
     </message>
     <message id="import.source">
@@ -7638,19 +7638,19 @@
         <translation>JSON 或 YAML，经典格式或 Schema v2。也可将文件拖放到此页面。</translation>
     </message>
     <message id="import.paste">
-        <source>Or paste the JSON of a dashboard</source>
+        <source>Or paste the dashboard JSON</source>
         <translation>或粘贴仪表板的 JSON</translation>
     </message>
     <message id="import.notJson">
-        <source>This is not JSON: %1</source>
-        <translation>这不是 JSON：%1</translation>
+        <source>This is not valid JSON: %1</source>
+        <translation>JSON 无效：%1</translation>
     </message>
     <message id="import.notDashboard">
-        <source>This is not a dashboard: it has neither panels nor a title.</source>
+        <source>Not a valid dashboard: it has neither panels nor a title.</source>
         <translation>这不是仪表板：既没有面板，也没有标题。</translation>
     </message>
     <message id="import.unreadable">
-        <source>This cannot be read: %1</source>
+        <source>Could not read the dashboard: %1</source>
         <translation>无法读取：%1</translation>
     </message>
     <message id="import.tooLarge">
@@ -7663,23 +7663,23 @@
         <translation>兼容情况</translation>
     </message>
     <message id="import.allFine" numerus="yes">
-        <source>All %n panels and all that they use can be shown.</source>
+        <source>All %n panels and their features are supported.</source>
         <translation>
             <numerusform>全部 %n 个面板及其所用内容均可显示。</numerusform>
         </translation>
-        <extra-one>The panel and all that it uses can be shown.</extra-one>
-        <extra-other>All %n panels and all that they use can be shown.</extra-other>
+        <extra-one>The panel and its features are supported.</extra-one>
+        <extra-other>All %n panels and their features are supported.</extra-other>
     </message>
     <message id="import.panelsLost" numerus="yes">
-        <source>%n of %1 panels cannot be drawn; their data is shown as a table.</source>
+        <source>%n of %1 panels are not supported. Their data is shown as a table.</source>
         <translation>
             <numerusform>%1 个面板中有 %n 个无法绘制，其数据将以表格显示。</numerusform>
         </translation>
-        <extra-one>%n of %1 panels cannot be drawn; its data is shown as a table.</extra-one>
-        <extra-other>%n of %1 panels cannot be drawn; their data is shown as a table.</extra-other>
+        <extra-one>%n of %1 panels is not supported. Its data is shown as a table.</extra-one>
+        <extra-other>%n of %1 panels are not supported. Their data is shown as a table.</extra-other>
     </message>
     <message id="import.partsLost">
-        <source>All panels can be drawn, but some parts that they use are left out.</source>
+        <source>All panels can be shown, but some of their features are not supported.</source>
         <translation>所有面板均可绘制，但它们用到的部分内容会被忽略。</translation>
     </message>
     <message id="import.panels">
@@ -7721,12 +7721,12 @@
         <translation>没有 %1 类型的数据源</translation>
     </message>
     <message id="import.sourceLacks" numerus="yes">
-        <source>The data source “%1” is not here: %n panel(s) will show no data until another is chosen.</source>
+        <source>The data source “%1” does not exist. %n panels will show no data until you choose another.</source>
         <translation>
             <numerusform>这里没有数据源“%1”：选择其他数据源之前，%n 个面板将没有数据。</numerusform>
         </translation>
-        <extra-one>The data source “%1” is not here: %n panel will show no data until another is chosen.</extra-one>
-        <extra-other>The data source “%1” is not here: %n panels will show no data until another is chosen.</extra-other>
+        <extra-one>The data source “%1” does not exist. %n panel will show no data until you choose another.</extra-one>
+        <extra-other>The data source “%1” does not exist. %n panels will show no data until you choose another.</extra-other>
     </message>
     <message id="import.encoding">
         <source>The file uses a legacy encoding such as Windows-1252. Save it as UTF-8.</source>
@@ -7755,7 +7755,7 @@
         <translation>导入失败。</translation>
     </message>
     <message id="explore.notPermitted">
-        <source>Explore needs the role Editor. An administrator can grant it.</source>
+        <source>You need the Editor role to use Explore. An administrator can grant it.</source>
         <oldsource>Asking data sources freely needs the role Editor. An administrator can grant it.</oldsource>
         <translation>自由查询数据源需要“编辑者”角色，可请管理员授予。</translation>
     </message>
@@ -7764,7 +7764,7 @@
         <translation>数据源</translation>
     </message>
     <message id="explore.rangeExpected">
-        <source>Expected a time like now-6h before the end.</source>
+        <source>Expected a start time before the end, such as now-6h.</source>
         <translation>应为早于结束时间的时间，例如 now-6h。</translation>
     </message>
     <message id="explore.zoomOut">
@@ -7844,7 +7844,7 @@
         <translation>备注</translation>
     </message>
     <message id="explore.copyFixed">
-        <source>Copy link with fixed time</source>
+        <source>Copy link with absolute time</source>
         <translation>复制固定时间的链接</translation>
     </message>
     <message id="explore.copyLink">
@@ -7852,7 +7852,7 @@
         <translation>复制链接</translation>
     </message>
     <message id="explore.copyShortFixed">
-        <source>Copy short link with fixed time</source>
+        <source>Copy short link with absolute time</source>
         <translation>复制固定时间的短链接</translation>
     </message>
     <message id="explore.copyShortLink">
@@ -7868,7 +7868,7 @@
         <translation>删除</translation>
     </message>
     <message id="explore.findInLines">
-        <source>Find in lines</source>
+        <source>Search log lines</source>
         <translation>在日志行中查找</translation>
     </message>
     <message id="explore.history">
@@ -7884,8 +7884,8 @@
         <translation>级别和标签</translation>
     </message>
     <message id="explore.linesOverTime">
-        <source>Lines over time</source>
-        <translation>日志量趋势</translation>
+        <source>Logs volume</source>
+        <translation>日志量</translation>
     </message>
     <message id="explore.linesShown">
         <source>Lines: %1 of %2</source>
@@ -7900,7 +7900,7 @@
         <translation>链接已复制</translation>
     </message>
     <message id="explore.linkExpected">
-        <source>Expected JSON in its parameter “%1”.</source>
+        <source>Expected JSON in the URL parameter “%1”.</source>
         <translation>其参数“%1”应为 JSON。</translation>
     </message>
     <message id="explore.newDashboard">
@@ -7924,7 +7924,7 @@
         <translation>较早</translation>
     </message>
     <message id="explore.olderLines">
-        <source>Older lines</source>
+        <source>Older logs</source>
         <translation>更早的日志行</translation>
     </message>
     <message id="explore.openInEditor">
@@ -7948,7 +7948,7 @@
         <translation>右窗格</translation>
     </message>
     <message id="explore.sameTimeRange">
-        <source>Same time range</source>
+        <source>Sync time ranges</source>
         <translation>同步时间范围</translation>
     </message>
     <message id="explore.search">
@@ -8350,7 +8350,7 @@
         <translation>小数位数</translation>
     </message>
     <message id="option.decimalsOfAxis">
-        <source>Decimals of the axis</source>
+        <source>Axis decimals</source>
         <translation>坐标轴小数位数</translation>
     </message>
     <message id="option.degree">
@@ -8480,7 +8480,7 @@
         <translation>按值筛选行</translation>
     </message>
     <message id="option.findOption">
-        <source>Find an option</source>
+        <source>Search options</source>
         <translation>查找选项</translation>
     </message>
     <message id="option.firing">
@@ -8505,7 +8505,7 @@
         <translation>适应数据</translation>
     </message>
     <message id="option.formatText">
-        <source>Format text</source>
+        <source>Format string</source>
         <translation>格式化文本</translation>
     </message>
     <message id="option.formatTime">
@@ -8521,7 +8521,7 @@
         <translation>数据帧</translation>
     </message>
     <message id="option.framePerSeries">
-        <source>A frame per series</source>
+        <source>One frame per series</source>
         <translation>每个序列一个数据帧</translation>
     </message>
     <message id="option.from">
@@ -8602,20 +8602,20 @@
         <translation>隐藏不小于此数的值</translation>
     </message>
     <message id="option.hideInDrawing">
-        <source>Hide in the visualization</source>
+        <source>Hide in visualization</source>
         <oldsource>Hide in the drawing</oldsource>
         <translation>在图形中隐藏</translation>
     </message>
     <message id="option.hideInLegend">
-        <source>Hide in the legend</source>
+        <source>Hide in legend</source>
         <translation>在图例中隐藏</translation>
     </message>
     <message id="option.hideInTable">
-        <source>Hide in the table</source>
+        <source>Hide in table</source>
         <translation>在表格中隐藏</translation>
     </message>
     <message id="option.hideInTooltip">
-        <source>Hide in the tooltip</source>
+        <source>Hide in tooltip</source>
         <translation>在提示框中隐藏</translation>
     </message>
     <message id="option.hideTimeInfo">
@@ -8623,7 +8623,7 @@
         <translation>隐藏时间信息</translation>
     </message>
     <message id="option.hideUpTo">
-        <source>Hide up to</source>
+        <source>Hide values up to</source>
         <translation>隐藏不大于此数的值</translation>
     </message>
     <message id="option.highField">
@@ -8705,11 +8705,11 @@
         <translation>保留时间</translation>
     </message>
     <message id="option.keepTimeRange">
-        <source>Keep the time range</source>
+        <source>Include time range</source>
         <translation>保留时间范围</translation>
     </message>
     <message id="option.keepVariables">
-        <source>Keep the variables</source>
+        <source>Include variables</source>
         <translation>保留变量</translation>
     </message>
     <message id="option.keysAndValues">
@@ -8898,11 +8898,11 @@
         <translation>合并相同的值</translation>
     </message>
     <message id="option.mergeSeriesAnd">
-        <source>Merge series and tables</source>
+        <source>Merge series/tables</source>
         <translation>合并序列和表格</translation>
     </message>
     <message id="option.minAndMax">
-        <source>Min and max per field</source>
+        <source>Field min/max</source>
         <translation>按字段计算最小值和最大值</translation>
     </message>
     <message id="option.minInterval">
@@ -8931,11 +8931,11 @@
         <translation>滑动窗口</translation>
     </message>
     <message id="option.nameOfFirst">
-        <source>Name of the first field</source>
+        <source>First field name</source>
         <translation>第一个字段的名称</translation>
     </message>
     <message id="option.nameOfFrame">
-        <source>Name of the frame</source>
+        <source>Frame name</source>
         <translation>数据帧名称</translation>
     </message>
     <message id="option.nameOfOthers">
@@ -8943,7 +8943,7 @@
         <translation>其他字段的名称</translation>
     </message>
     <message id="option.nameOfPlace">
-        <source>Name of a place</source>
+        <source>Place name</source>
         <translation>地名</translation>
     </message>
     <message id="option.never">
@@ -8980,7 +8980,7 @@
         <translation>大洋洲</translation>
     </message>
     <message id="option.ofThisDashboard">
-        <source>Of this dashboard only</source>
+        <source>This dashboard only</source>
         <translation>仅限此仪表板</translation>
     </message>
     <message id="option.oneSeries">
@@ -9263,12 +9263,12 @@
         <translation>标度</translation>
     </message>
     <message id="option.secondUnitOfEdges">
-        <source>Secondary unit of edges</source>
+        <source>Edge secondary unit</source>
         <oldsource>Second unit of edges</oldsource>
         <translation>边的第二单位</translation>
     </message>
     <message id="option.secondUnitOfNodes">
-        <source>Secondary unit of nodes</source>
+        <source>Node secondary unit</source>
         <oldsource>Second unit of nodes</oldsource>
         <translation>节点的第二单位</translation>
     </message>
@@ -9301,7 +9301,7 @@
         <translation>占总行数的比例</translation>
     </message>
     <message id="option.showChangeIn">
-        <source>Show change in percent</source>
+        <source>Show percent change</source>
         <translation>显示变化百分比</translation>
     </message>
     <message id="option.showEveryRow">
@@ -9459,7 +9459,7 @@
         <translation>状态</translation>
     </message>
     <message id="option.statesOfUsa">
-        <source>States of the USA</source>
+        <source>US states</source>
         <translation>美国各州</translation>
     </message>
     <message id="option.stepAfter">
@@ -9476,7 +9476,7 @@
         <translation>停用 %1</translation>
     </message>
     <message id="option.symmetricLogarithm">
-        <source>Symmetric logarithm</source>
+        <source>Symlog</source>
         <translation>对称对数</translation>
     </message>
     <message id="option.tags">
@@ -9593,7 +9593,7 @@
         <translation>三角形</translation>
     </message>
     <message id="option.twoOperands">
-        <source>Two operands</source>
+        <source>Binary operation</source>
         <translation>二元运算</translation>
     </message>
     <message id="option.uidOfFolder">
@@ -9606,15 +9606,15 @@
         <translation>单位</translation>
     </message>
     <message id="option.unitOfAxis">
-        <source>Unit of the axis</source>
+        <source>Axis unit</source>
         <translation>坐标轴单位</translation>
     </message>
     <message id="option.unitOfEdges">
-        <source>Unit of edges</source>
+        <source>Edge unit</source>
         <translation>边的单位</translation>
     </message>
     <message id="option.unitOfNodes">
-        <source>Unit of nodes</source>
+        <source>Node unit</source>
         <translation>节点的单位</translation>
     </message>
     <message id="option.url">
@@ -9698,7 +9698,7 @@
         <translation>Y 字段</translation>
     </message>
     <message id="option.zeroInCentre">
-        <source>Zero in the centre</source>
+        <source>Centred zero</source>
         <translation>零点居中</translation>
     </message>
     <message id="option.zoom">
@@ -9775,7 +9775,7 @@
         <translation>构建器</translation>
     </message>
     <message id="query.chooseFirst">
-        <source>Choose a metric or the value of a label.</source>
+        <source>Choose a metric or a label value.</source>
         <translation>请选择指标或标签值。</translation>
     </message>
     <message id="query.clear">
@@ -9971,8 +9971,8 @@
         <translation>名称</translation>
     </message>
     <message id="query.nameExpected">
-        <source>Expected an unused name.</source>
-        <translation>应为尚未使用的名称。</translation>
+        <source>This name is already in use.</source>
+        <translation>此名称已被使用。</translation>
     </message>
     <message id="query.named">
         <source>Query %1</source>
@@ -10061,11 +10061,11 @@
         <translation>步长</translation>
     </message>
     <message id="query.stepsOff">
-        <source>Steps off</source>
+        <source>Off count</source>
         <translation>关闭的步数</translation>
     </message>
     <message id="query.stepsOn">
-        <source>Steps on</source>
+        <source>On count</source>
         <translation>开启的步数</translation>
     </message>
     <message id="query.switchToBuilder">
@@ -10114,11 +10114,11 @@
         <translation>值</translation>
     </message>
     <message id="query.valueOff">
-        <source>Value off</source>
+        <source>Off value</source>
         <translation>关闭时的值</translation>
     </message>
     <message id="query.valueOn">
-        <source>Value on</source>
+        <source>On value</source>
         <translation>开启时的值</translation>
     </message>
     <message id="query.values">
@@ -10143,13 +10143,13 @@
         <translation>包含其转换</translation>
     </message>
     <message id="figure.summary" numerus="yes">
-        <source>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</source>
+        <source>%n items. Use the arrow keys to move between them. Alt+T shows them as a table.</source>
         <extracomment>spoken; points, places, nodes, edges or elements</extracomment>
         <translation>
             <numerusform>共 %n 项。用方向键逐项切换；按 Alt+T 以表格显示。</numerusform>
         </translation>
-        <extra-one>%n item. An arrow key leads to it; Alt+T shows it as a table.</extra-one>
-        <extra-other>%n items. The arrow keys lead from one to the next; Alt+T shows them as a table.</extra-other>
+        <extra-one>%n item. Alt+T shows it as a table.</extra-one>
+        <extra-other>%n items. Use the arrow keys to move between them. Alt+T shows them as a table.</extra-other>
     </message>
     <message id="figure.zoomIn">
         <source>Zoom into %1</source>
@@ -10206,8 +10206,8 @@
         <translation>导出仪表板</translation>
     </message>
     <message id="exportAs.form">
-        <source>Form</source>
-        <translation>格式</translation>
+        <source>Schema</source>
+        <translation>架构</translation>
     </message>
     <message id="exportAs.v2">
         <source>Schema v2</source>
@@ -10218,7 +10218,7 @@
         <translation>经典</translation>
     </message>
     <message id="exportAs.lost">
-        <source>The file will differ.</source>
+        <source>The export is not an exact copy.</source>
         <translation>导出的文件会有差异。</translation>
     </message>
     <message id="exportAs.download">
@@ -10226,7 +10226,7 @@
         <translation>下载</translation>
     </message>
     <message id="sharing.ways">
-        <source>Ways to share</source>
+        <source>Sharing options</source>
         <translation>分享方式</translation>
     </message>
     <message id="sharing.embed">
@@ -10320,7 +10320,7 @@
         <translation>删除快照</translation>
     </message>
     <message id="sharing.snapshotDeleted">
-        <source>The snapshot is deleted.</source>
+        <source>Snapshot deleted.</source>
         <translation>快照已删除。</translation>
     </message>
     <message id="sharing.publicIs">
@@ -10332,7 +10332,7 @@
         <translation>设为公开</translation>
     </message>
     <message id="sharing.selectsTime">
-        <source>Visitors may choose the time range</source>
+        <source>Visitors can change the time range</source>
         <translation>访客可选择时间范围</translation>
     </message>
     <message id="sharing.showsAnnotations">
@@ -10377,11 +10377,11 @@
         <translation>请联系向您提供链接的人。</translation>
     </message>
     <message id="sharing.goneTitle">
-        <source>Nothing is shared under this link</source>
-        <translation>此链接下没有分享内容</translation>
+        <source>Link not found</source>
+        <translation>未找到链接</translation>
     </message>
     <message id="sharing.gone">
-        <source>It has expired, was revoked, or is not complete.</source>
+        <source>The link has expired, was revoked, or is incomplete.</source>
         <translation>链接已过期、已被吊销或不完整。</translation>
     </message>
     <message id="sharing.membersOnly">
@@ -10480,11 +10480,11 @@
         <translation>在所有面板上显示</translation>
     </message>
     <message id="annotations.saved">
-        <source>The annotation is saved.</source>
+        <source>Annotation saved.</source>
         <translation>标注已保存。</translation>
     </message>
     <message id="annotations.deleted">
-        <source>The annotation is deleted.</source>
+        <source>Annotation deleted.</source>
         <translation>标注已删除。</translation>
     </message>
     <message id="annotations.deleteEffect">
@@ -10497,7 +10497,7 @@
         <translation>行数</translation>
     </message>
     <message id="edit.alsoEditing">
-        <source>Also in the editor: %1.</source>
+        <source>Also editing: %1.</source>
         <translation>同时在编辑：%1。</translation>
     </message>
     <message id="edit.laterMerges">
@@ -10506,11 +10506,11 @@
         <translation>后保存的人负责合并更改。</translation>
     </message>
     <message id="console.title">
-        <source>Sign in the desktop console</source>
+        <source>Sign in to the desktop console</source>
         <translation>登录桌面控制台</translation>
     </message>
     <message id="console.question">
-        <source>A program on this machine asks to act as %1, with all of your rights. Allow it only if you have just asked for this in the console.</source>
+        <source>A program on this computer requests access as %1, with all your permissions. Allow it only if you have just started this sign-in in the console.</source>
         <translation>本机上的一个程序请求以 %1 的身份及您的全部权限进行操作。仅当您刚刚在控制台中发起此请求时才允许。</translation>
     </message>
     <message id="console.allow">
@@ -10518,11 +10518,11 @@
         <translation>允许</translation>
     </message>
     <message id="console.deny">
-        <source>Refuse</source>
+        <source>Deny</source>
         <translation>拒绝</translation>
     </message>
     <message id="console.badLink">
-        <source>This link was not made by a console, or is cut off. Begin again in the console.</source>
+        <source>This link is incomplete or was not created by the console. Start the sign-in again in the console.</source>
         <translation>此链接不是由控制台生成的，或已被截断。请在控制台中重新开始。</translation>
     </message>
     <message id="trash.title">
@@ -10571,7 +10571,7 @@
         <translation>保持暂停的公开链接：%1</translation>
     </message>
     <message id="trash.rules">
-        <source>Alert rules that come back: %1</source>
+        <source>Alert rules that are restored: %1</source>
         <translation>将还原的告警规则：%1</translation>
     </message>
     <message id="trash.restored">
@@ -10896,7 +10896,7 @@
         <translation>查询</translation>
     </message>
     <message id="alerting.placeholderAbout">
-        <source>example@email.com is a placeholder, so nobody is notified. Set a real address in the contact point.</source>
+        <source>example@email.com is a placeholder, so no e-mail is sent. Set a real address in the contact point.</source>
         <translation>example@email.com 是占位地址，不会通知任何人。请在联络点中设置真实地址。</translation>
     </message>
     <message id="alerting.placeholder">
@@ -10960,7 +10960,7 @@
         <translation>加入草稿</translation>
     </message>
     <message id="alerting.templateEmpty">
-        <source>This template gives no text</source>
+        <source>This template produces no text</source>
         <translation>此模板不生成任何文本</translation>
     </message>
     <message id="alerting.templateCalls">
@@ -10976,7 +10976,7 @@
         <translation>状态变化</translation>
     </message>
     <message id="alerting.routesReplaceHelp">
-        <source>Your present policies are deleted, and all alerts follow the imported routes.</source>
+        <source>Your current policies are deleted, and all alerts follow the imported routes.</source>
         <translation>现有策略将被删除，所有告警都按导入的路由处理。</translation>
     </message>
     <message id="alerting.routesReplace">
@@ -10992,7 +10992,7 @@
         <translation>保持独立</translation>
     </message>
     <message id="alerting.routesMergeHelp">
-        <source>They follow your policies and apply to all alerts, also those of rules that you create here.</source>
+        <source>They are added after your policies and apply to all alerts, including those of rules that you create here.</source>
         <translation>它们排在您的策略之后，适用于所有告警，包括在此创建的规则的告警。</translation>
     </message>
     <message id="alerting.routesMerge">
@@ -11008,7 +11008,7 @@
         <translation>此告警已被认领。</translation>
     </message>
     <message id="alerting.linkedGone">
-        <source>The alert of this link is no longer firing, or you have no permission to view it.</source>
+        <source>The linked alert is no longer firing, or you have no permission to view it.</source>
         <translation>此链接的告警已不再触发，或您无权查看。</translation>
     </message>
     <message id="alerting.linkedGoneWord">
@@ -11016,7 +11016,7 @@
         <translation>没有需要认领的告警。</translation>
     </message>
     <message id="alerting.noActiveAbout">
-        <source>Firing alerts of the rules that you can view appear here, also silenced ones.</source>
+        <source>Firing alerts of the rules that you can view appear here, including silenced ones.</source>
         <translation>您可查看的规则所触发的告警（包括已静默的）会显示在这里。</translation>
     </message>
     <message id="alerting.noActive">
@@ -11883,6 +11883,19 @@
         <extracomment>%1: date and time of a snapshot</extracomment>
         <translation>创建于 %1</translation>
     </message>
+    <message id="edit.initialSave">
+        <source>Initial save</source>
+        <extracomment>note of a dashboard version</extracomment>
+        <translation>首次保存</translation>
+    </message>
+    <message id="edit.provisionedFromFile">
+        <source>Provisioned from a file</source>
+        <translation>由文件预配</translation>
+    </message>
+    <message id="edit.restoredFromVersion">
+        <source>Restored from version %1</source>
+        <translation>从版本 %1 还原</translation>
+    </message>
 </context>
 <context>
     <name>AccessTexts</name>
@@ -12146,7 +12159,7 @@
         <translation>%1 为“%2”，应为 %3。</translation>
     </message>
     <message>
-        <source>the number of cells is %1, expected %2.</source>
+        <source>expected %2 columns, found %1.</source>
         <translation>单元格数为 %1，应为 %2。</translation>
     </message>
     <message>
@@ -12154,11 +12167,11 @@
         <translation>请输入用户名或邮箱地址。</translation>
     </message>
     <message>
-        <source>two columns mean %1, expected one.</source>
-        <translation>有两列表示 %1，应只有一列。</translation>
+        <source>more than one column maps to %1. Remove the duplicate.</source>
+        <translation>有多列对应 %1。请删除重复的列。</translation>
     </message>
     <message>
-        <source>%1 is in line %2 already.</source>
+        <source>%1 is already on line %2.</source>
         <translation>%1 已出现在第 %2 行。</translation>
     </message>
     <message>
@@ -12166,7 +12179,7 @@
         <translation>最多应有 %1 个用户。</translation>
     </message>
     <message>
-        <source>Expected CSV with a line that names the columns, among them login or email.</source>
+        <source>Expected CSV with a header row that includes login or email.</source>
         <translation>应为带列名行的 CSV，列名中须有 login 或 email。</translation>
     </message>
     <message>
@@ -12284,53 +12297,6 @@
     <message>
         <source>Line %1: “%2” is not a valid e-mail address.</source>
         <translation>第 %1 行：“%2”不是有效的电子邮件地址。</translation>
-    </message>
-</context>
-<context>
-    <name>Alarms</name>
-    <message>
-        <source>No node is ready</source>
-        <translation>没有节点就绪</translation>
-    </message>
-    <message>
-        <source>Up</source>
-        <translation>正常</translation>
-    </message>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1。%2</translation>
-    </message>
-    <message>
-        <source>No node responds</source>
-        <translation>没有节点响应</translation>
-    </message>
-    <message>
-        <source>The database is unavailable</source>
-        <translation>数据库不可用</translation>
-    </message>
-    <message>
-        <source>Certificate not trusted</source>
-        <translation>证书不受信任</translation>
-    </message>
-    <message>
-        <source>Notifications are not delivered</source>
-        <translation>通知未能送达</translation>
-    </message>
-    <message>
-        <source>Local network problem</source>
-        <translation>本地网络问题</translation>
-    </message>
-    <message>
-        <source>All clusters became unreachable at once, so this computer has probably lost its network connection.</source>
-        <translation>所有集群同时变得无法访问，这台计算机可能已断开网络连接。</translation>
-    </message>
-    <message>
-        <source>The connection is restored.</source>
-        <translation>连接已恢复。</translation>
-    </message>
-    <message>
-        <source>The problem is resolved.</source>
-        <translation>问题已解决。</translation>
     </message>
 </context>
 <context>
@@ -12523,6 +12489,10 @@
         <source>Explanation</source>
         <translation>说明</translation>
     </message>
+    <message>
+        <source>Not evaluated yet</source>
+        <translation>尚未评估</translation>
+    </message>
 </context>
 <context>
     <name>Alerting</name>
@@ -12683,7 +12653,7 @@
         <translation>未发送</translation>
     </message>
     <message>
-        <source>No clear response</source>
+        <source>Ambiguous response</source>
         <translation>无明确响应</translation>
     </message>
     <message>
@@ -12762,6 +12732,14 @@
         <source>Title</source>
         <translation>标题</translation>
     </message>
+    <message>
+        <source>%L1 failed</source>
+        <translation>%L1 条失败</translation>
+    </message>
+    <message>
+        <source>%L1 overdue</source>
+        <translation>%L1 条超时未送达</translation>
+    </message>
 </context>
 <context>
     <name>AuditFilterTexts</name>
@@ -12779,90 +12757,7 @@
     </message>
 </context>
 <context>
-    <name>AuditRows</name>
-    <message>
-        <source>Done</source>
-        <translation>已完成</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>失败</translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Object</source>
-        <translation>对象</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>结果</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>原因</translation>
-    </message>
-    <message>
-        <source>%1, from %2</source>
-        <translation>%1，来自 %2</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>之前</translation>
-    </message>
-    <message>
-        <source>After</source>
-        <translation>之后</translation>
-    </message>
-    <message>
-        <source>Command line</source>
-        <translation>命令行</translation>
-    </message>
-    <message>
-        <source>Anonymous</source>
-        <translation>匿名</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Event</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>By</source>
-        <translation>操作者</translation>
-    </message>
-    <message>
-        <source>Organisation</source>
-        <translation>组织</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Request</source>
-        <translation>请求</translation>
-    </message>
-    <message>
-        <source>Trace ID</source>
-        <translation>跟踪 ID</translation>
-    </message>
-    <message>
-        <source>Field</source>
-        <translation>字段</translation>
-    </message>
-</context>
-<context>
-    <name>AuditSentences</name>
+    <name>AuditMessages</name>
     <message>
         <source>Alert rule</source>
         <translation>告警规则</translation>
@@ -13473,14 +13368,86 @@
     </message>
 </context>
 <context>
-    <name>Bin</name>
+    <name>AuditRows</name>
     <message>
-        <source>Restore %1</source>
-        <translation>还原 %1</translation>
+        <source>Done</source>
+        <translation>已完成</translation>
     </message>
     <message>
-        <source>%1 is not among the recently deleted items.</source>
-        <translation>%1 不在最近删除的项目中。</translation>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>%1, from %2</source>
+        <translation>%1，来自 %2</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>之后</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>命令行</translation>
+    </message>
+    <message>
+        <source>Anonymous</source>
+        <translation>匿名</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>操作者</translation>
+    </message>
+    <message>
+        <source>Organisation</source>
+        <translation>组织</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Trace ID</source>
+        <translation>跟踪 ID</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>字段</translation>
     </message>
 </context>
 <context>
@@ -13510,7 +13477,7 @@
         <translation>%1 至 %2（%3）</translation>
     </message>
     <message>
-        <source>Left out: the dashboard has too many panels for one picture.</source>
+        <source>Not rendered: the dashboard has too many panels for one image.</source>
         <translation>已略去：仪表板的面板太多，一张图片放不下。</translation>
     </message>
     <message>
@@ -13664,24 +13631,24 @@
         <translation>--%1：%2 的第一行为空</translation>
     </message>
     <message>
-        <source>--%1 and --%2: expected one of them</source>
-        <translation>--%1 和 --%2：只能指定其中一个</translation>
+        <source>--%1 and --%2 cannot be used together</source>
+        <translation>--%1 和 --%2 不能同时使用</translation>
     </message>
     <message>
-        <source>--code: expected -, since others see the arguments of programs; or use --code-file</source>
+        <source>--code accepts only - (standard input), because other users can see command line arguments. You can also use --code-file</source>
         <translation>--code：应为 -，因为他人能看到程序的参数；也可使用 --code-file</translation>
     </message>
     <message>
-        <source>--password-file: expected --user, too</source>
+        <source>--password-file requires --user</source>
         <translation>--password-file：还需要指定 --user</translation>
     </message>
     <message>
-        <source>--size is &quot;%1&quot;, expected one like 1600x1000</source>
+        <source>--size is &quot;%1&quot;, expected a size such as 1600x1000</source>
         <translation>--size 的值为“%1”，应形如 1600x1000</translation>
     </message>
     <message>
-        <source>--look is &quot;%1&quot;, expected light, dark or contrast</source>
-        <translation>--look 的值为“%1”，应为 light、dark 或 contrast</translation>
+        <source>--theme is &quot;%1&quot;, expected light, dark or contrast</source>
+        <translation>--theme 为“%1”，应为 light、dark 或 contrast</translation>
     </message>
     <message>
         <source>--page is &quot;%1&quot;, expected one of %2</source>
@@ -13700,47 +13667,47 @@
         <translation>%1 参见 --help。</translation>
     </message>
     <message>
-        <source>--profile: expected a name, and no --connect</source>
+        <source>--profile requires a name and cannot be used with --connect</source>
         <translation>--profile：应为一个名称，且不带 --connect</translation>
     </message>
     <message>
-        <source>--picture: expected a file, and --connect or --profile</source>
-        <translation>--picture：应为一个文件，并带 --connect 或 --profile</translation>
+        <source>--screenshot requires a file name, and --connect or --profile</source>
+        <translation>--screenshot 需要文件名，以及 --connect 或 --profile</translation>
     </message>
     <message>
-        <source>A password, token or code: expected --connect or --profile, too</source>
+        <source>A password, token or code requires --connect or --profile</source>
         <translation>密码、令牌或代码：还应带 --connect 或 --profile</translation>
     </message>
     <message>
         <source>Usage: metrics-dashboard-console [options] [mdash://PROFILE/PAGE?object=…&amp;filter=…]
 
-Shows and administers a cluster of Metrics Dashboard. Any of its nodes will do.
+Monitors and administers a Metrics Dashboard cluster through any of its nodes.
 
 Options:
-  --profile NAME         a cluster of the list; default: the last one, unless it is production
-  --readonly             change nothing in any cluster
-  --tray                 open no window, only watch from the tray
-  --connect URL          a node, such as https://node-a:3000
-  --user NAME            who signs in, with --password-file
-  --password-file FILE   its first line is the password
-  --token-file FILE      its first line is the token of a service account
-  --code-file FILE       its first line is a one-time code; --code - reads it from standard input
+  --profile NAME         open a saved cluster profile; default: the last one used, unless it is production
+  --readonly             disable changes in all clusters
+  --tray                 monitor from the system tray without opening a window
+  --connect URL          connect to a node, such as https://node-a:3000
+  --user NAME            sign in as this user; use with --password-file
+  --password-file FILE   read the password from the first line of FILE
+  --token-file FILE      read a service account token from the first line of FILE
+  --code-file FILE       read a one-time code from the first line of FILE; --code - reads standard input
   --page PAGE            %1
-  --picture FILE         save the page as PNG as soon as its data is there, and end
-  --size WIDTHxHEIGHT    of the window, such as 1600x1000
-  --look NAME            light, dark or contrast; default: as chosen in the menu, else as the desktop
-  --language TAG         %2; default: as chosen in the menu, else as the desktop
+  --screenshot FILE      save the page as PNG when its data has loaded, then exit
+  --size WIDTHxHEIGHT    window size, such as 1600x1000
+  --theme NAME           light, dark or contrast; default: the menu setting, or the system theme
+  --language TAG         %2; default: the menu setting, or the system language
   --help, --version
 
-An address opens a cluster of the list, but never one of production.
-Without a screen: QT_QPA_PLATFORM=offscreen
+An mdash:// link opens a saved profile, unless it is a production cluster.
+To run without a display, set QT_QPA_PLATFORM=offscreen.
 </source>
         <translation>用法：metrics-dashboard-console [选项] [mdash://配置/页面?object=…&amp;filter=…]
 
 查看和管理 Metrics Dashboard 集群。连接其中任一节点即可。
 
 选项：
-  --profile NAME         列表中的一个集群；默认：上次的集群，生产环境除外
+  --profile NAME         打开已保存的集群配置；默认：上次的集群，生产环境除外
   --readonly             不更改任何集群
   --tray                 不打开窗口，仅在托盘中监视
   --connect URL          节点地址，例如 https://node-a:3000
@@ -13749,19 +13716,23 @@ Without a screen: QT_QPA_PLATFORM=offscreen
   --token-file FILE      文件的第一行是服务账号的令牌
   --code-file FILE       文件的第一行是一次性登录码；--code - 表示从标准输入读取
   --page PAGE            %1
-  --picture FILE         数据就绪后立即将页面保存为 PNG，然后退出
+  --screenshot FILE      数据就绪后立即将页面保存为 PNG，然后退出
   --size WIDTHxHEIGHT    窗口大小，例如 1600x1000
-  --look NAME            light、dark 或 contrast；默认使用菜单中的选择，否则跟随桌面
+  --theme NAME           light、dark 或 contrast；默认使用菜单中的选择，否则跟随桌面
   --language TAG         %2；默认使用菜单中的选择，否则跟随桌面
   --help, --version
 
-地址可打开列表中的集群，但不会打开生产环境的集群。
+mdash:// 链接可打开已保存的配置，但不会打开生产环境的集群。
 没有显示器时：QT_QPA_PLATFORM=offscreen
 </translation>
     </message>
     <message>
-        <source>An address: expected no --profile, --connect or --page</source>
-        <translation>使用地址时：不应同时指定 --profile、--connect 或 --page</translation>
+        <source>An mdash:// link cannot be used with --profile, --connect or --page</source>
+        <translation>mdash:// 链接不能与 --profile、--connect 或 --page 同时使用</translation>
+    </message>
+    <message>
+        <source>Older aliases: --picture for --screenshot, --look for --theme.</source>
+        <translation>旧别名：--picture 即 --screenshot，--look 即 --theme。</translation>
     </message>
 </context>
 <context>
@@ -13847,8 +13818,8 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>搜索或运行(&amp;S)…</translation>
     </message>
     <message>
-        <source>One of the first nine pages</source>
-        <translation>前九个页面之一</translation>
+        <source>Go to page 1 to 9</source>
+        <translation>转到第 1 至 9 页</translation>
     </message>
     <message>
         <source>Filter the list</source>
@@ -13993,10 +13964,6 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>此节点的版本不支持。</translation>
     </message>
     <message>
-        <source>%1 overdue, %2 failed</source>
-        <translation>%1 条逾期，%2 条失败</translation>
-    </message>
-    <message>
         <source>Yes</source>
         <translation>是</translation>
     </message>
@@ -14072,18 +14039,18 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>查询 %1</translation>
     </message>
     <message>
-        <source>place or size</source>
+        <source>position or size</source>
         <translation>位置或大小</translation>
     </message>
     <message>
-        <source>The two cannot be merged, since one of them went to another schema.</source>
+        <source>The versions cannot be merged, because they use different schemas.</source>
         <translation>两者无法合并，因为其中之一已改用另一种架构。</translation>
     </message>
 </context>
 <context>
     <name>DashboardFiles</name>
     <message>
-        <source>The answer has no dashboard.</source>
+        <source>The response contains no dashboard.</source>
         <translation>响应中没有仪表板。</translation>
     </message>
     <message>
@@ -14091,7 +14058,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>应为带标题的仪表板。</translation>
     </message>
     <message>
-        <source>It has %1, expected at most 16 MiB.</source>
+        <source>The file size is %1, expected at most 16 MiB.</source>
         <translation>其大小为 %1，最多应为 16 MiB。</translation>
     </message>
     <message>
@@ -14115,7 +14082,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>名称后应为冒号。</translation>
     </message>
     <message>
-        <source>Expected no comma before a closing bracket.</source>
+        <source>Remove the comma before the closing bracket.</source>
         <translation>右括号前不应有逗号。</translation>
     </message>
     <message>
@@ -14123,15 +14090,15 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>缺少结束引号。</translation>
     </message>
     <message>
-        <source>Expected nothing after the last bracket.</source>
+        <source>Unexpected text after the last bracket.</source>
         <translation>最后一个括号后不应有内容。</translation>
     </message>
     <message>
-        <source>Expected a value of JSON.</source>
+        <source>Expected a JSON value.</source>
         <translation>应为 JSON 值。</translation>
     </message>
     <message>
-        <source>uid is %1, expected %2. Importing a file makes another dashboard.</source>
+        <source>uid is %1, expected %2. To create another dashboard, import a file.</source>
         <translation>uid 为 %1，应为 %2。如需另一个仪表板，请导入文件。</translation>
     </message>
     <message>
@@ -14143,7 +14110,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>不是有效的仪表板：%1</translation>
     </message>
     <message>
-        <source>The import is too large: expected at most 5,000 files of 256 MiB in all.</source>
+        <source>The import is too large: expected at most 5,000 files and 256 MiB in total.</source>
         <translation>导入内容过大：最多 5,000 个文件，总计 256 MiB。</translation>
     </message>
 </context>
@@ -14429,15 +14396,15 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>HTTP 状态</translation>
     </message>
     <message>
-        <source>Request id</source>
+        <source>Request ID</source>
         <translation>请求 ID</translation>
     </message>
     <message>
-        <source>Message id</source>
+        <source>Message ID</source>
         <translation>消息 ID</translation>
     </message>
     <message>
-        <source>Version of the console</source>
+        <source>Console version</source>
         <translation>控制台版本</translation>
     </message>
 </context>
@@ -14461,10 +14428,10 @@ Without a screen: QT_QPA_PLATFORM=offscreen
     </message>
 </context>
 <context>
-    <name>HttpLine</name>
+    <name>HttpClient</name>
     <message>
-        <source>Nothing listens at %1.</source>
-        <translation>%1 上没有程序在监听。</translation>
+        <source>Connection refused by %1.</source>
+        <translation>%1 拒绝连接。</translation>
     </message>
     <message>
         <source>%1 closed the connection.</source>
@@ -14572,15 +14539,15 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>已过期。</translation>
     </message>
     <message>
-        <source>Not usable.</source>
-        <translation>不可用。</translation>
+        <source>Invalid.</source>
+        <translation>无效。</translation>
     </message>
     <message>
-        <source>Renamed.</source>
-        <translation>已改名。</translation>
+        <source>Host renamed.</source>
+        <translation>主机已重命名。</translation>
     </message>
     <message>
-        <source>Ends soon.</source>
+        <source>Expires soon.</source>
         <translation>即将到期。</translation>
     </message>
     <message>
@@ -14893,11 +14860,11 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>%1，您好：</translation>
     </message>
     <message>
-        <source>You are invited to look at the dashboards of %1 at %2.</source>
+        <source>You are invited to view the dashboards of %1 at %2.</source>
         <translation>邀请您查看 %1 的仪表板：%2</translation>
     </message>
     <message>
-        <source>%1 invites you to look at the dashboards of %2 at %3.</source>
+        <source>%1 invited you to view the dashboards of %2 at %3.</source>
         <translation>%1 邀请您查看 %2 的仪表板：%3</translation>
     </message>
     <message>
@@ -14909,11 +14876,11 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>设置密码以接受邀请</translation>
     </message>
     <message>
-        <source>The link works once, for whoever has it.</source>
+        <source>Anyone who has this link can use it, but only once.</source>
         <translation>此链接只能使用一次，任何持有者均可使用。</translation>
     </message>
     <message>
-        <source>%1 added you to the organisation %2. Sign in as before to look at its dashboards.</source>
+        <source>%1 added you to the organisation %2. Sign in with your existing account to view its dashboards.</source>
         <translation>%1 已将您加入组织 %2。照常登录即可查看其仪表板。</translation>
     </message>
     <message>
@@ -14929,7 +14896,7 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>欢迎</translation>
     </message>
     <message>
-        <source>you can sign in now. Your user name is %1.</source>
+        <source>You can now sign in. Your user name is %1.</source>
         <translation>您现在可以登录了。您的用户名是 %1。</translation>
     </message>
     <message>
@@ -14937,11 +14904,11 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>设置新密码</translation>
     </message>
     <message>
-        <source>somebody asked for a new password for the user %1 at %2.</source>
+        <source>A password reset was requested for the user %1 at %2.</source>
         <translation>有人在 %2 为用户 %1 申请了新密码。</translation>
     </message>
     <message>
-        <source>The link works once, for 20 minutes, and signs out all browsers. If it was not you who asked, there is nothing to do: the old password stays.</source>
+        <source>The link is valid for 20 minutes and can be used once. Resetting your password signs you out everywhere. If you did not request this, ignore this e-mail. Your password stays the same.</source>
         <translation>此链接只能使用一次，20 分钟内有效，使用后所有浏览器都将退出登录。如果不是您本人申请的，则无需任何操作：原密码保持不变。</translation>
     </message>
     <message>
@@ -14955,46 +14922,97 @@ Without a screen: QT_QPA_PLATFORM=offscreen
         <translation>yyyy年M月d日 HH:mm</translation>
     </message>
     <message>
-        <source>an old key of a session of yours was used at %1. This happens when somebody has copied the session from a browser, so it was ended: whoever used it has to sign in again.</source>
+        <source>An outdated token of one of your sessions was used at %1. This can mean that someone copied the session from your browser. The session was revoked, and anyone who used it must sign in again.</source>
         <translation>有人在 %1 使用了您某个会话的旧密钥。这通常意味着有人从浏览器中复制了该会话，因此该会话已被结束：使用它的人必须重新登录。</translation>
     </message>
     <message>
-        <source>When: %1 UTC
-Address: %2
+        <source>Time: %1 UTC
+IP address: %2
 Browser: %3</source>
         <translation>时间：%1 UTC
-地址：%2
+IP 地址：%2
 浏览器：%3</translation>
     </message>
     <message>
-        <source>Your session was ended</source>
+        <source>Your session was revoked</source>
         <translation>您的会话已被结束</translation>
     </message>
     <message>
-        <source>What to do: change your password, which signs out all other browsers</source>
+        <source>Change your password to sign out all other sessions</source>
         <translation>请修改密码，这会让所有其他浏览器退出登录</translation>
     </message>
     <message>
-        <source>Then look at who is signed in as you</source>
-        <translation>然后查看有谁以您的身份登录</translation>
+        <source>Then review your active sessions</source>
+        <translation>然后检查您的活动会话</translation>
+    </message>
+</context>
+<context>
+    <name>MuteTimingForm</name>
+    <message>
+        <source>Times of day</source>
+        <translation>每日时间</translation>
+    </message>
+    <message>
+        <source>Time interval %1</source>
+        <translation>时段 %1</translation>
+    </message>
+    <message>
+        <source>Days of the week</source>
+        <translation>星期</translation>
+    </message>
+    <message>
+        <source>Days of the month</source>
+        <translation>每月日期</translation>
+    </message>
+    <message>
+        <source>Months</source>
+        <translation>月份</translation>
+    </message>
+    <message>
+        <source>Years</source>
+        <translation>年份</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>时区</translation>
+    </message>
+    <message>
+        <source>Remove time interval %1</source>
+        <translation>移除时段 %1</translation>
+    </message>
+    <message>
+        <source>Add time interval</source>
+        <translation>添加时段</translation>
+    </message>
+    <message>
+        <source>Any. For example: %1</source>
+        <translation>任意。例如：%1</translation>
+    </message>
+    <message>
+        <source>UTC. For example: %1</source>
+        <translation>UTC。例如：%1</translation>
+    </message>
+    <message>
+        <source>A mute timing applies during each of its time intervals. An interval applies when all its fields match. An empty interval always applies.</source>
+        <translation>静默时段在其每个时间段内生效。所有字段都匹配时，时间段生效。空的时间段始终生效。</translation>
     </message>
 </context>
 <context>
     <name>NodeAddress</name>
     <message>
-        <source>The address is &quot;%1&quot;, expected one like https://node-a:3000</source>
-        <translation>地址为“%1”，应形如 https://node-a:3000</translation>
+        <source>&quot;%1&quot; is not a valid node URL. Expected one such as https://node-a:3000</source>
+        <translation>“%1”不是有效的节点 URL。应类似 https://node-a:3000</translation>
     </message>
 </context>
 <context>
-    <name>PageAddresses</name>
+    <name>PageUrlTexts</name>
     <message>
-        <source>The address is &quot;%1&quot;, expected one like mdash://lab/users?object=ana.</source>
-        <translation>地址为“%1”，应形如 mdash://lab/users?object=ana。</translation>
+        <source>&quot;%1&quot; is not a valid link. Expected one such as mdash://lab/users?object=ana.</source>
+        <translation>“%1”不是有效的链接。应类似 mdash://lab/users?object=ana。</translation>
     </message>
     <message>
-        <source>The page of the address is &quot;%1&quot;, expected one of %2.</source>
-        <translation>地址中的页面为“%1”，应为以下之一：%2。</translation>
+        <source>The link has the unknown page &quot;%1&quot;. Expected one of %2.</source>
+        <translation>链接中的页面“%1”未知。应为 %2 之一。</translation>
     </message>
 </context>
 <context>
@@ -15165,7 +15183,7 @@ Browser: %3</source>
         <translation>分组依据</translation>
     </message>
     <message>
-        <source>Labels, separated by commas. Three dots stand for all labels.</source>
+        <source>Labels, separated by commas. Use ... to group by all labels.</source>
         <translation>标签，以逗号分隔。三个点表示全部标签。</translation>
     </message>
     <message>
@@ -15205,7 +15223,7 @@ Browser: %3</source>
         <translation>您正在编辑所选策略。保存将存储整个策略树。</translation>
     </message>
     <message>
-        <source>Continue matching the following policies</source>
+        <source>Continue matching subsequent sibling policies</source>
         <translation>继续匹配后续策略</translation>
     </message>
     <message>
@@ -15333,11 +15351,11 @@ Browser: %3</source>
 <context>
     <name>ProfileTexts</name>
     <message>
-        <source>The nodes are %1 and %2, expected https for all or for none: each gets the password.</source>
+        <source>The nodes %1 and %2 mix http and https. Use the same scheme for all nodes, because each one receives the password.</source>
         <translation>节点为 %1 和 %2，应全部使用 https 或全部不使用：每个节点都会收到密码。</translation>
     </message>
     <message>
-        <source>There is no node, expected at least one like https://node-a:3000</source>
+        <source>Enter at least one node URL, such as https://node-a:3000</source>
         <translation>没有节点，应至少有一个，例如 https://node-a:3000</translation>
     </message>
     <message>
@@ -15349,23 +15367,23 @@ Browser: %3</source>
         <translation>颜色为“%1”，应为 %2 之一。</translation>
     </message>
     <message>
-        <source>The key is %1, expected its client certificate, too.</source>
+        <source>The private key %1 needs a client certificate.</source>
         <translation>密钥为 %1，还应提供其客户端证书。</translation>
     </message>
     <message>
-        <source>The key in %1 has a passphrase. Type it in the list of clusters.</source>
+        <source>The key in %1 is encrypted. Enter its passphrase in the Clusters window.</source>
         <translation>%1 中的密钥设有口令。请在集群列表中输入。</translation>
     </message>
     <message>
-        <source>The passphrase does not open an RSA or EC key in %1.</source>
-        <translation>该口令无法打开 %1 中的 RSA 或 EC 密钥。</translation>
+        <source>Could not decrypt an RSA or EC key in %1. Check the passphrase.</source>
+        <translation>无法解密 %1 中的 RSA 或 EC 密钥。请检查口令。</translation>
     </message>
     <message>
-        <source>%1 contains no certificate, expected one as PEM.</source>
+        <source>%1 contains no certificate in PEM format.</source>
         <translation>%1 不包含证书，应为 PEM 格式的证书。</translation>
     </message>
     <message>
-        <source>%1 contains no private key, expected an RSA or EC key as PEM.</source>
+        <source>%1 contains no private key. Expected an RSA or EC key in PEM format.</source>
         <translation>%1 不包含私钥，应为 PEM 格式的 RSA 或 EC 密钥。</translation>
     </message>
 </context>
@@ -15403,11 +15421,11 @@ Browser: %3</source>
         <translation>数据库未确认提交。</translation>
     </message>
     <message>
-        <source>The disk of the database is full.</source>
+        <source>The database disk is full.</source>
         <translation>数据库磁盘已满。</translation>
     </message>
     <message>
-        <source>The tables of the database are missing.</source>
+        <source>The database tables are missing.</source>
         <translation>数据库的表已丢失。</translation>
     </message>
     <message>
@@ -15591,7 +15609,7 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>ReversalTexts</name>
+    <name>RevertTexts</name>
     <message>
         <source>It has changed since: %1 is “%2”, expected “%3”.</source>
         <translation>该对象此后已被更改：%1 为“%2”，应为“%3”。</translation>
@@ -15652,7 +15670,7 @@ Browser: %3</source>
         <translation>%1 已被删除或重命名。</translation>
     </message>
     <message>
-        <source>The name %1 is taken. Choose another one.</source>
+        <source>The name %1 is already in use. Choose another one.</source>
         <translation>名称 %1 已被占用。请另选一个。</translation>
     </message>
     <message>
@@ -15683,35 +15701,35 @@ Browser: %3</source>
         <translation>仪表板的名称。</translation>
     </message>
     <message>
-        <source>Names the dashboard in addresses. It cannot be changed here.</source>
+        <source>Identifies the dashboard in URLs. It cannot be changed here.</source>
         <translation>在地址中标识仪表板。不能在此更改。</translation>
     </message>
     <message>
-        <source>A list of words to find it by.</source>
-        <translation>用于查找它的词语列表。</translation>
+        <source>Tags for searching and filtering.</source>
+        <translation>用于搜索和筛选的标签。</translation>
     </message>
     <message>
-        <source>The zone that times are shown in: browser, utc, or one such as Europe/Berlin.</source>
+        <source>The time zone: browser, utc, or a name such as Europe/Berlin.</source>
         <translation>显示时间所用的时区：browser、utc 或如 Europe/Berlin。</translation>
     </message>
     <message>
-        <source>What panels share of the pointer: 0 nothing, 1 the crosshair, 2 the tool tip.</source>
-        <translation>面板间共享的指针内容：0 无，1 十字线，2 工具提示。</translation>
+        <source>The graph tooltip: 0 default, 1 shared crosshair, 2 shared tooltip.</source>
+        <translation>图表提示：0 默认，1 共享十字线，2 共享提示框。</translation>
     </message>
     <message>
-        <source>The age of this JSON. Older forms are upgraded when they are shown.</source>
-        <translation>此 JSON 的格式版本。较旧的格式在显示时会升级。</translation>
+        <source>The schema version of this JSON. Older versions are upgraded for display.</source>
+        <translation>此 JSON 的架构版本。旧版本会在显示时升级。</translation>
     </message>
     <message>
-        <source>The time range that it opens with.</source>
-        <translation>打开时使用的时间范围。</translation>
+        <source>The default time range.</source>
+        <translation>默认时间范围。</translation>
     </message>
     <message>
         <source>The panels and rows.</source>
         <translation>面板和行。</translation>
     </message>
     <message>
-        <source>The variables, which queries and titles name as $name.</source>
+        <source>The variables. Use them as $name in queries and titles.</source>
         <translation>变量，查询和标题以 $name 引用它们。</translation>
     </message>
     <message>
@@ -15719,19 +15737,19 @@ Browser: %3</source>
         <translation>如 now-6h 的时间，或一个日期。</translation>
     </message>
     <message>
-        <source>A number that no other panel of the dashboard has.</source>
-        <translation>在此仪表板的面板中唯一的编号。</translation>
+        <source>The panel ID, unique within the dashboard.</source>
+        <translation>面板 ID，在仪表板内唯一。</translation>
     </message>
     <message>
-        <source>How the panel draws its data.</source>
-        <translation>面板绘制数据的方式。</translation>
+        <source>The visualization type.</source>
+        <translation>可视化类型。</translation>
     </message>
     <message>
-        <source>Place and size, in a grid of 24 columns.</source>
+        <source>Position and size in a grid of 24 columns.</source>
         <translation>在 24 列网格中的位置和大小。</translation>
     </message>
     <message>
-        <source>The type and uid of the data source; without it, the default one.</source>
+        <source>The type and uid of the data source. If omitted, the default data source is used.</source>
         <translation>数据源的类型和 uid；省略时使用默认数据源。</translation>
     </message>
     <message>
@@ -15743,11 +15761,11 @@ Browser: %3</source>
         <translation>单位、范围、颜色和阈值：defaults 用于所有字段，overrides 用于部分字段。</translation>
     </message>
     <message>
-        <source>Settings of this kind of panel.</source>
+        <source>The options of this visualization.</source>
         <translation>此类面板的设置。</translation>
     </message>
     <message>
-        <source>Steps that change the data before it is drawn, in this order.</source>
+        <source>Transformations, applied in this order before the data is drawn.</source>
         <translation>绘制前按此顺序更改数据的步骤。</translation>
     </message>
     <message>
@@ -15755,7 +15773,7 @@ Browser: %3</source>
         <translation>变量的名称：面板针对它的每个值各显示一次。</translation>
     </message>
     <message>
-        <source>The least distance of points, such as 1m.</source>
+        <source>The minimum interval between data points, such as 1m.</source>
         <translation>数据点的最小间隔，例如 1m。</translation>
     </message>
     <message>
@@ -15779,19 +15797,19 @@ Browser: %3</source>
         <translation>数据源的 uid，或如 ${source} 的变量。</translation>
     </message>
     <message>
-        <source>Names the query within its panel: A, B and so on.</source>
+        <source>Identifies the query within its panel: A, B and so on.</source>
         <translation>在面板内标识查询：A、B 等。</translation>
     </message>
     <message>
-        <source>How values are written.</source>
-        <translation>值的显示格式。</translation>
+        <source>The unit in which values are formatted.</source>
+        <translation>格式化数值所用的单位。</translation>
     </message>
     <message>
-        <source>Queries and titles name the variable as $name.</source>
+        <source>The variable name. Use it as $name in queries and titles.</source>
         <translation>查询和标题以 $name 引用该变量。</translation>
     </message>
     <message>
-        <source>How often it refreshes, such as 30s; empty for never.</source>
+        <source>The auto refresh interval, such as 30s. Empty turns it off.</source>
         <translation>刷新间隔，例如 30s；留空表示从不刷新。</translation>
     </message>
     <message>
@@ -15808,6217 +15826,7722 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>Server</name>
-    <message>
-        <source>No node is ready.</source>
-        <translation>没有就绪的节点。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 nodes are ready; not ready: %3.</source>
-        <translation>%1/%2 个节点已就绪；未就绪：%3。</translation>
-    </message>
-    <message>
-        <source>All nodes are ready, but something needs attention.</source>
-        <translation>所有节点均已就绪，但有事项需要关注。</translation>
-    </message>
-    <message>
-        <source>The node is ready.</source>
-        <translation>节点已就绪。</translation>
-    </message>
-    <message>
-        <source>All %1 nodes are ready.</source>
-        <translation>全部 %1 个节点均已就绪。</translation>
-    </message>
-    <message>
-        <source>%1 started (%2).</source>
-        <extracomment>%1: a node, %2: its version</extracomment>
-        <translation>%1 已启动（%2）。</translation>
-    </message>
-    <message>
-        <source>%1 took over %2.</source>
-        <extracomment>%1: a node, %2: a lease</extracomment>
-        <translation>%1 接管了 %2。</translation>
-    </message>
-    <message>
-        <source>A session of %1 was ended: an old token of it came from %2, so somebody may have copied the cookie.</source>
-        <translation>%1 的一个会话已被终止：收到了来自 %2 的该会话的旧令牌，Cookie 可能已被他人复制。</translation>
-    </message>
-    <message>
-        <source>%1 installed a licence for %2.</source>
-        <translation>%1 安装了授予 %2 的许可证。</translation>
-    </message>
-    <message>
-        <source>%1 removed the licence.</source>
-        <translation>%1 移除了许可证。</translation>
-    </message>
-    <message>
-        <source>The clock of %1 differs from the database&apos;s by up to %2 ms.</source>
-        <translation>%1 的时钟与数据库的时钟最多相差 %2 ms。</translation>
-    </message>
-    <message>
-        <source>Synchronise the clocks of nodes and database server, for example with chrony.</source>
-        <translation>请同步各节点与数据库服务器的时钟，例如使用 chrony。</translation>
-    </message>
-    <message>
-        <source>Nodes of releases %1 to %2 have run side by side for a day.</source>
-        <translation>版本 %1 至 %2 的节点已混合运行一天。</translation>
-    </message>
-    <message>
-        <source>Finish the upgrade: install the same version on all nodes.</source>
-        <translation>请完成升级：在所有节点上安装同一版本。</translation>
-    </message>
-    <message>
-        <source>A migration of the schema has made no progress for %1 minutes.</source>
-        <translation>数据库结构迁移已有 %1 分钟没有进展。</translation>
-    </message>
-    <message>
-        <source>Look for &quot;migration&quot; in the logs of the nodes, and for statements that wait for a lock in the database.</source>
-        <translation>请在各节点的日志中查找“migration”，并检查数据库中是否有等待锁的语句。</translation>
-    </message>
-    <message>
-        <source>Install release %1 or later on it.</source>
-        <translation>请在该节点上安装 %1 或更高版本。</translation>
-    </message>
-    <message>
-        <source>secret_key of %1 differs from the one that this cluster was made with, so it does not serve.</source>
-        <translation>%1 的 secret_key 与创建此集群时所用的不同，因此它不提供服务。</translation>
-    </message>
-    <message>
-        <source>Give it the [security] secret_key of the other nodes and restart it. A node where none is set has made its own: the file secret_key in its data folder.</source>
-        <translation>请为它设置与其他节点相同的 [security] secret_key 并重启。未设置此项的节点会自行生成一个，即其数据目录中的 secret_key 文件。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 differs from that of %3.</source>
-        <extracomment>%1: a setting, %2 and %3: nodes</extracomment>
-        <translation>%2 的 %1 与 %3 的不一致。</translation>
-    </message>
-    <message>
-        <source>%1 differs between %2.</source>
-        <extracomment>%1: a setting, %2: nodes</extracomment>
-        <translation>%1 在 %2 之间不一致。</translation>
-    </message>
-    <message>
-        <source>The provisioning files of %1 are not those of %2, which are applied.</source>
-        <translation>%1 的预配文件与 %2 的不一致，当前应用的是后者。</translation>
-    </message>
-    <message>
-        <source>The provisioning files differ between %1, so no change of them is applied.</source>
-        <translation>预配文件在 %1 之间不一致，因此不会应用对它们的任何更改。</translation>
-    </message>
-    <message>
-        <source>Put the licence there that the vendor sent for this address, or take the setting away; what holds goes on.</source>
-        <translation>请在该处放入供应商为此地址签发的许可证，或移除该设置项；当前生效的内容不受影响。</translation>
-    </message>
-    <message>
-        <source>Let the nodes reach PostgreSQL without a pooler in transaction mode, or use one in session mode.</source>
-        <translation>请让节点不经事务模式的连接池访问 PostgreSQL，或改用会话模式的连接池。</translation>
-    </message>
-    <message>
-        <source>Start Redis, or correct [live] ha_engine_address; nothing is lost meanwhile.</source>
-        <translation>请启动 Redis，或更正 [live] ha_engine_address；在此期间不会丢失任何内容。</translation>
-    </message>
-    <message>
-        <source>The queries gave data, but the transformations leave none of it.</source>
-        <translation>查询返回了数据，但经过转换后没有剩余数据。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 categories are shown.</source>
-        <translation>仅显示 %2 个类别中的前 %1 个。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 rows are shown.</source>
-        <translation>仅显示 %2 行中的前 %1 行。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 series are shown.</source>
-        <translation>仅显示 %2 个序列中的前 %1 个。</translation>
-    </message>
-    <message>
-        <source>The first %1 rows are shown.</source>
-        <translation>仅显示前 %1 行。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 lines are shown.</source>
-        <translation>仅显示 %2 行中的 %1 行。</translation>
-    </message>
-    <message>
-        <source>Each candle stands for %1 rows.</source>
-        <translation>每根 K 线代表 %1 行数据。</translation>
-    </message>
-    <message>
-        <source>Icons and figures are drawn as plain shapes, pictures are not loaded, and buttons call nothing.</source>
-        <translation>图标和图形以简单形状绘制，图片不会加载，按钮不会发起调用。</translation>
-    </message>
-    <message>
-        <source>The layer of type %1 is not drawn.</source>
-        <translation>未绘制 %1 类型的图层。</translation>
-    </message>
-    <message>
-        <source>Of the layer of type %1 only the places are drawn.</source>
-        <translation>%1 类型的图层仅绘制了地点。</translation>
-    </message>
-    <message>
-        <source>Rows without a known place are left out: %1.</source>
-        <translation>已略去地点未知的行：%1。</translation>
-    </message>
-    <message>
-        <source>The series have no names to show; their values are shown.</source>
-        <translation>序列没有可显示的名称，改为显示其值。</translation>
-    </message>
-    <message>
-        <source>Of %1 points a series, the least and greatest of each pixel are shown.</source>
-        <translation>每个序列有 %1 个数据点，仅显示每个像素内的最小值和最大值。</translation>
-    </message>
-    <message>
-        <source>The series have too many different times to show each point: the least and greatest of short stretches are shown.</source>
-        <translation>各序列的时间点过多，无法逐点显示：仅显示每一小段内的最小值和最大值。</translation>
-    </message>
-    <message>
-        <source>%1 value is no finite number and left out.</source>
-        <extracomment>%1: the number 1</extracomment>
-        <translation>有 %1 个值不是有限数，已略去。</translation>
-    </message>
-    <message>
-        <source>%1 values are no finite number and left out.</source>
-        <translation>有 %1 个值不是有限数，已略去。</translation>
-    </message>
-    <message>
-        <source>The data has no time and number to draw. A table may show it.</source>
-        <translation>数据中没有可绘制的时间和数值。可尝试用表格显示。</translation>
-    </message>
-    <message>
-        <source>Of rows with the same x the last is shown. An XY chart shows them all.</source>
-        <translation>x 相同的行仅显示最后一行。XY 图可显示全部。</translation>
-    </message>
-    <message>
-        <source>The dashboard has or repeats to more than %1 panels; the rest is left out</source>
-        <translation>仪表板的面板（含重复生成的）超过 %1 个，其余已略去</translation>
-    </message>
-    <message>
-        <source>Only the first 2,000,000 points are shown: choose a shorter time range or fewer series.</source>
-        <translation>仅显示前 2,000,000 个数据点：请缩短时间范围或减少序列。</translation>
-    </message>
-    <message>
-        <source>The panel&apos;s relative time (timeFrom) &quot;%1&quot; is not applied: expected one like 6h, now/d or now-2y/y.</source>
-        <translation>未应用面板的相对时间（timeFrom）“%1”：应形如 6h、now/d 或 now-2y/y。</translation>
-    </message>
-    <message>
-        <source>The panel&apos;s time shift (timeShift) &quot;%1&quot; is not applied: expected one like 1d or 1M/M.</source>
-        <translation>未应用面板的时间偏移（timeShift）“%1”：应形如 1d 或 1M/M。</translation>
-    </message>
-    <message>
-        <source>The filters are not applied to data sources of type %1.</source>
-        <translation>筛选条件不会应用于 %1 类型的数据源。</translation>
-    </message>
-    <message>
-        <source>The data of this panel may be incomplete.</source>
-        <translation>此面板的数据可能不完整。</translation>
-    </message>
-    <message>
-        <source>A part of this panel&apos;s data could not be read.</source>
-        <translation>无法读取此面板的部分数据。</translation>
-    </message>
-    <message>
-        <source>The answer is partial: some of the data source&apos;s storage nodes did not answer.</source>
-        <translation>结果不完整：数据源的部分存储节点未响应。</translation>
-    </message>
-    <message>
-        <source>Bars need a number, and a text or time to stand along</source>
-        <translation>柱状图需要数值，以及用作类别轴的文本或时间</translation>
-    </message>
-    <message>
-        <source>A histogram needs numbers</source>
-        <translation>直方图需要数值</translation>
-    </message>
-    <message>
-        <source>Candles need a time and a price</source>
-        <translation>K 线图需要时间和价格</translation>
-    </message>
-    <message>
-        <source>The canvas has no elements</source>
-        <translation>画布中没有元素</translation>
-    </message>
-    <message>
-        <source>No row has a place on the map</source>
-        <translation>没有任何一行能在地图上定位</translation>
-    </message>
-    <message>
-        <source>A node graph needs edges with the fields source and target, or nodes with the field id</source>
-        <translation>节点图需要带 source 和 target 字段的边，或带 id 字段的节点</translation>
-    </message>
-    <message>
-        <source>A trend needs numbers in one field for x, and in another for y</source>
-        <translation>趋势图需要一个数值字段作为 x，另一个作为 y</translation>
-    </message>
-    <message>
-        <source>A trend needs numbers in the field %1 for x, and in another for y</source>
-        <translation>趋势图需要字段 %1 中的数值作为 x，另一个数值字段作为 y</translation>
-    </message>
-    <message>
-        <source>An XY chart needs a number for x and one for y in the same row</source>
-        <translation>XY 图需要同一行中有分别作为 x 和 y 的数值</translation>
-    </message>
-    <message>
-        <source>Panels of type %1 cannot be drawn here</source>
-        <translation>无法在此绘制 %1 类型的面板</translation>
-    </message>
-    <message>
-        <source>Panels of type %1 cannot be drawn here.</source>
-        <translation>无法在此绘制 %1 类型的面板。</translation>
-    </message>
-    <message>
-        <source>The dashboard does not say what kind of panel this is: that of a library panel must be part of it.</source>
-        <translation>仪表板未指明此面板的类型：库面板的类型必须包含在仪表板中。</translation>
-    </message>
-    <message>
-        <source>The panel whose result is shown here is not there</source>
-        <translation>此处所用结果的来源面板不存在</translation>
-    </message>
-    <message>
-        <source>The query is for data sources of type %1, but its data source is of type %2.</source>
-        <translation>此查询适用于 %1 类型的数据源，但其数据源的类型是 %2。</translation>
-    </message>
-    <message>
-        <source>Data sources of type %1 cannot be asked by this version.</source>
-        <translation>当前版本无法查询 %1 类型的数据源。</translation>
-    </message>
-    <message>
-        <source>The data of this panel could not be read.</source>
-        <translation>无法读取此面板的数据。</translation>
-    </message>
-    <message>
-        <source>Only %1 panels are drawn at once: open fewer rows or choose fewer values.</source>
-        <translation>一次最多绘制 %1 个面板：请少展开一些行，或少选一些值。</translation>
-    </message>
-    <message>
-        <source>The answers for this dashboard are larger than 256 MiB: choose a shorter time range.</source>
-        <translation>此仪表板的查询结果超过 256 MiB：请缩短时间范围。</translation>
-    </message>
-    <message>
-        <source>Internal error</source>
-        <translation>内部错误</translation>
-    </message>
-    <message>
-        <source>Data source not found</source>
-        <translation>未找到数据源</translation>
-    </message>
-    <message>
-        <source>Data source is working</source>
-        <translation>数据源工作正常</translation>
-    </message>
-    <message>
-        <source>Data source successfully connected.</source>
-        <translation>已成功连接数据源。</translation>
-    </message>
-    <message>
-        <source>Database Connection OK</source>
-        <translation>数据库连接正常</translation>
-    </message>
-    <message>
-        <source>The built-in data source is working</source>
-        <translation>内置数据源工作正常</translation>
-    </message>
-    <message>
-        <source>The data source answered HTTP status %1</source>
-        <translation>数据源返回了 HTTP 状态码 %1</translation>
-    </message>
-    <message>
-        <source>The data source redirects to another address (HTTP status %1): expected a URL that answers itself</source>
-        <translation>数据源重定向到了另一个地址（HTTP 状态码 %1）：应使用能直接响应的 URL</translation>
-    </message>
-    <message>
-        <source>The data source refused our credentials (HTTP status %1)</source>
-        <translation>数据源拒绝了所提供的凭据（HTTP 状态码 %1）</translation>
-    </message>
-    <message>
-        <source>The data source&apos;s answer is not that of %1 (HTTP status %2)</source>
-        <translation>数据源的响应不是 %1 的响应（HTTP 状态码 %2）</translation>
-    </message>
-    <message>
-        <source>The data source&apos;s answer is not that of a Prometheus API</source>
-        <translation>数据源的响应不是 Prometheus API 的响应</translation>
-    </message>
-    <message>
-        <source>The data source&apos;s answer is not that of an InfluxDB (HTTP status %1)</source>
-        <translation>数据源的响应不是 InfluxDB 的响应（HTTP 状态码 %1）</translation>
-    </message>
-    <message>
-        <source>User with email &apos;%1&apos; or username &apos;%2&apos; already exists</source>
-        <translation>邮箱为“%1”或用户名为“%2”的用户已存在</translation>
-    </message>
-    <message>
-        <source>User not found</source>
-        <translation>未找到用户</translation>
-    </message>
-    <message>
-        <source>User is already added to this team</source>
-        <translation>用户已在此团队中</translation>
-    </message>
-    <message>
-        <source>User is already member of this organization</source>
-        <translation>用户已是此组织的成员</translation>
-    </message>
-    <message>
-        <source>Team name taken</source>
-        <translation>团队名称已被占用</translation>
-    </message>
-    <message>
-        <source>Organization name taken</source>
-        <translation>组织名称已被占用</translation>
-    </message>
-    <message>
-        <source>Cannot assign a role higher than user&apos;s role</source>
-        <translation>不能分配高于自身角色的角色</translation>
-    </message>
-    <message>
-        <source>Cannot change role so that there is no organization admin left</source>
-        <translation>无法更改角色：组织必须至少保留一名管理员</translation>
-    </message>
-    <message>
-        <source>Cannot remove last organization admin</source>
-        <translation>不能移除组织的最后一名管理员</translation>
-    </message>
-    <message>
-        <source>cannot disable last server administrator</source>
-        <translation>不能禁用最后一名服务器管理员</translation>
-    </message>
-    <message>
-        <source>cannot delete last server administrator</source>
-        <translation>不能删除最后一名服务器管理员</translation>
-    </message>
-    <message>
-        <source>a folder cannot be moved into itself or a folder inside it</source>
-        <translation>不能将文件夹移入其自身或其子文件夹</translation>
-    </message>
-    <message>
-        <source>folder cannot be deleted: folder contains alert rules</source>
-        <translation>无法删除文件夹：其中包含告警规则</translation>
-    </message>
-    <message>
-        <source>Passwords do not match</source>
-        <translation>两次输入的密码不一致</translation>
-    </message>
-    <message>
-        <source>The settings still name the database that was left; without it the node would not find the new one at its next start.</source>
-        <translation>设置中仍是已迁出的数据库；如果没有它，节点下次启动时将找不到新数据库。</translation>
-    </message>
-    <message>
-        <source>Set [database] url to the new database, and restart the node.</source>
-        <translation>请将 [database] url 设为新数据库，然后重启节点。</translation>
-    </message>
-    <message>
-        <source>The licence is valid until %1.</source>
-        <translation>许可证有效期至 %1。</translation>
-    </message>
-    <message>
-        <source>The licence begins on %1.</source>
-        <translation>许可证于 %1 生效。</translation>
-    </message>
-    <message>
-        <source>The licence ended on %1.</source>
-        <translation>许可证已于 %1 到期。</translation>
-    </message>
-    <message>
-        <source>The licence is for %1, and this installation is %2 ([server] root_url).</source>
-        <translation>该许可证属于 %1，而此安装是 %2（[server] root_url）。</translation>
-    </message>
-    <message>
-        <source>This installation was renamed from %1 to %2. Its licence holds until %3.</source>
-        <translation>此安装已从 %1 改名为 %2。其许可证有效至 %3。</translation>
-    </message>
-    <message>
-        <source>That is no licence: expected the text that the vendor sent, three parts with dots between them.</source>
-        <translation>这不是许可证：应为供应商发来的文本，由点号分隔的三部分组成。</translation>
-    </message>
-    <message>
-        <source>The licence was changed after it was signed, or is not complete.</source>
-        <translation>该许可证在签名后被修改过，或不完整。</translation>
-    </message>
-    <message>
-        <source>The licence that holds was issued later than this one. To go back to this one, remove the other first.</source>
-        <translation>现行许可证的签发时间晚于此许可证。要换回此许可证，请先移除现行的。</translation>
-    </message>
-    <message>
-        <source>The database&apos;s clock was set back by more than a day. Until it is right again, the licence is judged by the latest time that it has shown.</source>
-        <translation>数据库时钟被回拨超过一天。在恢复正确之前，许可证按它显示过的最晚时间判定。</translation>
-    </message>
-    <message>
-        <source>Send the vendor a request file, and install the answer. Dashboards and alerts go on either way.</source>
-        <translation>请将申请文件发给供应商，并安装其答复。无论如何，仪表板和告警都会继续运行。</translation>
-    </message>
-    <message>
-        <source>Install another licence, or remove this one. Dashboards and alerts go on either way.</source>
-        <translation>请安装其他许可证或移除此许可证。无论如何，仪表板和告警都会继续运行。</translation>
-    </message>
-    <message>
-        <source>The nodes do not agree about the licence.</source>
-        <translation>各节点对许可证的判断不一致。</translation>
-    </message>
-    <message>
-        <source>%1 did not answer: it is busy, cut off, or of an older release.</source>
-        <translation>%1 没有响应：它繁忙、失联或版本较旧。</translation>
-    </message>
-    <message>
-        <source>builtin role</source>
-        <translation>内置角色</translation>
-    </message>
-    <message>
-        <source>failed to set %L1 permission: expected %L2 or nothing, got &quot;%3&quot;</source>
-        <translation>无法设置权限（%L1）：应为 %L2 或留空，实际为“%3”</translation>
-    </message>
-    <message>
-        <source>failed to set builtin role permission: expected the role Viewer, Editor or Admin, got &quot;%1&quot;</source>
-        <translation>无法设置内置角色的权限：应为角色 Viewer、Editor 或 Admin，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>Not found</source>
-        <translation>未找到</translation>
-    </message>
-    <message>
-        <source>a permission on a service account needs a userId or a teamId</source>
-        <translation>服务账号的权限需要 userId 或 teamId</translation>
-    </message>
-    <message>
-        <source>a permission on a team needs a userId</source>
-        <translation>团队的权限需要 userId</translation>
-    </message>
-    <message>
-        <source>Viewer, Editor or Admin</source>
-        <translation>Viewer、Editor 或 Admin</translation>
-    </message>
-    <message>
-        <source>items[%1] names a user, a team or a role: expected exactly one of them</source>
-        <translation>items[%1] 用于指定用户、团队或角色：应恰好指定其中一项</translation>
-    </message>
-    <message>
-        <source>signed in</source>
-        <translation>已登录</translation>
-    </message>
-    <message>
-        <source>a person</source>
-        <translation>个人用户</translation>
-    </message>
-    <message>
-        <source>server administrators</source>
-        <translation>服务器管理员</translation>
-    </message>
-    <message>
-        <source>%L1 or %L2</source>
-        <translation>%L1 或 %L2</translation>
-    </message>
-    <message>
-        <source>expected one of %1, got &quot;%2&quot;</source>
-        <translation>应为 %1 之一，实际为“%2”</translation>
-    </message>
-    <message>
-        <source>expected dashboard_uid with it</source>
-        <translation>应同时提供 dashboard_uid</translation>
-    </message>
-    <message>
-        <source>a time such as 2030-01-31T12:00:00Z</source>
-        <translation>形如 2030-01-31T12:00:00Z 的时间</translation>
-    </message>
-    <message>
-        <source>at most 190 characters</source>
-        <translation>最多 190 个字符</translation>
-    </message>
-    <message>
-        <source>silence failed validation: %L1</source>
-        <translation>静默无效：%L1</translation>
-    </message>
-    <message>
-        <source>silence not found</source>
-        <translation>未找到静默</translation>
-    </message>
-    <message>
-        <source>expected at least one</source>
-        <translation>应至少有一项</translation>
-    </message>
-    <message>
-        <source>expected one that an alert without labels does not match, else everything would be silenced</source>
-        <translation>应有一个不匹配无标签告警的条件，否则所有告警都会被静默</translation>
-    </message>
-    <message>
-        <source>expected a time after startsAt</source>
-        <translation>应为晚于 startsAt 的时间</translation>
-    </message>
-    <message>
-        <source>expected a time in the future</source>
-        <translation>应为将来的时间</translation>
-    </message>
-    <message>
-        <source>the database cannot be reached</source>
-        <translation>无法连接数据库</translation>
-    </message>
-    <message>
-        <source>cursor is &quot;%1&quot;, expected what a page before called &quot;next&quot;</source>
-        <translation>cursor 为“%1”，应为前一页中“next”的值</translation>
-    </message>
-    <message>
-        <source>it had arrived before</source>
-        <translation>消息此前已送达</translation>
-    </message>
-    <message>
-        <source>the database is away</source>
-        <translation>数据库不可用</translation>
-    </message>
-    <message>
-        <source>by its settings there was nothing to send</source>
-        <translation>按其设置，没有需要发送的内容</translation>
-    </message>
-    <message>
-        <source>expected 0 to %1, got %2</source>
-        <translation>应为 0 到 %1，实际为 %2</translation>
-    </message>
-    <message>
-        <source>expected 0 or more, got %1</source>
-        <translation>应不小于 0，实际为 %1</translation>
-    </message>
-    <message>
-        <source>there is no data source with uid &quot;%1&quot;</source>
-        <translation>没有 uid 为“%1”的数据源</translation>
-    </message>
-    <message>
-        <source>the number of a version</source>
-        <translation>版本号</translation>
-    </message>
-    <message>
-        <source>the rule has no version %1</source>
-        <translation>该规则没有版本 %1</translation>
-    </message>
-    <message>
-        <source>the bin has no rule with uid &quot;%1&quot;</source>
-        <translation>回收站中没有 uid 为“%1”的规则</translation>
-    </message>
-    <message>
-        <source>%1 series: a rule may watch %2 at most</source>
-        <translation>%1 个序列：一条规则最多可监视 %2 个</translation>
-    </message>
-    <message>
-        <source>query %1 gave %L2</source>
-        <translation>查询 %1 返回了 %L2</translation>
-    </message>
-    <message>
-        <source>query %1: %L2</source>
-        <translation>查询 %1：%L2</translation>
-    </message>
-    <message>
-        <source>expression %1: %L2</source>
-        <translation>表达式 %1：%L2</translation>
-    </message>
-    <message>
-        <source>the condition is none of the rule&apos;s queries and expressions</source>
-        <translation>该条件不是此规则的任何查询或表达式</translation>
-    </message>
-    <message>
-        <source>another node has gone on with the rule</source>
-        <translation>另一个节点已接手此规则</translation>
-    </message>
-    <message>
-        <source>writing to %1: %L2</source>
-        <translation>写入 %1：%L2</translation>
-    </message>
-    <message>
-        <source>the data source did not answer within %1 s</source>
-        <translation>数据源未在 %1 秒内响应</translation>
-    </message>
-    <message>
-        <source>%1 %2: %3 cannot be read, so it stays as it is</source>
-        <translation>%1 %2：无法解析 %3，因此保持原样</translation>
-    </message>
-    <message>
-        <source>target_datasource_uid names one of type %1, expected a Prometheus</source>
-        <translation>target_datasource_uid 指向类型为 %1 的数据源，应为 Prometheus</translation>
-    </message>
-    <message>
-        <source>the data source has allowAsRecordingRulesTarget switched off</source>
-        <translation>该数据源已关闭 allowAsRecordingRulesTarget</translation>
-    </message>
-    <message>
-        <source>the data source answered %1: %2</source>
-        <translation>数据源返回 %1：%2</translation>
-    </message>
-    <message>
-        <source>a mapping</source>
-        <translation>映射</translation>
-    </message>
-    <message>
-        <source>a duration such as 1m</source>
-        <translation>形如 1m 的时长</translation>
-    </message>
-    <message>
-        <source>text by which the rule is known</source>
-        <translation>用于标识该规则的文本</translation>
-    </message>
-    <message>
-        <source>%1 was not applied: an earlier rule has its uid %2</source>
-        <translation>未应用 %1：前面已有规则使用其 uid %2</translation>
-    </message>
-    <message>
-        <source>%L1 was not applied: %L2</source>
-        <translation>未应用 %L1：%L2</translation>
-    </message>
-    <message>
-        <source>rule group %1</source>
-        <translation>规则组 %1</translation>
-    </message>
-    <message>
-        <source>the release of rules that no file has any more</source>
-        <translation>释放已不在任何文件中的规则</translation>
-    </message>
-    <message>
-        <source>expected json, yaml or hcl, got &quot;%1&quot;</source>
-        <translation>应为 json、yaml 或 hcl，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>there is no such alert rule</source>
-        <translation>没有这条告警规则</translation>
-    </message>
-    <message>
-        <source>there is no mute timing &quot;%1&quot;</source>
-        <translation>没有时间表“%1”</translation>
-    </message>
-    <message>
-        <source>mute timing %1</source>
-        <translation>时间表 %1</translation>
-    </message>
-    <message>
-        <source>template %1</source>
-        <translation>模板 %1</translation>
-    </message>
-    <message>
-        <source>contact point %1</source>
-        <translation>联络点 %1</translation>
-    </message>
-    <message>
-        <source>the matchers of the root are left out, since it takes every alert</source>
-        <translation>根策略接收所有告警，因此其匹配条件已略去</translation>
-    </message>
-    <message>
-        <source>the release of what no file has any more</source>
-        <translation>释放已不在任何文件中的内容</translation>
-    </message>
-    <message>
-        <source>worseByPercent is %1, expected 0 or more</source>
-        <translation>worseByPercent 为 %1，应不小于 0</translation>
-    </message>
-    <message>
-        <source>idleMinutes is %1, expected 0 to %2</source>
-        <translation>idleMinutes 为 %1，应为 0 到 %2</translation>
-    </message>
-    <message>
-        <source>no alert of rule &quot;%1&quot; fires with the fingerprint &quot;%2&quot;</source>
-        <translation>规则“%1”没有指纹为“%2”且正在告警中的告警</translation>
-    </message>
-    <message>
-        <source>acknowledged by %1 at %2</source>
-        <translation>已由 %1 认领，时间为 %2</translation>
-    </message>
-    <message>
-        <source>silenced by %1 until %2</source>
-        <translation>被 %1 静默至 %2</translation>
-    </message>
-    <message>
-        <source>inhibited by %1</source>
-        <translation>被 %1 抑制</translation>
-    </message>
-    <message>
-        <source>inhibited by another alert</source>
-        <translation>被另一个告警抑制</translation>
-    </message>
-    <message>
-        <source>that it fires</source>
-        <translation>触发通知</translation>
-    </message>
-    <message>
-        <source>%L1, and not again while it is %L2</source>
-        <translation>%L1；在以下情况持续期间不再通知：%L2</translation>
-    </message>
-    <message>
-        <source>%L1, and unchanged since</source>
-        <translation>%L1，此后没有变化</translation>
-    </message>
-    <message>
-        <source>that it resolved</source>
-        <translation>恢复通知</translation>
-    </message>
-    <message>
-        <source>at is %1, expected an instant of the last 30 days</source>
-        <translation>at 为 %1，应为最近 30 天内的时刻</translation>
-    </message>
-    <message>
-        <source>expected the uid of an alert rule, or &quot;(received)&quot;, got none</source>
-        <translation>应为告警规则的 uid 或“(received)”，但未提供</translation>
-    </message>
-    <message>
-        <source>expected at most %1 each of receivers, integrations, timings, templates and inhibit rules, got %2</source>
-        <translation>接收方、集成、时间表、模板和抑制规则各自最多 %1 个，实际为 %2 个</translation>
-    </message>
-    <message>
-        <source>not read: %L1</source>
-        <translation>未读取：%L1</translation>
-    </message>
-    <message>
-        <source>somebody changed contact points or policies meanwhile: import again</source>
-        <translation>期间有人修改了联络点或策略：请重新导入</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1, got %2</source>
-        <translation>应为 1 到 %1，实际为 %2</translation>
-    </message>
-    <message>
-        <source>would be taken over: rules %1, recording rules %2, contact points %3, policies %4, timings %5, templates %6, inhibit rules %7</source>
-        <translation>将导入：规则 %1，记录规则 %2，联络点 %3，策略 %4，时间表 %5，模板 %6，抑制规则 %7</translation>
-    </message>
-    <message>
-        <source>taken over: rules %1, recording rules %2, contact points %3, policies %4, timings %5, templates %6, inhibit rules %7</source>
-        <translation>已导入：规则 %1，记录规则 %2，联络点 %3，策略 %4，时间表 %5，模板 %6，抑制规则 %7</translation>
-    </message>
-    <message>
-        <source>would make a storm of messages, and is 1s here</source>
-        <translation>会造成消息风暴，此处改为 1s</translation>
-    </message>
-    <message>
-        <source>the export hides the secret %1: export with decrypt=true, or enter it here</source>
-        <translation>导出内容隐藏了机密 %1：请使用 decrypt=true 导出，或在此处输入</translation>
-    </message>
-    <message>
-        <source>an import has one tree, that of %1</source>
-        <translation>一次导入只有一棵策略树，即 %1 中的那棵</translation>
-    </message>
-    <message>
-        <source>expected the name of one at the root, got none</source>
-        <translation>根策略应指定一个名称，但未提供</translation>
-    </message>
-    <message>
-        <source>the root takes every alert</source>
-        <translation>根策略接收所有告警</translation>
-    </message>
-    <message>
-        <source>e-mail leaves as the section [smtp] of the settings says</source>
-        <translation>邮件按设置中的 [smtp] 部分发送</translation>
-    </message>
-    <message>
-        <source>files of the old machine are not read: expected the value itself in %1</source>
-        <translation>不会读取旧机器上的文件：应在 %1 中直接给出值</translation>
-    </message>
-    <message>
-        <source>there is no such setting here</source>
-        <translation>此处没有这项设置</translation>
-    </message>
-    <message>
-        <source>expected an api_key and a routing_key that is no template</source>
-        <translation>应提供 api_key 以及不是模板的 routing_key</translation>
-    </message>
-    <message>
-        <source>expected at most 16 KiB</source>
-        <translation>最多 16 KiB</translation>
-    </message>
-    <message>
-        <source>there is no integration for %1 here</source>
-        <translation>此处没有用于 %1 的集成</translation>
-    </message>
-    <message>
-        <source>expected at most %1 integrations</source>
-        <translation>最多 %1 个集成</translation>
-    </message>
-    <message>
-        <source>expected the values themselves in settings</source>
-        <translation>应在 settings 中直接给出值</translation>
-    </message>
-    <message>
-        <source>an import adds groups, contactPoints, policies, muteTimes and templates, and deletes nothing</source>
-        <translation>导入只添加 groups、contactPoints、policies、muteTimes 和 templates，不删除任何内容</translation>
-    </message>
-    <message>
-        <source>there is more to say than these %1 notes</source>
-        <translation>除这 %1 条说明外还有更多</translation>
-    </message>
-    <message>
-        <source>names a variable, which an import does not fill in: expected its value</source>
-        <translation>引用了变量，而导入不会替换变量：应给出其值</translation>
-    </message>
-    <message>
-        <source>expected base64, got other characters</source>
-        <translation>应为 base64，实际含有其他字符</translation>
-    </message>
-    <message>
-        <source>expected a list of things about alerting, got none of them</source>
-        <translation>应为告警相关内容的列表，但其中没有此类内容</translation>
-    </message>
-    <message>
-        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got none of them</source>
-        <translation>应为 Prometheus 规则（groups）、Alertmanager 配置（route）、模板或 Grafana 的导出文件，但都不是</translation>
-    </message>
-    <message>
-        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or an export of Grafana, got a resource of kind %1</source>
-        <translation>应为 Prometheus 规则（groups）、Alertmanager 配置（route）、模板或 Grafana 的导出文件，实际为 %1 类型的资源</translation>
-    </message>
-    <message>
-        <source>expected a document about alerting, got none</source>
-        <translation>应为告警相关的文档，但未提供</translation>
-    </message>
-    <message>
-        <source>the file has %1 bytes: at most 8 MiB are accepted</source>
-        <translation>文件有 %1 字节：最多允许 8 MiB</translation>
-    </message>
-    <message>
-        <source>expected the files %1 among those of the import</source>
-        <translation>导入的文件中应包含 %1</translation>
-    </message>
-    <message>
-        <source>it was changed here since it was imported</source>
-        <translation>导入之后已在此处被修改</translation>
-    </message>
-    <message>
-        <source>contact point</source>
-        <translation>联络点</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 characters that the files give to no other, got &quot;%2&quot;</source>
-        <translation>应为 1 到 %1 个字符且在文件中不重复的名称，实际为“%2”</translation>
-    </message>
-    <message>
-        <source>is called &quot;%1&quot; here, since its name is taken</source>
-        <translation>因名称已被占用，此处命名为“%1”</translation>
-    </message>
-    <message>
-        <source>integrations of type %1 are stored, but send nothing</source>
-        <translation>类型为 %1 的集成会被保存，但不发送任何消息</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is defined by the template &quot;%2&quot; already</source>
-        <translation>“%1”已由模板“%2”定义</translation>
-    </message>
-    <message>
-        <source>it is set to %1 here</source>
-        <translation>此处已设置为 %1</translation>
-    </message>
-    <message>
-        <source>replaces the tree of an earlier import</source>
-        <translation>将替换先前导入的策略树</translation>
-    </message>
-    <message>
-        <source>a tool writes the policies by the provisioning API: it has to keep the route with %1</source>
-        <translation>有工具通过预配 API 写入策略：它必须保留带有 %1 的路由</translation>
-    </message>
-    <message>
-        <source>an entry without a name</source>
-        <translation>没有名称的条目</translation>
-    </message>
-    <message>
-        <source>expected either alert or record, got both</source>
-        <translation>应只有 alert 或 record 之一，实际两者都有</translation>
-    </message>
-    <message>
-        <source>expected either alert or record, got neither</source>
-        <translation>应有 alert 或 record 之一，实际两者都没有</translation>
-    </message>
-    <message>
-        <source>expected the name of the group, got none</source>
-        <translation>应为规则组的名称，但未提供</translation>
-    </message>
-    <message>
-        <source>expected at most 100, of 16 KiB together</source>
-        <translation>最多 100 个，合计不超过 16 KiB</translation>
-    </message>
-    <message>
-        <source>alerts are not relabelled here, so external_labels are left out too</source>
-        <translation>此处不会对告警重写标签，因此 external_labels 也已略去</translation>
-    </message>
-    <message>
-        <source>expected at most 1 KiB</source>
-        <translation>最多 1 KiB</translation>
-    </message>
-    <message>
-        <source>$externalLabels stay empty: expected the prometheus.yml that has them among the files</source>
-        <translation>$externalLabels 保持为空：文件中应包含定义它们的 prometheus.yml</translation>
-    </message>
-    <message>
-        <source>stays as it is written: %1</source>
-        <translation>保持原样：%1</translation>
-    </message>
-    <message>
-        <source>expected the data source that the rules ask (of type prometheus: none yet), got &quot;%1&quot;</source>
-        <translation>应为规则所查询的数据源（类型为 prometheus 的：尚无），实际为“%1”</translation>
-    </message>
-    <message>
-        <source>expected the data source that the rules ask (of type prometheus: %1), got &quot;%2&quot;</source>
-        <translation>应为规则所查询的数据源（类型为 prometheus 的：%1），实际为“%2”</translation>
-    </message>
-    <message>
-        <source>expected a folder that exists, got &quot;%1&quot;</source>
-        <translation>应为已存在的文件夹，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>is evaluated each %1 instead of %2: intervals are multiples of 10s, from min_interval on</source>
-        <translation>每 %1 而不是每 %2 评估一次：间隔须为 10s 的倍数，且不小于 min_interval</translation>
-    </message>
-    <message>
-        <source>ask &quot;%1&quot; instead</source>
-        <translation>改为查询“%1”</translation>
-    </message>
-    <message>
-        <source>fail until there is</source>
-        <translation>在该数据源存在之前会失败</translation>
-    </message>
-    <message>
-        <source>recording rules are paused: resume them when the old system has ceased to record</source>
-        <translation>记录规则已暂停：请在旧系统停止记录后恢复它们</translation>
-    </message>
-    <message>
-        <source>the rule &quot;%1&quot; was made or changed here</source>
-        <translation>规则“%1”是在此处创建或修改的</translation>
-    </message>
-    <message>
-        <source>the mail server is slow: the other addresses follow</source>
-        <translation>邮件服务器较慢：其余地址稍后发送</translation>
-    </message>
-    <message>
-        <source>the contact point still has its placeholder address: set a real one</source>
-        <translation>联络点仍在使用占位地址：请设置真实地址</translation>
-    </message>
-    <message>
-        <source>no e-mail can be sent: set up [smtp] in the configuration</source>
-        <translation>无法发送邮件：请在配置中设置 [smtp]</translation>
-    </message>
-    <message>
-        <source>expected at least one e-mail address</source>
-        <translation>应至少有一个邮箱地址</translation>
-    </message>
-    <message>
-        <source>no admin configuration available</source>
-        <translation>没有可用的管理配置</translation>
-    </message>
-    <message>
-        <source>a data source of the type alertmanager with handleGrafanaManagedAlerts</source>
-        <translation>类型为 alertmanager 且启用了 handleGrafanaManagedAlerts 的数据源</translation>
-    </message>
-    <message>
-        <source>all, internal or external</source>
-        <translation>all、internal 或 external</translation>
-    </message>
-    <message>
-        <source>expected none here: make each %L1</source>
-        <translation>此处应为空：请为每一个创建%L1</translation>
-    </message>
-    <message>
-        <source>&quot;external&quot; needs %L1</source>
-        <translation>“external”需要%L1</translation>
-    </message>
-    <message>
-        <source>alerts go to external Alertmanagers only</source>
-        <translation>告警只发往外部 Alertmanager</translation>
-    </message>
-    <message>
-        <source>it writes more than %1 bytes</source>
-        <translation>其输出超过 %1 字节</translation>
-    </message>
-    <message>
-        <source>The receiver</source>
-        <translation>接收方</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 integrations, got none</source>
-        <translation>应有 1 到 %1 个集成，实际没有</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 integrations, got more</source>
-        <translation>应有 1 到 %1 个集成，实际更多</translation>
-    </message>
-    <message>
-        <source>the integration would send no message</source>
-        <translation>该集成不会发送任何消息</translation>
-    </message>
-    <message>
-        <source>an object of texts</source>
-        <translation>值为文本的对象</translation>
-    </message>
-    <message>
-        <source>a time such as 2024-05-15T10:20:30Z</source>
-        <translation>形如 2024-05-15T10:20:30Z 的时间</translation>
-    </message>
-    <message>
-        <source>expected a value, got none</source>
-        <translation>应提供一个值，但未提供</translation>
-    </message>
-    <message>
-        <source>expected POST or PUT, not %1</source>
-        <translation>应为 POST 或 PUT，而不是 %1</translation>
-    </message>
-    <message>
-        <source>expected an address that begins with http:// or https://</source>
-        <translation>应为以 http:// 或 https:// 开头的地址</translation>
-    </message>
-    <message>
-        <source>messages of the type &quot;%1&quot; cannot be sent by this version</source>
-        <translation>此版本无法发送类型为“%1”的消息</translation>
-    </message>
-    <message>
-        <source>expected the url of a Slack webhook, or a token and a recipient</source>
-        <translation>应提供 Slack Webhook 的 url，或者令牌和接收者</translation>
-    </message>
-    <message>
-        <source>the receiver answered %1</source>
-        <translation>接收方返回 %1</translation>
-    </message>
-    <message>
-        <source>the receiver answered %1: %2</source>
-        <translation>接收方返回 %1：%2</translation>
-    </message>
-    <message>
-        <source>expected at most %1, got %2</source>
-        <translation>最多 %1，实际为 %2</translation>
-    </message>
-    <message>
-        <source>the text of a template</source>
-        <translation>模板的文本</translation>
-    </message>
-    <message>
-        <source>Alert notification not found</source>
-        <translation>未找到告警通知渠道</translation>
-    </message>
-    <message>
-        <source>expected &quot;%1&quot;, by which dashboards know the channel, got &quot;%2&quot;</source>
-        <translation>应为仪表板引用该渠道所用的“%1”，实际为“%2”</translation>
-    </message>
-    <message>
-        <source>an alert notification or contact point &quot;%1&quot; exists already</source>
-        <translation>已存在名为“%1”的告警通知渠道或联络点</translation>
-    </message>
-    <message>
-        <source>Alert not found</source>
-        <translation>未找到告警</translation>
-    </message>
-    <message>
-        <source>there is no dashboard &quot;%1&quot;</source>
-        <translation>没有仪表板“%1”</translation>
-    </message>
-    <message>
-        <source>Access denied to the rules of this dashboard&apos;s folder</source>
-        <translation>无权访问此仪表板所在文件夹的规则</translation>
-    </message>
-    <message>
-        <source>expected a duration such as 5m, got &quot;%1&quot;</source>
-        <translation>应为形如 5m 的时长，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>%1 is a variable, which an alert cannot have</source>
-        <translation>%1 是变量，告警中不能使用变量</translation>
-    </message>
-    <message>
-        <source>there is no data source &quot;%1&quot;</source>
-        <translation>没有数据源“%1”</translation>
-    </message>
-    <message>
-        <source>the panel has no query &quot;%1&quot;</source>
-        <translation>该面板没有查询“%1”</translation>
-    </message>
-    <message>
-        <source>expected a range that begins before it ends</source>
-        <translation>应为开始早于结束的时间范围</translation>
-    </message>
-    <message>
-        <source>expected at most %1 bytes of queries</source>
-        <translation>查询最多 %1 字节</translation>
-    </message>
-    <message>
-        <source>expected at most %1 bytes, got %2</source>
-        <translation>最多 %1 字节，实际为 %2</translation>
-    </message>
-    <message>
-        <source>the dashboard has no panel %1 with an alert</source>
-        <translation>该仪表板没有带告警的面板 %1</translation>
-    </message>
-    <message>
-        <source>no such picture: those of alerts are shown for 7 days</source>
-        <translation>没有这张图片：告警图片只保留 7 天</translation>
-    </message>
-    <message>
-        <source>this node is too busy for pictures</source>
-        <translation>此节点太忙，无法生成图片</translation>
-    </message>
-    <message>
-        <source>expected at most %1 KiB, got %2 bytes</source>
-        <translation>最多 %1 KiB，实际为 %2 字节</translation>
-    </message>
-    <message>
-        <source>at least one label</source>
-        <translation>至少一个标签</translation>
-    </message>
-    <message>
-        <source>texts without NUL</source>
-        <translation>不含 NUL 的文本</translation>
-    </message>
-    <message>
-        <source>a time that is not before startsAt</source>
-        <translation>不早于 startsAt 的时间</translation>
-    </message>
-    <message>
-        <source>expected a list of at most %1 alerts, got %2</source>
-        <translation>应为最多包含 %1 个告警的列表，实际为 %2 个</translation>
-    </message>
-    <message>
-        <source>expected a list of at most %1 alerts, got no list</source>
-        <translation>应为最多包含 %1 个告警的列表，实际不是列表</translation>
-    </message>
-    <message>
-        <source>%L1 (alerts received: %2)</source>
-        <translation>%L1（已接收的告警：%2）</translation>
-    </message>
-    <message>
-        <source>the trial has ended</source>
-        <translation>试运行已结束</translation>
-    </message>
-    <message>
-        <source>%1 new alerts are refused: %2 are firing already</source>
-        <translation>%1 个新告警被拒绝：已有 %2 个在告警中</translation>
-    </message>
-    <message>
-        <source>query %1 gives no times, so it is asked for each evaluation: choose a shorter time</source>
-        <translation>查询 %1 不返回时间，因此每次评估都要单独查询：请选择更短的时间</translation>
-    </message>
-    <message>
-        <source>the rehearsal needs %1 queries, at most %2 are asked: choose a shorter time or fewer rules</source>
-        <translation>演练需要 %1 次查询，而最多只执行 %2 次：请选择更短的时间或更少的规则</translation>
-    </message>
-    <message>
-        <source>The data source was asked for long stretches: a query that sums up its whole range may differ.</source>
-        <translation>数据源是按较长的时间段查询的：对整个时间范围做汇总的查询，结果可能不同。</translation>
-    </message>
-    <message>
-        <source>rules cannot ask data sources of type &quot;%1&quot;</source>
-        <translation>规则无法查询类型为“%1”的数据源</translation>
-    </message>
-    <message>
-        <source>the rule has too many series for %1 queries: choose a shorter time</source>
-        <translation>该规则的序列太多，%1 次查询无法完成：请选择更短的时间</translation>
-    </message>
-    <message>
-        <source>alerts change more than %1 times: choose a shorter time</source>
-        <translation>告警变化超过 %1 次：请选择更短的时间</translation>
-    </message>
-    <message>
-        <source>The first %1 messages are listed; all are counted.</source>
-        <translation>仅列出前 %1 条消息；所有消息均已计数。</translation>
-    </message>
-    <message>
-        <source>Policies or contact points have changed since this time began: &quot;before&quot; is by those of today.</source>
-        <translation>自该时段开始以来，策略或联络点已有变化：“之前”按当前的配置计算。</translation>
-    </message>
-    <message>
-        <source>%1 rehearsals run on this node: try again in a moment</source>
-        <translation>此节点上正在进行 %1 个演练：请稍后再试</translation>
-    </message>
-    <message>
-        <source>the rehearsal was broken off</source>
-        <translation>演练已中断</translation>
-    </message>
-    <message>
-        <source>the rehearsal was not over in %1 s: choose a shorter time</source>
-        <translation>演练未在 %1 秒内完成：请选择更短的时间</translation>
-    </message>
-    <message>
-        <source>from is %1 and to is %2: expected a past time of at most 7 days</source>
-        <translation>from 为 %1，to 为 %2：应为过去最长 7 天的时间范围</translation>
-    </message>
-    <message>
-        <source>alerts changed more than %1 times: choose a shorter time</source>
-        <translation>告警已变化超过 %1 次：请选择更短的时间</translation>
-    </message>
-    <message>
-        <source>intervalSeconds is %1, expected a multiple of 10 up to a week</source>
-        <translation>intervalSeconds 为 %1，应为 10 的倍数且不超过一周</translation>
-    </message>
-    <message>
-        <source>query %1 asks &quot;%2&quot;: %L3</source>
-        <translation>查询 %1 使用“%2”：%L3</translation>
-    </message>
-    <message>
-        <source>expected what is edited as rule, policies or bulk, got none of them</source>
-        <translation>应以 rule、policies 或 bulk 给出所编辑的内容，但均未提供</translation>
-    </message>
-    <message>
-        <source>invalid configuration: %L1</source>
-        <translation>配置无效：%L1</translation>
-    </message>
-    <message>
-        <source>invalid object specification: %L1</source>
-        <translation>内容无效：%L1</translation>
-    </message>
-    <message>
-        <source>the configuration has no version %1</source>
-        <translation>该配置没有版本 %1</translation>
-    </message>
-    <message>
-        <source>invalid object specification: %1 integration: %L2</source>
-        <translation>内容无效：%1 集成：%L2</translation>
-    </message>
-    <message>
-        <source>expected a token, since a webhook cannot edit its messages</source>
-        <translation>应提供令牌，因为 Webhook 无法编辑其消息</translation>
-    </message>
-    <message>
-        <source>one of %1</source>
-        <translation>%1 之一</translation>
-    </message>
-    <message>
-        <source>expected it anew, since the address has changed</source>
-        <translation>地址已更改，因此需要重新输入</translation>
-    </message>
-    <message>
-        <source>expected a name such as X-Team and a value of one line</source>
-        <translation>应为形如 X-Team 的名称和单行的值</translation>
-    </message>
-    <message>
-        <source>a whole number from 0</source>
-        <translation>不小于 0 的整数</translation>
-    </message>
-    <message>
-        <source>a duration such as 5m</source>
-        <translation>形如 5m 的时长</translation>
-    </message>
-    <message>
-        <source>true or false</source>
-        <translation>true 或 false</translation>
-    </message>
-    <message>
-        <source>expected %L1, got &quot;%2&quot;</source>
-        <translation>应为 %L1，实际为“%2”</translation>
-    </message>
-    <message>
-        <source>Webhook URL</source>
-        <translation>Webhook URL</translation>
-    </message>
-    <message>
-        <source>Fall back after</source>
-        <translation>启用备用前等待</translation>
-    </message>
-    <message>
-        <source>Fall back to</source>
-        <translation>备用联络点</translation>
-    </message>
-    <message>
-        <source>Separate the members of a cluster with commas.</source>
-        <translation>用逗号分隔集群的各个成员。</translation>
-    </message>
-    <message>
-        <source>Avatar URL</source>
-        <translation>头像 URL</translation>
-    </message>
-    <message>
-        <source>Use the name that the webhook has in Discord</source>
-        <translation>使用 Webhook 在 Discord 中的名称</translation>
-    </message>
-    <message>
-        <source>Separated by commas, semicolons or lines.</source>
-        <translation>用逗号、分号或换行分隔。</translation>
-    </message>
-    <message>
-        <source>One e-mail for all addresses</source>
-        <translation>所有地址共用一封邮件</translation>
-    </message>
-    <message>
-        <source>Replaces the HTML part. Inserted values are escaped.</source>
-        <translation>替换 HTML 部分。插入的值会被转义。</translation>
-    </message>
-    <message>
-        <source>Close the alert when it resolves</source>
-        <translation>告警恢复时将其关闭</translation>
-    </message>
-    <message>
-        <source>P1 to P5.</source>
-        <translation>P1 到 P5。</translation>
-    </message>
-    <message>
-        <source>Take the priority from the label og_priority</source>
-        <translation>从标签 og_priority 获取优先级</translation>
-    </message>
-    <message>
-        <source>Send labels as</source>
-        <translation>标签的发送形式</translation>
-    </message>
-    <message>
-        <source>One a line, such as team: ops. Kinds are team, user, escalation and schedule.</source>
-        <translation>每行一个，例如 team: ops。类型有 team、user、escalation 和 schedule。</translation>
-    </message>
-    <message>
-        <source>Integration key</source>
-        <translation>集成密钥</translation>
-    </message>
-    <message>
-        <source>critical, error, warning or info.</source>
-        <translation>critical、error、warning 或 info。</translation>
-    </message>
-    <message>
-        <source>Client URL</source>
-        <translation>客户端 URL</translation>
-    </message>
-    <message>
-        <source>One name: value a line.</source>
-        <translation>每行一个“名称: 值”。</translation>
-    </message>
-    <message>
-        <source>User key</source>
-        <translation>用户密钥</translation>
-    </message>
-    <message>
-        <source>Separated by commas.</source>
-        <translation>用逗号分隔。</translation>
-    </message>
-    <message>
-        <source>Priority while firing</source>
-        <translation>告警中的优先级</translation>
-    </message>
-    <message>
-        <source>From -2 to 2, which repeats until somebody confirms.</source>
-        <translation>从 -2 到 2；为 2 时会重复提醒，直到有人确认。</translation>
-    </message>
-    <message>
-        <source>Priority when resolved</source>
-        <translation>恢复时的优先级</translation>
-    </message>
-    <message>
-        <source>Seconds between repeats</source>
-        <translation>重复间隔（秒）</translation>
-    </message>
-    <message>
-        <source>With priority 2; at least 30.</source>
-        <translation>用于优先级 2；至少为 30。</translation>
-    </message>
-    <message>
-        <source>Seconds until repeats end</source>
-        <translation>重复持续时间（秒）</translation>
-    </message>
-    <message>
-        <source>With priority 2; at most 10800.</source>
-        <translation>用于优先级 2；最多为 10800。</translation>
-    </message>
-    <message>
-        <source>Sound while firing</source>
-        <translation>告警中的提示音</translation>
-    </message>
-    <message>
-        <source>Sound when resolved</source>
-        <translation>恢复时的提示音</translation>
-    </message>
-    <message>
-        <source>Either this, or a token and a recipient.</source>
-        <translation>填写此项，或者填写令牌和接收者。</translation>
-    </message>
-    <message>
-        <source>A channel or a member, by name or ID.</source>
-        <translation>频道或成员的名称或 ID。</translation>
-    </message>
-    <message>
-        <source>Edit the message when the group changes</source>
-        <translation>分组变化时编辑原消息</translation>
-    </message>
-    <message>
-        <source>Needs a token.</source>
-        <translation>需要令牌。</translation>
-    </message>
-    <message>
-        <source>User name</source>
-        <translation>用户名</translation>
-    </message>
-    <message>
-        <source>Icon emoji</source>
-        <translation>图标表情</translation>
-    </message>
-    <message>
-        <source>Icon URL</source>
-        <translation>图标 URL</translation>
-    </message>
-    <message>
-        <source>Mention members</source>
-        <translation>提及成员</translation>
-    </message>
-    <message>
-        <source>IDs, separated by commas.</source>
-        <translation>ID，用逗号分隔。</translation>
-    </message>
-    <message>
-        <source>Mention groups</source>
-        <translation>提及用户组</translation>
-    </message>
-    <message>
-        <source>Mention the channel</source>
-        <translation>提及频道</translation>
-    </message>
-    <message>
-        <source>Section title</source>
-        <translation>小节标题</translation>
-    </message>
-    <message>
-        <source>Bot token</source>
-        <translation>机器人令牌</translation>
-    </message>
-    <message>
-        <source>Chat ID</source>
-        <translation>聊天 ID</translation>
-    </message>
-    <message>
-        <source>Thread ID</source>
-        <translation>话题 ID</translation>
-    </message>
-    <message>
-        <source>No previews of links</source>
-        <translation>不显示链接预览</translation>
-    </message>
-    <message>
-        <source>No forwarding or saving</source>
-        <translation>禁止转发和保存</translation>
-    </message>
-    <message>
-        <source>No sound</source>
-        <translation>无提示音</translation>
-    </message>
-    <message>
-        <source>REST endpoint URL</source>
-        <translation>REST 端点 URL</translation>
-    </message>
-    <message>
-        <source>With its API key and routing key.</source>
-        <translation>包含其 API 密钥和路由密钥。</translation>
-    </message>
-    <message>
-        <source>Message type</source>
-        <translation>消息类型</translation>
-    </message>
-    <message>
-        <source>CRITICAL, WARNING or INFO.</source>
-        <translation>CRITICAL、WARNING 或 INFO。</translation>
-    </message>
-    <message>
-        <source>Authorization scheme</source>
-        <translation>授权方案</translation>
-    </message>
-    <message>
-        <source>Authorization credentials</source>
-        <translation>授权凭据</translation>
-    </message>
-    <message>
-        <source>Extra headers</source>
-        <translation>额外的请求头</translation>
-    </message>
-    <message>
-        <source>Most alerts in a message</source>
-        <translation>每条消息的最大告警数</translation>
-    </message>
-    <message>
-        <source>0 means all.</source>
-        <translation>0 表示全部。</translation>
-    </message>
-    <message>
-        <source>Custom payload</source>
-        <translation>自定义消息体</translation>
-    </message>
-    <message>
-        <source>Replaces the whole body.</source>
-        <translation>替换整个请求体。</translation>
-    </message>
-    <message>
-        <source>Payload variables</source>
-        <translation>消息体变量</translation>
-    </message>
-    <message>
-        <source>One name: value a line; the template reads .Vars.name.</source>
-        <translation>每行一个“名称: 值”；模板通过 .Vars.name 读取。</translation>
-    </message>
-    <message>
-        <source>Signing secret</source>
-        <translation>签名密钥</translation>
-    </message>
-    <message>
-        <source>Signs the body with HMAC-SHA256.</source>
-        <translation>使用 HMAC-SHA256 对请求体签名。</translation>
-    </message>
-    <message>
-        <source>Signature header</source>
-        <translation>签名请求头</translation>
-    </message>
-    <message>
-        <source>Timestamp header</source>
-        <translation>时间戳请求头</translation>
-    </message>
-    <message>
-        <source>If set, the time is sent in it and signed with the body.</source>
-        <translation>如果设置，时间会放在其中发送，并与请求体一起签名。</translation>
-    </message>
-    <message>
-        <source>Accept any certificate</source>
-        <translation>接受任何证书</translation>
-    </message>
-    <message>
-        <source>Client certificate</source>
-        <translation>客户端证书</translation>
-    </message>
-    <message>
-        <source>Client key</source>
-        <translation>客户端密钥</translation>
-    </message>
-    <message>
-        <source>Is stored and exported, but sends nothing</source>
-        <translation>会被保存和导出，但不发送任何消息</translation>
-    </message>
-    <message>
-        <source>Sends messages to a Discord channel</source>
-        <translation>向 Discord 频道发送消息</translation>
-    </message>
-    <message>
-        <source>Sends messages by the SMTP server of the node</source>
-        <translation>通过节点的 SMTP 服务器发送消息</translation>
-    </message>
-    <message>
-        <source>Sends messages to a Google Chat room</source>
-        <translation>向 Google Chat 聊天室发送消息</translation>
-    </message>
-    <message>
-        <source>Opens and closes alerts of OpsGenie</source>
-        <translation>在 OpsGenie 中创建和关闭告警</translation>
-    </message>
-    <message>
-        <source>Opens and resolves incidents of PagerDuty</source>
-        <translation>在 PagerDuty 中创建和解决事件</translation>
-    </message>
-    <message>
-        <source>Hands alerts to an Alertmanager</source>
-        <translation>将告警转交给 Alertmanager</translation>
-    </message>
-    <message>
-        <source>Sends messages by Pushover</source>
-        <translation>通过 Pushover 发送消息</translation>
-    </message>
-    <message>
-        <source>Sends messages to a Slack channel</source>
-        <translation>向 Slack 频道发送消息</translation>
-    </message>
-    <message>
-        <source>Sends messages to a channel of Microsoft Teams</source>
-        <translation>向 Microsoft Teams 频道发送消息</translation>
-    </message>
-    <message>
-        <source>Sends messages to a Telegram chat</source>
-        <translation>向 Telegram 聊天发送消息</translation>
-    </message>
-    <message>
-        <source>Sends alerts to VictorOps</source>
-        <translation>向 VictorOps 发送告警</translation>
-    </message>
-    <message>
-        <source>Posts messages to an address as JSON</source>
-        <translation>以 JSON 格式向某个地址发送消息</translation>
-    </message>
-    <message>
-        <source>matcher of &quot;%1&quot;: %L2</source>
-        <translation>“%1”的匹配条件：%L2</translation>
-    </message>
-    <message>
-        <source>bad matcher &quot;%1&quot;: expected a label, one of = != =~ !~ and a value, such as severity=&quot;high&quot;</source>
-        <translation>匹配条件“%1”有误：应由标签、= != =~ !~ 之一和值组成，例如 severity=&quot;high&quot;</translation>
-    </message>
-    <message>
-        <source>a matcher has no label: expected its name, such as severity</source>
-        <translation>有匹配条件缺少标签：应给出其名称，例如 severity</translation>
-    </message>
-    <message>
-        <source>matcher of %1: &quot;%2&quot; is no regular expression: %L3</source>
-        <translation>%1 的匹配条件：“%2”不是正则表达式：%L3</translation>
-    </message>
-    <message>
-        <source>there is no contact point &quot;%1&quot;</source>
-        <translation>没有联络点“%1”</translation>
-    </message>
-    <message>
-        <source>expected each label once, got &quot;%1&quot; again or empty</source>
-        <translation>每个标签只应出现一次，而“%1”重复或为空</translation>
-    </message>
-    <message>
-        <source>&quot;...&quot; means all labels and stands alone</source>
-        <translation>“...”表示所有标签，必须单独使用</translation>
-    </message>
-    <message>
-        <source>%1there is no mute timing &quot;%2&quot;</source>
-        <translation>%1没有时间表“%2”</translation>
-    </message>
-    <message>
-        <source>contact point &quot;%1&quot; has fallbackTo &quot;%2&quot;: expected another one that exists</source>
-        <translation>联络点“%1”的 fallbackTo 为“%2”：应为另一个已存在的联络点</translation>
-    </message>
-    <message>
-        <source>name of a %L1: expected 1 to %2 characters, got %3</source>
-        <translation>%L1的名称：应为 1 到 %2 个字符，实际为 %3 个</translation>
-    </message>
-    <message>
-        <source>a %L1 with this name already exists: &quot;%2&quot;</source>
-        <translation>已存在同名的%L1：“%2”</translation>
-    </message>
-    <message>
-        <source>a contact point with uid &quot;%1&quot; exists already</source>
-        <translation>已存在 uid 为“%1”的联络点</translation>
-    </message>
-    <message>
-        <source>there are %1 integrations: at most %2 are accepted</source>
-        <translation>共有 %1 个集成：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>the root policy needs a contact point</source>
-        <translation>根策略需要一个联络点</translation>
-    </message>
-    <message>
-        <source>the root policy takes every alert and has no matchers</source>
-        <translation>根策略接收所有告警，不能有匹配条件</translation>
-    </message>
-    <message>
-        <source>mute timing</source>
-        <translation>时间表</translation>
-    </message>
-    <message>
-        <source>expected %1, got &quot;%2&quot;: somebody has changed &quot;%3&quot; meanwhile</source>
-        <translation>应为 %1，实际为“%2”：期间有人修改了“%3”</translation>
-    </message>
-    <message>
-        <source>there is nothing called &quot;%1&quot;</source>
-        <translation>没有名为“%1”的对象</translation>
-    </message>
-    <message>
-        <source>contact point &quot;%1&quot;</source>
-        <translation>联络点“%1”</translation>
-    </message>
-    <message>
-        <source>the tree of notification policies</source>
-        <translation>通知策略树</translation>
-    </message>
-    <message>
-        <source>mute timing &quot;%1&quot;</source>
-        <translation>时间表“%1”</translation>
-    </message>
-    <message>
-        <source>object not found: contact point with uid &apos;%1&apos; not found</source>
-        <translation>未找到 uid 为“%1”的联络点</translation>
-    </message>
-    <message>
-        <source>%L1 is used by a notification policy: change that first</source>
-        <translation>%L1正被通知策略使用：请先修改该策略</translation>
-    </message>
-    <message>
-        <source>invalid object specification: a mute timing with this name already exists: &quot;%1&quot;</source>
-        <translation>内容无效：已存在同名的时间表：“%1”</translation>
-    </message>
-    <message>
-        <source>mute timing &quot;%1&quot; is used by a notification policy: change that first</source>
-        <translation>时间表“%1”正被通知策略使用：请先修改该策略</translation>
-    </message>
-    <message>
-        <source>the configuration was changed by somebody else: this edit is of version %1, and it has version %2</source>
-        <translation>配置已被他人修改：本次编辑基于版本 %1，而当前为版本 %2</translation>
-    </message>
-    <message>
-        <source>expected [label, operator, value] with one of = != =~ !~, got %1</source>
-        <translation>应为 [标签, 运算符, 值]，运算符为 = != =~ !~ 之一，实际为 %1</translation>
-    </message>
-    <message>
-        <source>a duration above 0, such as 5m</source>
-        <translation>大于 0 的时长（如 5m）</translation>
-    </message>
-    <message>
-        <source>a duration such as 30s</source>
-        <translation>形如 30s 的时长</translation>
-    </message>
-    <message>
-        <source>invalid object specification: %1group_interval is %2, which would make a storm of messages: expected at least 1s, usual is 5m</source>
-        <translation>内容无效：%1group_interval 为 %2，会造成消息风暴：应至少为 1s，通常为 5m</translation>
-    </message>
-    <message>
-        <source>%L1 follows a panel&apos;s alert: change it in the dashboard, or import it as a rule of its own</source>
-        <translation>%L1跟随某个面板的告警：请在仪表板中修改，或将其导入为独立的规则</translation>
-    </message>
-    <message>
-        <source>%L1 was provisioned by the API and can only be changed there</source>
-        <translation>%L1是通过 API 预配的，只能通过 API 修改</translation>
-    </message>
-    <message>
-        <source>%L1 was provisioned by a file and can only be changed there</source>
-        <translation>%L1是通过文件预配的，只能在文件中修改</translation>
-    </message>
-    <message>
-        <source>expected %L1, not %2</source>
-        <translation>应为 %L1，而不是 %2</translation>
-    </message>
-    <message>
-        <source>&quot;sunday&quot; by itself, since weeks begin with it</source>
-        <translation>单独的“sunday”（因为一周从这天开始）</translation>
-    </message>
-    <message>
-        <source>start_time before end_time, both as &quot;HH:MM&quot;</source>
-        <translation>start_time 早于 end_time，且格式均为“HH:MM”</translation>
-    </message>
-    <message>
-        <source>one value or &quot;first:last&quot;</source>
-        <translation>单个值或“起始:结束”</translation>
-    </message>
-    <message>
-        <source>rulegroup not found</source>
-        <translation>未找到规则组</translation>
-    </message>
-    <message>
-        <source>invalid alert rule: %L1</source>
-        <translation>告警规则无效：%L1</translation>
-    </message>
-    <message>
-        <source>expected text that is not empty</source>
-        <translation>应为非空文本</translation>
-    </message>
-    <message>
-        <source>%1 has %2 characters: at most %3 are accepted</source>
-        <translation>%1 有 %2 个字符：最多允许 %3 个</translation>
-    </message>
-    <message>
-        <source>expected text that begins with no control character</source>
-        <translation>应为不以控制字符开头的文本</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 queries and expressions, got %2</source>
-        <translation>应有 1 到 %1 个查询和表达式，实际为 %2 个</translation>
-    </message>
-    <message>
-        <source>condition %1 does not exist, expected one of %2</source>
-        <translation>条件 %1 不存在，应为 %2 之一</translation>
-    </message>
-    <message>
-        <source>two queries are called %1, expected a refId of its own for each</source>
-        <translation>有两个查询都名为 %1，每个查询应有各自的 refId</translation>
-    </message>
-    <message>
-        <source>expected a name of letters, digits, _ and : that begins with no digit, got &quot;%1&quot;</source>
-        <translation>应为由字母、数字、_ 和 : 组成且不以数字开头的名称，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>expected the refId of one of the rule&apos;s queries, got &quot;%1&quot;</source>
-        <translation>应为该规则中某个查询的 refId，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>__dashboardUid__ has %1 characters: at most %2 are accepted</source>
-        <translation>__dashboardUid__ 有 %1 个字符：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>it has %1 bytes: at most %2 are accepted</source>
-        <translation>大小为 %1 字节：最多允许 %2 字节</translation>
-    </message>
-    <message>
-        <source>expected a multiple of %1 seconds above 0, got %2</source>
-        <translation>应为 %1 秒的正整数倍，实际为 %2</translation>
-    </message>
-    <message>
-        <source>expected at most %1 seconds, got %2</source>
-        <translation>最多 %1 秒，实际为 %2</translation>
-    </message>
-    <message>
-        <source>name of the rule group</source>
-        <translation>规则组的名称</translation>
-    </message>
-    <message>
-        <source>the group has %1 rules: at most %2 are accepted</source>
-        <translation>该组有 %1 条规则：最多允许 %2 条</translation>
-    </message>
-    <message>
-        <source>uid %1 is in the group twice</source>
-        <translation>uid %1 在该组中出现了两次</translation>
-    </message>
-    <message>
-        <source>expected seconds before the evaluation with from ≥ to ≥ 0, got %1</source>
-        <translation>应为评估之前的秒数，且 from ≥ to ≥ 0，实际为 %1</translation>
-    </message>
-    <message>
-        <source>one of NoData, Alerting, OK, KeepLast</source>
-        <translation>NoData、Alerting、OK、KeepLast 之一</translation>
-    </message>
-    <message>
-        <source>one of Error, Alerting, OK, KeepLast</source>
-        <translation>Error、Alerting、OK、KeepLast 之一</translation>
-    </message>
-    <message>
-        <source>names with texts</source>
-        <translation>名称与文本的对应关系</translation>
-    </message>
-    <message>
-        <source>whole seconds</source>
-        <translation>整数秒</translation>
-    </message>
-    <message>
-        <source>failed to update rule group: %L1</source>
-        <translation>无法更新规则组：%L1</translation>
-    </message>
-    <message>
-        <source>alert rule &quot;%1&quot;</source>
-        <translation>告警规则“%1”</translation>
-    </message>
-    <message>
-        <source>alert rule with uid &quot;%1&quot; not found</source>
-        <translation>未找到 uid 为“%1”的告警规则</translation>
-    </message>
-    <message>
-        <source>invalid alert rule: folderUID: %L1</source>
-        <translation>告警规则无效：folderUID：%L1</translation>
-    </message>
-    <message>
-        <source>the interval is the group&apos;s, and its %L1</source>
-        <translation>间隔属于整个规则组，而其中的%L1</translation>
-    </message>
-    <message>
-        <source>a rule with uid &quot;%1&quot; exists already</source>
-        <translation>已存在 uid 为“%1”的规则</translation>
-    </message>
-    <message>
-        <source>%L1 was changed by somebody else: this edit is of version %2, and it has version %3</source>
-        <translation>%L1已被他人修改：本次编辑基于版本 %2，而当前为版本 %3</translation>
-    </message>
-    <message>
-        <source>Access denied: %1 of the rules lie where you may not edit</source>
-        <translation>无权访问：其中 %1 条规则位于您无权编辑的位置</translation>
-    </message>
-    <message>
-        <source>expected 1 to %1 uids of rules, got %2</source>
-        <translation>应有 1 到 %1 个规则 uid，实际为 %2 个</translation>
-    </message>
-    <message>
-        <source>there is no folder &quot;%1&quot;</source>
-        <translation>没有文件夹“%1”</translation>
-    </message>
-    <message>
-        <source>Access denied</source>
-        <translation>无权访问</translation>
-    </message>
-    <message>
-        <source>invalid alert rule: &quot;%1&quot;: notification_settings.%L2</source>
-        <translation>告警规则无效：“%1”：notification_settings.%L2</translation>
-    </message>
-    <message>
-        <source>%1 not named here</source>
-        <translation>另有 %1 个未列出</translation>
-    </message>
-    <message>
-        <source>%L1 is used by alert rules (%2): change them first</source>
-        <translation>%L1正被告警规则使用（%2）：请先修改这些规则</translation>
-    </message>
-    <message>
-        <source>expected the name of a contact point, got none</source>
-        <translation>应为联络点的名称，但未提供</translation>
-    </message>
-    <message>
-        <source>a duration such as 1h30m</source>
-        <translation>形如 1h30m 的时长</translation>
-    </message>
-    <message>
-        <source>a time zone such as Europe/Berlin</source>
-        <translation>形如 Europe/Berlin 的时区</translation>
-    </message>
-    <message>
-        <source>two texts or two numbers</source>
-        <translation>两个文本或两个数字</translation>
-    </message>
-    <message>
-        <source>%L1 and %L2</source>
-        <translation>%L1和%L2</translation>
-    </message>
-    <message>
-        <source>a text, a list or a map</source>
-        <translation>文本、列表或映射</translation>
-    </message>
-    <message>
-        <source>a position from %1 to below %2</source>
-        <translation>不小于 %1 且小于 %2 的位置</translation>
-    </message>
-    <message>
-        <source>a text or a list</source>
-        <translation>文本或列表</translation>
-    </message>
-    <message>
-        <source>a map</source>
-        <translation>映射</translation>
-    </message>
-    <message>
-        <source>a function</source>
-        <translation>函数</translation>
-    </message>
-    <message>
-        <source>expected %L1, got %L2</source>
-        <translation>应为 %L1，实际为 %L2</translation>
-    </message>
-    <message>
-        <source>%1 arguments</source>
-        <translation>%1 个参数</translation>
-    </message>
-    <message>
-        <source>a number</source>
-        <translation>数字</translation>
-    </message>
-    <message>
-        <source>a time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>a list or a map</source>
-        <translation>列表或映射</translation>
-    </message>
-    <message>
-        <source>\%1 is no escape: write \\ for a backslash</source>
-        <translation>\%1 不是转义序列：反斜杠请写作 \\</translation>
-    </message>
-    <message>
-        <source>expected */}} at the end of the comment</source>
-        <translation>注释末尾应为 */}}</translation>
-    </message>
-    <message>
-        <source>{{ is not closed: expected }}</source>
-        <translation>{{ 未闭合：应有 }}</translation>
-    </message>
-    <message>
-        <source>a text is not closed: expected %1</source>
-        <translation>文本未闭合：应有 %1</translation>
-    </message>
-    <message>
-        <source>expected one character between &apos; and &apos;: texts stand between &quot; and &quot;</source>
-        <translation>&apos; 和 &apos; 之间应只有一个字符：文本应写在 &quot; 和 &quot; 之间</translation>
-    </message>
-    <message>
-        <source>no arguments</source>
-        <translation>无参数</translation>
-    </message>
-    <message>
-        <source>there is no .%1 in %L2 at this place</source>
-        <translation>此处的%L2中没有 .%1</translation>
-    </message>
-    <message>
-        <source>%1 belongs to no if, with, range or define</source>
-        <translation>%1 不属于任何 if、with、range 或 define</translation>
-    </message>
-    <message>
-        <source>it is nested more than %1 deep</source>
-        <translation>嵌套超过 %1 层</translation>
-    </message>
-    <message>
-        <source>%1 is not closed: expected {{ end }}</source>
-        <translation>%1 未闭合：应有 {{ end }}</translation>
-    </message>
-    <message>
-        <source>the name of a template in quotes</source>
-        <translation>带引号的模板名称</translation>
-    </message>
-    <message>
-        <source>%1 stands outside a range</source>
-        <translation>%1 位于 range 之外</translation>
-    </message>
-    <message>
-        <source>there is no variable %1</source>
-        <translation>没有变量 %1</translation>
-    </message>
-    <message>
-        <source>there are more than %1 variables</source>
-        <translation>变量超过 %1 个</translation>
-    </message>
-    <message>
-        <source>expected a function after |</source>
-        <translation>| 之后应为函数</translation>
-    </message>
-    <message>
-        <source>a value</source>
-        <translation>一个值</translation>
-    </message>
-    <message>
-        <source>there is no function &quot;%1&quot;</source>
-        <translation>没有函数“%1”</translation>
-    </message>
-    <message>
-        <source>expected at most 1 MiB, got %1 bytes</source>
-        <translation>最多 1 MiB，实际为 %1 字节</translation>
-    </message>
-    <message>
-        <source>a regular expression</source>
-        <translation>正则表达式</translation>
-    </message>
-    <message>
-        <source>a text of at most 64 KiB</source>
-        <translation>不超过 64 KiB 的文本</translation>
-    </message>
-    <message>
-        <source>%1 bytes</source>
-        <translation>%1 字节</translation>
-    </message>
-    <message>
-        <source>it makes a text of more than 4 MiB</source>
-        <translation>生成的文本超过 4 MiB</translation>
-    </message>
-    <message>
-        <source>expected at least %1 arguments, got %2</source>
-        <translation>应至少有 %1 个参数，实际为 %2 个</translation>
-    </message>
-    <message>
-        <source>expected %1 arguments, got %2</source>
-        <translation>应有 %1 个参数，实际为 %2 个</translation>
-    </message>
-    <message>
-        <source>it takes more than %1 steps</source>
-        <translation>执行超过 %1 步</translation>
-    </message>
-    <message>
-        <source>it takes too long</source>
-        <translation>耗时过长</translation>
-    </message>
-    <message>
-        <source>templates call each other more than %1 deep</source>
-        <translation>模板相互调用超过 %1 层</translation>
-    </message>
-    <message>
-        <source>there is no template &quot;%1&quot;</source>
-        <translation>没有模板“%1”</translation>
-    </message>
-    <message>
-        <source>expected a list, a map or a whole number, got %L1</source>
-        <translation>应为列表、映射或整数，实际为%L1</translation>
-    </message>
-    <message>
-        <source>%1 makes a value of more than 4 MiB or 32 levels</source>
-        <translation>%1 生成的值超过 4 MiB 或 32 层</translation>
-    </message>
-    <message>
-        <source>%1line %2: %L3</source>
-        <translation>%1第 %2 行：%L3</translation>
-    </message>
-    <message>
-        <source>%1, line %2: %L3</source>
-        <translation>%1，第 %2 行：%L3</translation>
-    </message>
-    <message>
-        <source>a list</source>
-        <translation>列表</translation>
-    </message>
-    <message>
-        <source>a record</source>
-        <translation>记录</translation>
-    </message>
-    <message>
-        <source>no value</source>
-        <translation>空值</translation>
-    </message>
-    <message>
-        <source>a truth value</source>
-        <translation>布尔值</translation>
-    </message>
-    <message>
-        <source>a whole number</source>
-        <translation>整数</translation>
-    </message>
-    <message>
-        <source>a text</source>
-        <translation>文本</translation>
-    </message>
-    <message>
-        <source>a duration</source>
-        <translation>时长</translation>
-    </message>
-    <message>
-        <source>no trial has this address</source>
-        <translation>没有试运行使用此地址</translation>
-    </message>
-    <message>
-        <source>Failed to save Graphite annotation</source>
-        <translation>无法保存 Graphite 标注</translation>
-    </message>
-    <message>
-        <source>an id, or panelId with dashboardUID or dashboardId</source>
-        <translation>id，或者 panelId 加 dashboardUID 或 dashboardId</translation>
-    </message>
-    <message>
-        <source>Failed to save annotation</source>
-        <translation>无法保存标注</translation>
-    </message>
-    <message>
-        <source>expected text, got none</source>
-        <translation>应为文本，但未提供</translation>
-    </message>
-    <message>
-        <source>expected milliseconds since 1970, got %1</source>
-        <translation>应为自 1970 年起的毫秒数，实际为 %1</translation>
-    </message>
-    <message>
-        <source>expected at most %1 characters in each, got %2</source>
-        <translation>每项最多 %1 个字符，实际为 %2 个</translation>
-    </message>
-    <message>
-        <source>Invalid dashboard UID in annotation request</source>
-        <translation>标注请求中的仪表板 UID 无效</translation>
-    </message>
-    <message>
-        <source>dashboardId %1: no such dashboard</source>
-        <translation>dashboardId %1：没有这个仪表板</translation>
-    </message>
-    <message>
-        <source>dashboardUID &quot;%1&quot;: no such dashboard</source>
-        <translation>dashboardUID“%1”：没有这个仪表板</translation>
-    </message>
-    <message>
-        <source>Access denied to this dashboard</source>
-        <translation>无权访问此仪表板</translation>
-    </message>
-    <message>
-        <source>Annotation not found</source>
-        <translation>未找到标注</translation>
-    </message>
-    <message>
-        <source>expected a whole number from 0, got &quot;%1&quot;</source>
-        <translation>应为不小于 0 的整数，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>expected ok, failed or unknown, got &quot;%1&quot;</source>
-        <translation>应为 ok、failed 或 unknown，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>expected csv or json, got &quot;%1&quot;</source>
-        <translation>应为 csv 或 json，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>This session is read-only: open writing with a reason first</source>
-        <translation>此会话为只读：请先填写理由以开启写入</translation>
-    </message>
-    <message>
-        <source>only a session has a window for writing: expected its cookie or token, got a password</source>
-        <translation>只有会话才有写入时段：应提供其 Cookie 或令牌，实际为密码</translation>
-    </message>
-    <message>
-        <source>expected 1 to %L1 characters, got %2</source>
-        <translation>应为 1 到 %L1 个字符，实际为 %2 个</translation>
-    </message>
-    <message>
-        <source>the organisation has no content number yet</source>
-        <translation>该组织还没有内容编号</translation>
-    </message>
-    <message>
-        <source>uid too long, max 40 characters</source>
-        <translation>uid 过长，最多 40 个字符</translation>
-    </message>
-    <message>
-        <source>uid contains illegal characters</source>
-        <translation>uid 含有非法字符</translation>
-    </message>
-    <message>
-        <source>query or external</source>
-        <translation>query 或 external</translation>
-    </message>
-    <message>
-        <source>Correlation not found</source>
-        <translation>未找到关联</translation>
-    </message>
-    <message>
-        <source>Data source is read only</source>
-        <translation>数据源为只读</translation>
-    </message>
-    <message>
-        <source>label has %1 characters: at most %2 are accepted</source>
-        <translation>label 有 %1 个字符：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>Source data source not found</source>
-        <translation>未找到源数据源</translation>
-    </message>
-    <message>
-        <source>At least one of label, description or config is required</source>
-        <translation>label、description 和 config 至少需要一项</translation>
-    </message>
-    <message>
-        <source>expected classic, upgraded, v2 or stored, got &quot;%1&quot;</source>
-        <translation>应为 classic、upgraded、v2 或 stored，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>Dashboard not found</source>
-        <translation>未找到仪表板</translation>
-    </message>
-    <message>
-        <source>Dashboard title cannot be empty</source>
-        <translation>仪表板标题不能为空</translation>
-    </message>
-    <message>
-        <source>Dashboard name cannot be the same as folder</source>
-        <translation>仪表板不能与文件夹同名</translation>
-    </message>
-    <message>
-        <source>A dashboard with the same name in the folder already exists</source>
-        <translation>该文件夹中已存在同名的仪表板</translation>
-    </message>
-    <message>
-        <source>The dashboard has been changed by someone else</source>
-        <translation>仪表板已被他人修改</translation>
-    </message>
-    <message>
-        <source>the input &quot;%1&quot; has no value: expected one in inputs</source>
-        <translation>输入项“%1”没有值：应在 inputs 中提供</translation>
-    </message>
-    <message>
-        <source>Failed to save dashboard: %L1</source>
-        <translation>无法保存仪表板：%L1</translation>
-    </message>
-    <message>
-        <source>expected an object</source>
-        <translation>应为对象</translation>
-    </message>
-    <message>
-        <source>dashboard title has %1 characters: at most %2 are accepted</source>
-        <translation>仪表板标题有 %1 个字符：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>A dashboard with the same uid already exists</source>
-        <translation>已存在 uid 相同的仪表板</translation>
-    </message>
-    <message>
-        <source>Folder not found</source>
-        <translation>未找到文件夹</translation>
-    </message>
-    <message>
-        <source>Access denied to save dashboard</source>
-        <translation>无权保存仪表板</translation>
-    </message>
-    <message>
-        <source>Cannot save provisioned dashboard</source>
-        <translation>无法保存已预配的仪表板</translation>
-    </message>
-    <message>
-        <source>Initial save</source>
-        <translation>首次保存</translation>
-    </message>
-    <message>
-        <source>Dashboard must be set</source>
-        <translation>必须提供仪表板</translation>
-    </message>
-    <message>
-        <source>dashboard has %1 bytes of text: at most 1 MiB is read for viewers</source>
-        <translation>仪表板文本有 %1 字节：对查看者最多读取 1 MiB</translation>
-    </message>
-    <message>
-        <source>provisioned dashboard cannot be deleted</source>
-        <translation>无法删除已预配的仪表板</translation>
-    </message>
-    <message>
-        <source>Dashboard version not found</source>
-        <translation>未找到仪表板版本</translation>
-    </message>
-    <message>
-        <source>Restored from version %1</source>
-        <translation>从版本 %1 还原</translation>
-    </message>
-    <message>
-        <source>the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON</source>
-        <translation>YAML 有 %1 字节：最多允许 8 MiB，JSON 则为 16 MiB</translation>
-    </message>
-    <message>
-        <source>the YAML has %1 dashboards: expected one</source>
-        <translation>YAML 中有 %1 个仪表板：应只有一个</translation>
-    </message>
-    <message>
-        <source>a JSON object or a YAML mapping</source>
-        <translation>JSON 对象或 YAML 映射</translation>
-    </message>
-    <message>
-        <source>Datasource has already been updated by someone else. Please reload and try again</source>
-        <translation>数据源已被他人更新。请重新加载后再试</translation>
-    </message>
-    <message>
-        <source>data source with the same name already exists</source>
-        <translation>已存在同名的数据源</translation>
-    </message>
-    <message>
-        <source>data source with the same uid already exists</source>
-        <translation>已存在 uid 相同的数据源</translation>
-    </message>
-    <message>
-        <source>Validation error, invalid URL</source>
-        <translation>URL 无效</translation>
-    </message>
-    <message>
-        <source>expected an address such as http://prometheus:9090, got &quot;%1&quot;</source>
-        <translation>应为形如 http://prometheus:9090 的地址，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>expected names of 1 to %1 characters</source>
-        <translation>名称应为 1 到 %1 个字符</translation>
-    </message>
-    <message>
-        <source>Cannot update read-only data source</source>
-        <translation>无法更新只读数据源</translation>
-    </message>
-    <message>
-        <source>Cannot delete read-only data source</source>
-        <translation>无法删除只读数据源</translation>
-    </message>
-    <message>
-        <source>folder not found</source>
-        <translation>未找到文件夹</translation>
-    </message>
-    <message>
-        <source>the folder has been changed by someone else</source>
-        <translation>文件夹已被他人修改</translation>
-    </message>
-    <message>
-        <source>a folder or dashboard in the general folder with the same name already exists</source>
-        <translation>该位置已存在同名的文件夹或仪表板</translation>
-    </message>
-    <message>
-        <source>a folder/dashboard with the same uid already exists</source>
-        <translation>已存在 uid 相同的文件夹或仪表板</translation>
-    </message>
-    <message>
-        <source>folder title cannot be empty</source>
-        <translation>文件夹标题不能为空</translation>
-    </message>
-    <message>
-        <source>folder title has %1 characters: at most %2 are accepted</source>
-        <translation>文件夹标题有 %1 个字符：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>the uid &quot;general&quot; names the root: expected another</source>
-        <translation>uid“general”表示根目录：请使用其他 uid</translation>
-    </message>
-    <message>
-        <source>folders may lie in each other %1 levels deep, this would make %2</source>
-        <translation>文件夹最多可嵌套 %1 层，此操作将达到 %2 层</translation>
-    </message>
-    <message>
-        <source>Plugin not found, no installed plugin with that id</source>
-        <translation>未找到插件，没有安装该 id 的插件</translation>
-    </message>
-    <message>
-        <source>Viewer, Editor, Admin or None</source>
-        <translation>Viewer、Editor、Admin 或 None</translation>
-    </message>
-    <message>
-        <source>SMTP not configured, check [smtp] in the configuration, or pass the link on yourself</source>
-        <translation>未配置 SMTP，请检查配置中的 [smtp]，或自行转交链接</translation>
-    </message>
-    <message>
-        <source>The invitation is made, but not sent: %L1</source>
-        <translation>邀请已创建，但未发送：%L1</translation>
-    </message>
-    <message>
-        <source>Password is missing or too short</source>
-        <translation>密码缺失或太短</translation>
-    </message>
-    <message>
-        <source>Invite not found</source>
-        <translation>未找到邀请</translation>
-    </message>
-    <message>
-        <source>expected a user, or an e-mail address of at most %1 characters</source>
-        <translation>应为某个用户，或不超过 %1 个字符的邮箱地址</translation>
-    </message>
-    <message>
-        <source>name must have at most %1 characters</source>
-        <translation>名称最多 %1 个字符</translation>
-    </message>
-    <message>
-        <source>1 for a panel or 2 for a variable</source>
-        <translation>1（面板）或 2（变量）</translation>
-    </message>
-    <message>
-        <source>library element could not be found</source>
-        <translation>未找到库元素</translation>
-    </message>
-    <message>
-        <source>library element with that name or UID already exists</source>
-        <translation>已存在名称或 UID 相同的库元素</translation>
-    </message>
-    <message>
-        <source>at most %1 characters</source>
-        <translation>最多 %1 个字符</translation>
-    </message>
-    <message>
-        <source>folderUid &quot;%1&quot;</source>
-        <translation>folderUid“%1”</translation>
-    </message>
-    <message>
-        <source>failed to get folder</source>
-        <translation>无法获取文件夹</translation>
-    </message>
-    <message>
-        <source>no such folder</source>
-        <translation>没有这个文件夹</translation>
-    </message>
-    <message>
-        <source>the library element has been changed by someone else</source>
-        <translation>库元素已被他人修改</translation>
-    </message>
-    <message>
-        <source>the library element has connections</source>
-        <translation>库元素正在被使用</translation>
-    </message>
-    <message>
-        <source>dashboards that show it: %1</source>
-        <translation>显示它的仪表板：%1</translation>
-    </message>
-    <message>
-        <source>Folder could not be deleted because it contains library elements in use</source>
-        <translation>文件夹包含正在使用的库元素，因此无法删除</translation>
-    </message>
-    <message>
-        <source>dashboards show &quot;%1&quot;</source>
-        <translation>有仪表板显示“%1”</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; cannot be read: %2</source>
-        <translation>无法读取“%1”：%2</translation>
-    </message>
-    <message>
-        <source>The licence of [enterprise] %1 is not used: %L2</source>
-        <translation>未使用 [enterprise] %1 中的许可证：%L2</translation>
-    </message>
-    <message>
-        <source>That is no request file: expected what the console saves, or GET /api/licensing/request.</source>
-        <translation>这不是申请文件：应为控制台保存的文件，或 GET /api/licensing/request 的结果。</translation>
-    </message>
-    <message>
-        <source>&quot;for&quot; of the request is &quot;%1&quot;: expected an address such as https://metrics.example.org/</source>
-        <translation>申请中的“for”为“%1”：应为形如 https://metrics.example.org/ 的地址</translation>
-    </message>
-    <message>
-        <source>The request was changed, or the licence that it names was not signed by this key.</source>
-        <translation>申请已被改动，或其中所指的许可证不是用此密钥签名的。</translation>
-    </message>
-    <message>
-        <source>The history of active users needs a valid licence.</source>
-        <translation>活跃用户历史需要有效的许可证。</translation>
-    </message>
-    <message>
-        <source>instance is &quot;%1&quot;: expected the address of this installation, %2</source>
-        <translation>instance 为“%1”：应为此安装的地址 %2</translation>
-    </message>
-    <message>
-        <source>No licence is installed</source>
-        <translation>未安装许可证</translation>
-    </message>
-    <message>
-        <source>That is no licence for this product.</source>
-        <translation>这不是本产品的许可证。</translation>
-    </message>
-    <message>
-        <source>The licence lacks what this release needs: an id, an address, or one of its times.</source>
-        <translation>许可证缺少此版本所需的内容：id、地址或某个时间。</translation>
-    </message>
-    <message>
-        <source>The licence cannot be read: it was changed, or is not complete.</source>
-        <translation>无法读取许可证：它已被改动或不完整。</translation>
-    </message>
-    <message>
-        <source>%1 is no public key: expected 43 characters as &quot;metrics-dashboard-licence make-key&quot; prints them</source>
-        <translation>%1 不是公钥：应为“metrics-dashboard-licence make-key”输出的 43 个字符</translation>
-    </message>
-    <message>
-        <source>invalid channel ID</source>
-        <translation>频道 ID 无效</translation>
-    </message>
-    <message>
-        <source>the server is too busy</source>
-        <translation>服务器太忙</translation>
-    </message>
-    <message>
-        <source>already subscribed</source>
-        <translation>已订阅</translation>
-    </message>
-    <message>
-        <source>too many subscriptions</source>
-        <translation>订阅过多</translation>
-    </message>
-    <message>
-        <source>permission denied</source>
-        <translation>没有权限</translation>
-    </message>
-    <message>
-        <source>member of the channel&apos;s organisation</source>
-        <translation>频道所属组织的成员</translation>
-    </message>
-    <message>
-        <source>expected a dashboard&apos;s channel</source>
-        <translation>应为仪表板的频道</translation>
-    </message>
-    <message>
-        <source>the dashboard was made anew</source>
-        <translation>仪表板已被重新创建</translation>
-    </message>
-    <message>
-        <source>the session has ended</source>
-        <translation>会话已结束</translation>
-    </message>
-    <message>
-        <source>the role has changed</source>
-        <translation>角色已更改</translation>
-    </message>
-    <message>
-        <source>Live messages are off: [live] max_connections is 0</source>
-        <translation>实时消息已关闭：[live] max_connections 为 0</translation>
-    </message>
-    <message>
-        <source>gf_live_frame_format is &quot;%1&quot;: expected labels_column or wide</source>
-        <translation>gf_live_frame_format 为“%1”：应为 labels_column 或 wide</translation>
-    </message>
-    <message>
-        <source>Info is not supported for this channel</source>
-        <translation>此频道不支持查看信息</translation>
-    </message>
-    <message>
-        <source>expected a channel grafana/dashboard/uid/…, grafana/broadcast/… or stream/…</source>
-        <translation>应为频道 grafana/dashboard/uid/…、grafana/broadcast/… 或 stream/…</translation>
-    </message>
-    <message>
-        <source>bad request</source>
-        <translation>请求无效</translation>
-    </message>
-    <message>
-        <source>administrator of the organisation</source>
-        <translation>组织的管理员</translation>
-    </message>
-    <message>
-        <source>the connection to the old database was lost</source>
-        <translation>与旧数据库的连接已断开</translation>
-    </message>
-    <message>
-        <source>the move was cancelled</source>
-        <translation>迁移已取消</translation>
-    </message>
-    <message>
-        <source>triggers in the old database</source>
-        <translation>旧数据库中的触发器</translation>
-    </message>
-    <message>
-        <source>for 10 minutes rows were written faster than the new database took them; move when it is quieter</source>
-        <translation>连续 10 分钟写入速度都超过新数据库的接收速度；请在负载较低时迁移</translation>
-    </message>
-    <message>
-        <source>the node that copied was stopped</source>
-        <translation>执行复制的节点已停止</translation>
-    </message>
-    <message>
-        <source>%1 is moving the database to %2; wait for the end, or a minute if that was interrupted</source>
-        <translation>%1 正在将数据库迁移到 %2；请等待其结束，如已中断则等待一分钟</translation>
-    </message>
-    <message>
-        <source>the move to %1 has to end first: start a node</source>
-        <translation>必须先结束到 %1 的迁移：请启动一个节点</translation>
-    </message>
-    <message>
-        <source>the database is of another release than this program; upgrade all nodes first</source>
-        <translation>数据库与此程序的版本不同；请先升级所有节点</translation>
-    </message>
-    <message>
-        <source>[security] secret_key is not the cluster&apos;s; expected the settings of a node</source>
-        <translation>[security] secret_key 不是该集群的密钥；应使用某个节点的设置</translation>
-    </message>
-    <message>
-        <source>the clocks of the two databases differ by %1 s; expected at most 5, since sessions and alerts are timed by them</source>
-        <translation>两个数据库的时钟相差 %1 秒；最多允许 5 秒，因为会话和告警都依据它们计时</translation>
-    </message>
-    <message>
-        <source>url is empty, expected postgres://… or mysql://…</source>
-        <translation>url 为空，应为 postgres://… 或 mysql://…</translation>
-    </message>
-    <message>
-        <source>url has no known scheme, expected postgres://… or mysql://…</source>
-        <translation>url 的协议无法识别，应为 postgres://… 或 mysql://…</translation>
-    </message>
-    <message>
-        <source>url names an SQLite file, expected postgres://… or mysql://…</source>
-        <translation>url 指向 SQLite 文件，应为 postgres://… 或 mysql://…</translation>
-    </message>
-    <message>
-        <source>somebody else has just begun a move</source>
-        <translation>刚刚已有他人开始迁移</translation>
-    </message>
-    <message>
-        <source>the database %1 was left for %2, under another secret key than this node has; set [database] url to the new one</source>
-        <translation>数据库 %1 已迁往 %2，且所用密钥与此节点的不同；请将 [database] url 设为新数据库</translation>
-    </message>
-    <message>
-        <source>[database] move_by_api is false; run metrics-dashboard-server move on a node&apos;s machine</source>
-        <translation>[database] move_by_api 为 false；请在节点所在的机器上运行 metrics-dashboard-server move</translation>
-    </message>
-    <message>
-        <source>No move is under way</source>
-        <translation>当前没有进行中的迁移</translation>
-    </message>
-    <message>
-        <source>%1 cancelled it</source>
-        <translation>%1 取消了迁移</translation>
-    </message>
-    <message>
-        <source>The move has just ended</source>
-        <translation>迁移刚刚结束</translation>
-    </message>
-    <message>
-        <source>another move has just begun to fill the new database</source>
-        <translation>另一个迁移刚刚开始向新数据库写入</translation>
-    </message>
-    <message>
-        <source>the new database holds data already; expected an empty one</source>
-        <translation>新数据库中已有数据；应为空数据库</translation>
-    </message>
-    <message>
-        <source>the new database</source>
-        <translation>新数据库</translation>
-    </message>
-    <message>
-        <source>table %1 has no primary key, which a move needs</source>
-        <translation>表 %1 没有迁移所需的主键</translation>
-    </message>
-    <message>
-        <source>only one of the two databases has the column %1; expected the schema of this release, unchanged</source>
-        <translation>两个数据库中只有一个含有列 %1；应为此版本未经改动的表结构</translation>
-    </message>
-    <message>
-        <source>table %1 differs in the new database: %2 rows with the checksum %3, expected %4 with %5</source>
-        <translation>表 %1 在新数据库中不一致：有 %2 行，校验和为 %3，应为 %4 行，校验和为 %5</translation>
-    </message>
-    <message>
-        <source>table %1 of the new database</source>
-        <translation>新数据库的表 %1</translation>
-    </message>
-    <message>
-        <source>another move has taken the new database</source>
-        <translation>另一个迁移已占用新数据库</translation>
-    </message>
-    <message>
-        <source>level is &quot;%1&quot;, expected debug, info, warn or error</source>
-        <translation>level 为“%1”，应为 debug、info、warn 或 error</translation>
-    </message>
-    <message>
-        <source>query is &quot;%1&quot;, expected the id of one that still runs on this node</source>
-        <translation>query 为“%1”，应为仍在此节点上运行的查询的 id</translation>
-    </message>
-    <message>
-        <source>step is &quot;%1&quot;, expected a duration of at least 1s that makes at most %2 points</source>
-        <translation>step 为“%1”，应为至少 1s 且产生的点数不超过 %2 的时长</translation>
-    </message>
-    <message>
-        <source>names has %1 names, expected 1 to %2 of metrics such as md_up, separated by commas</source>
-        <translation>names 有 %1 个名称，应为 1 到 %2 个以逗号分隔的指标，例如 md_up</translation>
-    </message>
-    <message>
-        <source>names has &quot;%1&quot;, expected key figures of nodes such as md_up</source>
-        <translation>names 含有“%1”，应为节点的关键指标，例如 md_up</translation>
-    </message>
-    <message>
-        <source>The node will drain.</source>
-        <translation>节点即将排空。</translation>
-    </message>
-    <message>
-        <source>The node will serve again.</source>
-        <translation>节点即将恢复服务。</translation>
-    </message>
-    <message>
-        <source>The job will run.</source>
-        <translation>任务即将运行。</translation>
-    </message>
-    <message>
-        <source>Node &quot;%1&quot; not found</source>
-        <translation>未找到节点“%1”</translation>
-    </message>
-    <message>
-        <source>%1 is %2; expected a node that is ready or draining</source>
-        <translation>%1 的状态为 %2；应为已就绪或正在排空的节点</translation>
-    </message>
-    <message>
-        <source>Job &quot;%1&quot; not found</source>
-        <translation>未找到任务“%1”</translation>
-    </message>
-    <message>
-        <source>Job &quot;%1&quot; is running on %2</source>
-        <translation>任务“%1”正在 %2 上运行</translation>
-    </message>
-    <message>
-        <source>%1 is &quot;%2&quot;, expected a number from %3 to %4</source>
-        <translation>%1 为“%2”，应为 %3 到 %4 之间的数字</translation>
-    </message>
-    <message>
-        <source>The node did not answer: it is busy, cut off, or of an older release.</source>
-        <translation>节点没有响应：它正忙、已断开或版本较旧。</translation>
-    </message>
-    <message>
-        <source>server administrator</source>
-        <translation>服务器管理员</translation>
-    </message>
-    <message>
-        <source>name must have 1 to %1 characters</source>
-        <translation>名称必须为 1 到 %1 个字符</translation>
-    </message>
-    <message>
-        <source>Organization not found</source>
-        <translation>未找到组织</translation>
-    </message>
-    <message>
-        <source>%1 must have at most %2 characters</source>
-        <translation>%1 最多 %2 个字符</translation>
-    </message>
-    <message>
-        <source>Can not delete org for current user</source>
-        <translation>无法删除您当前所在的组织</translation>
-    </message>
-    <message>
-        <source>Failed to delete organization. ID not found</source>
-        <translation>无法删除组织：未找到该 ID</translation>
-    </message>
-    <message>
-        <source>dashboard is missing: expected the JSON of a dashboard</source>
-        <translation>缺少 dashboard：应为仪表板的 JSON</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; for &quot;%2&quot; of type &quot;%3&quot;: expected a data source of that type for one that the dashboard lacks</source>
-        <translation>用“%1”代替类型为“%3”的“%2”：应以同类型的数据源代替仪表板所缺的数据源</translation>
-    </message>
-    <message>
-        <source>Variable not found</source>
-        <translation>未找到变量</translation>
-    </message>
-    <message>
-        <source>today so far</source>
-        <translation>今天至今</translation>
-    </message>
-    <message>
-        <source>this week so far</source>
-        <translation>本周至今</translation>
-    </message>
-    <message>
-        <source>this month so far</source>
-        <translation>本月至今</translation>
-    </message>
-    <message>
-        <source>this year so far</source>
-        <translation>今年至今</translation>
-    </message>
-    <message>
-        <source>shifted by %1</source>
-        <translation>偏移 %1</translation>
-    </message>
-    <message>
-        <source>%L1, shifted by %2</source>
-        <translation>%L1，偏移 %2</translation>
-    </message>
-    <message>
-        <source>This node is shutting down: send the request again.</source>
-        <translation>此节点正在关闭：请重新发送请求。</translation>
-    </message>
-    <message>
-        <source>%1 is %2: expected %L3</source>
-        <translation>%1 为 %2：应为 %L3</translation>
-    </message>
-    <message>
-        <source>the id of a panel</source>
-        <translation>面板的 id</translation>
-    </message>
-    <message>
-        <source>panels has %1 entries: at most %2 are accepted</source>
-        <translation>panels 有 %1 项：最多允许 %2 项</translation>
-    </message>
-    <message>
-        <source>an object</source>
-        <translation>对象</translation>
-    </message>
-    <message>
-        <source>milliseconds since 1970, before the year 2200</source>
-        <translation>自 1970 年起的毫秒数，且早于 2200 年</translation>
-    </message>
-    <message>
-        <source>timezone is %1: expected a name like Europe/Berlin</source>
-        <translation>timezone 为 %1：应为形如 Europe/Berlin 的名称</translation>
-    </message>
-    <message>
-        <source>New password is too short</source>
-        <translation>新密码太短</translation>
-    </message>
-    <message>
-        <source>Invalid or expired reset password code</source>
-        <translation>重置密码的验证码无效或已过期</translation>
-    </message>
-    <message>
-        <source>SMTP not configured, check [smtp] in the configuration</source>
-        <translation>未配置 SMTP，请检查配置中的 [smtp]</translation>
-    </message>
-    <message>
-        <source>Too many e-mails were asked for, try again in some minutes</source>
-        <translation>请求的邮件过多，请几分钟后再试</translation>
-    </message>
-    <message>
-        <source>id is invalid</source>
-        <translation>id 无效</translation>
-    </message>
-    <message>
-        <source>a permission needs exactly one of userId, teamId and role</source>
-        <translation>权限必须恰好指定 userId、teamId 和 role 中的一项</translation>
-    </message>
-    <message>
-        <source>the role Admin always has the permission Admin</source>
-        <translation>管理员角色始终拥有管理权限</translation>
-    </message>
-    <message>
-        <source>user %1 is no member of this organization</source>
-        <translation>用户 %1 不是此组织的成员</translation>
-    </message>
-    <message>
-        <source>team %1 does not exist</source>
-        <translation>团队 %1 不存在</translation>
-    </message>
-    <message>
-        <source>permission already exists</source>
-        <translation>该权限已存在</translation>
-    </message>
-    <message>
-        <source>expected a duration from 1s on, such as 5m, got &quot;%1&quot;</source>
-        <translation>应为不小于 1s 的时长（如 5m），实际为“%1”</translation>
-    </message>
-    <message>
-        <source>The playlist has been changed by someone else</source>
-        <translation>播放列表已被他人修改</translation>
-    </message>
-    <message>
-        <source>Playlist not found</source>
-        <translation>未找到播放列表</translation>
-    </message>
-    <message>
-        <source>A playlist with the uid %1 already exists</source>
-        <translation>已存在 uid 为 %1 的播放列表</translation>
-    </message>
-    <message>
-        <source>Invalid theme</source>
-        <translation>主题无效</translation>
-    </message>
-    <message>
-        <source>Invalid timezone &quot;%1&quot;: expected utc, browser or a name such as Europe/Berlin</source>
-        <translation>时区“%1”无效：应为 utc、browser 或形如 Europe/Berlin 的名称</translation>
-    </message>
-    <message>
-        <source>expected the key %1, got only %2</source>
-        <translation>应有键 %1，实际只有 %2</translation>
-    </message>
-    <message>
-        <source>a file is left out: %L1</source>
-        <translation>已略过一个文件：%L1</translation>
-    </message>
-    <message>
-        <source>Another node is applying the provisioning files</source>
-        <translation>另一个节点正在应用预配文件</translation>
-    </message>
-    <message>
-        <source>Most nodes have other provisioning files than this one</source>
-        <translation>多数节点的预配文件与此节点的不同</translation>
-    </message>
-    <message>
-        <source>%1 is not made the default data source: %2 is it already</source>
-        <translation>未将 %1 设为默认数据源：%2 已是默认数据源</translation>
-    </message>
-    <message>
-        <source>there is no organisation %1</source>
-        <translation>没有组织 %1</translation>
-    </message>
-    <message>
-        <source>another provider is called so too, expected one of its own</source>
-        <translation>另一个提供程序也使用此名称，应使用不同的名称</translation>
-    </message>
-    <message>
-        <source>dashboard provider %1</source>
-        <translation>仪表板提供程序 %1</translation>
-    </message>
-    <message>
-        <source>there is no folder %1</source>
-        <translation>没有文件夹 %1</translation>
-    </message>
-    <message>
-        <source>its path has %1 characters: at most %2 are accepted</source>
-        <translation>其路径有 %1 个字符：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>it cannot be read or is larger than 16 MiB</source>
-        <translation>文件无法读取或大于 16 MiB</translation>
-    </message>
-    <message>
-        <source>%1 has the same title, and neither has a uid: expected one of its own</source>
-        <translation>%1 的标题与之相同，且两者都没有 uid：应各不相同</translation>
-    </message>
-    <message>
-        <source>%1 has the same uid: expected one of its own</source>
-        <translation>%1 的 uid 与之相同：应各不相同</translation>
-    </message>
-    <message>
-        <source>Provisioned from a file</source>
-        <translation>从文件预配</translation>
-    </message>
-    <message>
-        <source>share is &quot;%1&quot;: expected public</source>
-        <translation>share 为“%1”：应为 public</translation>
-    </message>
-    <message>
-        <source>Public dashboard not found</source>
-        <translation>未找到公开仪表板</translation>
-    </message>
-    <message>
-        <source>Invalid access token: expected 32 hexadecimal digits</source>
-        <translation>访问令牌无效：应为 32 位十六进制数字</translation>
-    </message>
-    <message>
-        <source>Public dashboard paused</source>
-        <translation>公开仪表板已暂停</translation>
-    </message>
-    <message>
-        <source>Public dashboards are switched off by [public_dashboards] enabled</source>
-        <translation>公开仪表板已通过 [public_dashboards] enabled 关闭</translation>
-    </message>
-    <message>
-        <source>Dashboard is already public</source>
-        <translation>该仪表板已公开</translation>
-    </message>
-    <message>
-        <source>Another public dashboard has this uid or accessToken</source>
-        <translation>另一个公开仪表板已使用此 uid 或 accessToken</translation>
-    </message>
-    <message>
-        <source>Invalid panel id</source>
-        <translation>面板 id 无效</translation>
-    </message>
-    <message>
-        <source>a number from 0</source>
-        <translation>不小于 0 的数字</translation>
-    </message>
-    <message>
-        <source>Public dashboard panel not found</source>
-        <translation>未找到公开仪表板的面板</translation>
-    </message>
-    <message>
-        <source>The answer is larger than the 64 MiB that are accepted</source>
-        <translation>响应超过了允许的 64 MiB</translation>
-    </message>
-    <message>
-        <source>The answer is larger than 64 MiB, so only its beginning is shown: choose a shorter time range or fewer series.</source>
-        <translation>响应超过 64 MiB，因此只显示开头部分：请选择更短的时间范围或更少的序列。</translation>
-    </message>
-    <message>
-        <source>The answer has more than the %1 series that are accepted</source>
-        <translation>响应中的序列超过了允许的 %1 个</translation>
-    </message>
-    <message>
-        <source>unknown query type &quot;%1&quot;: expected randomWalk or snapshot</source>
-        <translation>未知的查询类型“%1”：应为 randomWalk 或 snapshot</translation>
-    </message>
-    <message>
-        <source>The built-in data source has no values for variables</source>
-        <translation>内置数据源不提供变量的值</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot; has no URL: expected one like http://localhost:9090</source>
-        <translation>数据源“%1”没有 URL：应形如 http://localhost:9090</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot;</source>
-        <translation>数据源“%1”</translation>
-    </message>
-    <message>
-        <source>%1 refused our credentials (HTTP status %2)</source>
-        <translation>%1 拒绝了我们的凭据（HTTP 状态 %2）</translation>
-    </message>
-    <message>
-        <source>%1 failed with HTTP status %2: its log may say why</source>
-        <translation>%1 失败，HTTP 状态为 %2：其日志中可能有原因</translation>
-    </message>
-    <message>
-        <source>Unable to find datasource</source>
-        <translation>找不到数据源</translation>
-    </message>
-    <message>
-        <source>expected a data source of type prometheus or loki, got one of type %1</source>
-        <translation>应为类型为 prometheus 或 loki 的数据源，实际类型为 %1</translation>
-    </message>
-    <message>
-        <source>non allow-listed %1s not allowed on proxied %2 datasource</source>
-        <translation>不在允许列表中的 %1 请求不能代理到 %2 数据源</translation>
-    </message>
-    <message>
-        <source>expected one without . and .. parts</source>
-        <translation>应为不含 . 和 .. 的路径</translation>
-    </message>
-    <message>
-        <source>Calls that change a data source need the role Editor</source>
-        <translation>会修改数据源的调用需要编辑者角色</translation>
-    </message>
-    <message>
-        <source>Query does not contain a valid data source identifier</source>
-        <translation>查询中没有有效的数据源标识</translation>
-    </message>
-    <message>
-        <source>No queries found</source>
-        <translation>未找到查询</translation>
-    </message>
-    <message>
-        <source>%1 queries: at most %2 are accepted</source>
-        <translation>%1 个查询：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>Data sources of type &quot;%1&quot; cannot be queried by this server</source>
-        <translation>此服务器无法查询类型为“%1”的数据源</translation>
-    </message>
-    <message>
-        <source>%1 queries in one request: at most %2 are accepted</source>
-        <translation>一个请求中有 %1 个查询：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>An administrator cancelled the query</source>
-        <translation>管理员取消了该查询</translation>
-    </message>
-    <message>
-        <source>Only the first 1,000 columns and 2,000,000 cells are shown.</source>
-        <translation>仅显示前 1,000 列和 2,000,000 个单元格。</translation>
-    </message>
-    <message>
-        <source>%1 would make more buckets than its search.max_buckets: choose a longer interval or fewer terms</source>
-        <translation>%1 生成的桶数将超过其 search.max_buckets：请选择更长的间隔或更少的词项</translation>
-    </message>
-    <message>
-        <source>The answer is partial: some shards did not answer.</source>
-        <translation>响应不完整：部分分片没有响应。</translation>
-    </message>
-    <message>
-        <source>The answer is partial: %L1</source>
-        <translation>响应不完整：%L1</translation>
-    </message>
-    <message>
-        <source>%1 answers, but has no index %2</source>
-        <translation>%1 有响应，但没有索引 %2</translation>
-    </message>
-    <message>
-        <source>%1 data source is healthy.</source>
-        <translation>%1 数据源工作正常。</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query: expected {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} or {&quot;find&quot;: &quot;fields&quot;}</source>
-        <translation>变量的查询：应为 {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} 或 {&quot;find&quot;: &quot;fields&quot;}</translation>
-    </message>
-    <message>
-        <source>Only the first 2,000,000 points or 100,000 series are shown.</source>
-        <translation>仅显示前 2,000,000 个点或 100,000 个序列。</translation>
-    </message>
-    <message>
-        <source>Query %1: PPL, ES|QL, raw DSL and traces are not supported: expected a Lucene query</source>
-        <translation>查询 %1：不支持 PPL、ES|QL、原始 DSL 和链路追踪：应为 Lucene 查询</translation>
-    </message>
-    <message>
-        <source>Query %1: expected at most %2 metrics and %3 bucketAggs</source>
-        <translation>查询 %1：最多 %2 个 metrics 和 %3 个 bucketAggs</translation>
-    </message>
-    <message>
-        <source>Query %1: bucketAggs is empty: expected at least one, such as a date_histogram</source>
-        <translation>查询 %1：bucketAggs 为空：应至少有一项，例如 date_histogram</translation>
-    </message>
-    <message>
-        <source>failed to parse expression &apos;%1&apos;: %L2</source>
-        <translation>无法解析表达式“%1”：%L2</translation>
-    </message>
-    <message>
-        <source>unable to find dependent node &apos;%1&apos;</source>
-        <translation>找不到所依赖的查询或表达式“%1”</translation>
-    </message>
-    <message>
-        <source>expression &apos;%1&apos; cannot reference itself. Must be query or another expression</source>
-        <translation>表达式“%1”不能引用自身，只能引用查询或其他表达式</translation>
-    </message>
-    <message>
-        <source>[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]</source>
-        <translation>由于所依赖的表达式或查询 [%2] 失败，未执行表达式 [%1]</translation>
-    </message>
-    <message>
-        <source>an operator or the end</source>
-        <translation>运算符或结尾</translation>
-    </message>
-    <message>
-        <source>a number, a variable such as $A, a function or (</source>
-        <translation>数字、变量（如 $A）、函数或 (</translation>
-    </message>
-    <message>
-        <source>the name of a query after $</source>
-        <translation>$ 之后的查询名称</translation>
-    </message>
-    <message>
-        <source>a function that exists, not &quot;%1&quot;</source>
-        <translation>已有的函数，而不是“%1”</translation>
-    </message>
-    <message>
-        <source>at character %1: expected %L2</source>
-        <translation>第 %1 个字符处：应为 %L2</translation>
-    </message>
-    <message>
-        <source>at character %1: nested more than %2 levels deep</source>
-        <translation>第 %1 个字符处：嵌套超过 %2 层</translation>
-    </message>
-    <message>
-        <source>the expression has %1 characters: at most %2 are accepted</source>
-        <translation>表达式有 %1 个字符：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>The data of query %1 has no number column, so it cannot be used in an expression</source>
-        <translation>查询 %1 的数据没有数值列，因此不能用于表达式</translation>
-    </message>
-    <message>
-        <source>%1 and %2 series cannot be combined: at most %3 pairs are tried</source>
-        <translation>无法组合 %1 个和 %2 个序列：最多尝试 %3 对</translation>
-    </message>
-    <message>
-        <source>the series cannot be sampled further; the time range is shorter than the interval</source>
-        <translation>无法对序列继续采样；时间范围短于间隔</translation>
-    </message>
-    <message>
-        <source>a window of %1 ms gives more than %2 points</source>
-        <translation>%1 毫秒的窗口会产生超过 %2 个点</translation>
-    </message>
-    <message>
-        <source>Reduce operation is not needed. Input query or expression %1 is already reduced data.</source>
-        <translation>无需归约。输入的查询或表达式 %1 已是归约后的数据。</translation>
-    </message>
-    <message>
-        <source>can only resample type series, got a number</source>
-        <translation>只能对序列重采样，实际为数字</translation>
-    </message>
-    <message>
-        <source>Only the first 100,000 series are shown.</source>
-        <translation>仅显示前 100,000 个序列。</translation>
-    </message>
-    <message>
-        <source>Query %1: target is empty: expected a path such as servers.*.load, or a function</source>
-        <translation>查询 %1：target 为空：应为形如 servers.*.load 的路径或函数</translation>
-    </message>
-    <message>
-        <source>Successfully connected to Graphite.</source>
-        <translation>已成功连接到 Graphite。</translation>
-    </message>
-    <message>
-        <source>InfluxDB refused our token (HTTP status %1)</source>
-        <translation>InfluxDB 拒绝了我们的令牌（HTTP 状态 %1）</translation>
-    </message>
-    <message>
-        <source>InfluxDB refused our credentials (HTTP status %1)</source>
-        <translation>InfluxDB 拒绝了我们的凭据（HTTP 状态 %1）</translation>
-    </message>
-    <message>
-        <source>datasource is working. %1 %2 found</source>
-        <translation>数据源工作正常。找到 %1 个 %2</translation>
-    </message>
-    <message>
-        <source>Query %1: expected query text, or a measurement and what to select</source>
-        <translation>查询 %1：应提供查询文本，或者 measurement 及要选择的内容</translation>
-    </message>
-    <message>
-        <source>Query %1: expr is empty: expected a LogQL expression</source>
-        <translation>查询 %1：expr 为空：应为 LogQL 表达式</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query: expected label_names(), label_values(label) or label_values({…}, label)</source>
-        <translation>变量的查询：应为 label_names()、label_values(label) 或 label_values({…}, label)</translation>
-    </message>
-    <message>
-        <source>The answer has more than the %1 points that are accepted</source>
-        <translation>响应中的点数超过了允许的 %1 个</translation>
-    </message>
-    <message>
-        <source>Successfully queried the Prometheus API.</source>
-        <translation>已成功查询 Prometheus API。</translation>
-    </message>
-    <message>
-        <source>Only the first %1 rows are shown: choose a shorter time range or fewer series.</source>
-        <translation>仅显示前 %1 行：请选择更短的时间范围或更少的序列。</translation>
-    </message>
-    <message>
-        <source>Query %1: expr is empty: expected a PromQL expression</source>
-        <translation>查询 %1：expr 为空：应为 PromQL 表达式</translation>
-    </message>
-    <message>
-        <source>expected a label, or a selector and a label, got &quot;%1&quot;</source>
-        <translation>应为标签，或者选择器加标签，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query is empty: expected label_values(…), label_names(), metrics(…), query_result(…) or a selector</source>
-        <translation>变量的查询为空：应为 label_values(…)、label_names()、metrics(…)、query_result(…) 或选择器</translation>
-    </message>
-    <message>
-        <source>the client library does not start</source>
-        <translation>客户端库无法启动</translation>
-    </message>
-    <message>
-        <source>COPY from or to the client is not possible</source>
-        <translation>不支持与客户端之间的 COPY</translation>
-    </message>
-    <message>
-        <source>the connection was lost</source>
-        <translation>连接已断开</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot; could not be reached</source>
-        <translation>无法连接数据源“%1”</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot;: failed to connect: %2</source>
-        <translation>数据源“%1”：连接失败：%2</translation>
-    </message>
-    <message>
-        <source>db query error: %1</source>
-        <translation>数据库查询错误：%1</translation>
-    </message>
-    <message>
-        <source>db has no time column: no time column found; expected times in a column named time, or the format table</source>
-        <translation>未找到时间列；应在名为 time 的列中提供时间，或使用表格格式</translation>
-    </message>
-    <message>
-        <source>Only the first 10,000 series are shown: each combination of the text columns is one.</source>
-        <translation>仅显示前 10,000 个序列：文本列的每种组合都是一个序列。</translation>
-    </message>
-    <message>
-        <source>Gaps are not filled, since that would make more than 2,000,000 points: choose a longer interval.</source>
-        <translation>未填补空缺，因为那会产生超过 2,000,000 个点：请选择更长的间隔。</translation>
-    </message>
-    <message>
-        <source>interpolation failed: %L1</source>
-        <translation>替换失败：%L1</translation>
-    </message>
-    <message>
-        <source>macro __%1 stands within three others</source>
-        <translation>宏 __%1 嵌套在另外三个宏之中</translation>
-    </message>
-    <message>
-        <source>macro __%1 lacks its closing bracket</source>
-        <translation>宏 __%1 缺少右括号</translation>
-    </message>
-    <message>
-        <source>unknown macro &quot;__%1&quot;</source>
-        <translation>未知的宏“__%1”</translation>
-    </message>
-    <message>
-        <source>missing time column argument for macro __%1</source>
-        <translation>宏 __%1 缺少时间列参数</translation>
-    </message>
-    <message>
-        <source>macro __%1 needs time column and interval and optional fill value</source>
-        <translation>宏 __%1 需要时间列、间隔以及可选的填充值</translation>
-    </message>
-    <message>
-        <source>error parsing interval %1: expected one like 5m</source>
-        <translation>无法解析间隔 %1：应形如 5m</translation>
-    </message>
-    <message>
-        <source>error parsing fill value %1: expected NULL, previous or a number</source>
-        <translation>无法解析填充值 %1：应为 NULL、previous 或数字</translation>
-    </message>
-    <message>
-        <source>The answer is larger than the %1 MiB that are accepted</source>
-        <translation>响应超过了允许的 %1 MiB</translation>
-    </message>
-    <message>
-        <source>The query was cancelled</source>
-        <translation>查询已取消</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot; did not answer within %2 s</source>
-        <translation>数据源“%1”未在 %2 秒内响应</translation>
-    </message>
-    <message>
-        <source>%1 queries wait for data source &quot;%2&quot; already</source>
-        <translation>已有 %1 个查询在等待数据源“%2”</translation>
-    </message>
-    <message>
-        <source>%L1 The transaction was rolled back.</source>
-        <translation>%L1事务已回滚。</translation>
-    </message>
-    <message>
-        <source>the SQL row limit</source>
-        <translation>SQL 行数上限</translation>
-    </message>
-    <message>
-        <source>the limit of 64 MiB</source>
-        <translation>64 MiB 的上限</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot;: %L2</source>
-        <translation>数据源“%1”：%L2</translation>
-    </message>
-    <message>
-        <source>sslmode is &quot;%1&quot;: expected one of %2</source>
-        <translation>sslmode 为“%1”：应为 %2 之一</translation>
-    </message>
-    <message>
-        <source>%1 names a file of the server: expected its content in secureJsonData.%2</source>
-        <translation>%1 指向服务器上的文件：应在 secureJsonData.%2 中提供其内容</translation>
-    </message>
-    <message>
-        <source>url has no host: expected host:port, and no socket of the server</source>
-        <translation>url 中没有主机：应为 host:port，且不能是服务器上的套接字</translation>
-    </message>
-    <message>
-        <source>user is empty: expected the name of an account of the database</source>
-        <translation>user 为空：应为数据库账号的名称</translation>
-    </message>
-    <message>
-        <source>rawSql has the character U+0000: expected text</source>
-        <translation>rawSql 含有字符 U+0000：应为文本</translation>
-    </message>
-    <message>
-        <source>CSV row %1 has %2 cells: expected at most %3, as the first row has</source>
-        <translation>CSV 第 %1 行有 %2 个单元格：最多应与第一行一样有 %3 个</translation>
-    </message>
-    <message>
-        <source>The CSV text has more than %1 rows</source>
-        <translation>CSV 文本超过 %1 行</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number: expected numbers and null, separated by commas</source>
-        <translation>“%1”不是数字：应为以逗号分隔的数字和 null</translation>
-    </message>
-    <message>
-        <source>timeStep and the number of values must be above 0</source>
-        <translation>timeStep 和值的个数必须大于 0</translation>
-    </message>
-    <message>
-        <source>a list of queries</source>
-        <translation>查询列表</translation>
-    </message>
-    <message>
-        <source>at most 40 characters</source>
-        <translation>最多 40 个字符</translation>
-    </message>
-    <message>
-        <source>Query in query history not found</source>
-        <translation>查询历史中未找到该查询</translation>
-    </message>
-    <message>
-        <source>a whole number from 0, or -1 for no limit</source>
-        <translation>不小于 0 的整数，或表示不限的 -1</translation>
-    </message>
-    <message>
-        <source>Quotas not enabled</source>
-        <translation>未启用配额</translation>
-    </message>
-    <message>
-        <source>user not found</source>
-        <translation>未找到用户</translation>
-    </message>
-    <message>
-        <source>quota target &quot;%1&quot; is not known: expected one of %2</source>
-        <translation>未知的配额对象“%1”：应为 %2 之一</translation>
-    </message>
-    <message>
-        <source>%1 Quota reached</source>
-        <translation>%1 配额已用完</translation>
-    </message>
-    <message>
-        <source>the renderer could not be started: %1</source>
-        <translation>无法启动渲染器：%1</translation>
-    </message>
-    <message>
-        <source>the renderer ended without a picture: see the node&apos;s standard error</source>
-        <translation>渲染器未生成图片就已退出：请查看节点的标准错误输出</translation>
-    </message>
-    <message>
-        <source>the picture was broken off</source>
-        <translation>图片生成已中断</translation>
-    </message>
-    <message>
-        <source>the panels hold more than %1 MiB: draw fewer of them</source>
-        <translation>面板数据超过 %1 MiB：请减少要绘制的面板</translation>
-    </message>
-    <message>
-        <source>this node draws %1 pictures already: try again in a moment</source>
-        <translation>此节点已在绘制 %1 张图片：请稍后再试</translation>
-    </message>
-    <message>
-        <source>this node draws no pictures: expected metrics-dashboard-renderer beside its program</source>
-        <translation>此节点不能绘制图片：其程序旁应有 metrics-dashboard-renderer</translation>
-    </message>
-    <message>
-        <source>the picture was not drawn</source>
-        <translation>图片未绘制完成</translation>
-    </message>
-    <message>
-        <source>the data sources have not answered</source>
-        <translation>数据源没有响应</translation>
-    </message>
-    <message>
-        <source>%L1 within the timeout of %2 s</source>
-        <translation>%L1（时限为 %2 秒）</translation>
-    </message>
-    <message>
-        <source>%1 is &quot;%2&quot;: expected %L3</source>
-        <translation>%1 为“%2”：应为 %L3</translation>
-    </message>
-    <message>
-        <source>a number from %1 to %2</source>
-        <translation>%1 到 %2 之间的数字</translation>
-    </message>
-    <message>
-        <source>the id of a panel, such as 2 or panel-2</source>
-        <translation>面板的 id，例如 2 或 panel-2</translation>
-    </message>
-    <message>
-        <source>Limit is above maximum allowed (5000), use page parameter to access hits beyond limit</source>
-        <translation>limit 超过了最大值（5000），请使用 page 参数获取更多结果</translation>
-    </message>
-    <message>
-        <source>search supports UIDs or IDs, not both</source>
-        <translation>搜索支持 UID 或 ID，但不能同时使用</translation>
-    </message>
-    <message>
-        <source>Query %1, %L2</source>
-        <translation>查询 %1，%L2</translation>
-    </message>
-    <message>
-        <source>The nodes write their key figures every 15 s.</source>
-        <translation>节点每 15 秒写入一次关键指标。</translation>
-    </message>
-    <message>
-        <source>expected a selector such as md_up</source>
-        <translation>应为选择器，例如 md_up</translation>
-    </message>
-    <message>
-        <source>The range has more than %1 samples of nodes</source>
-        <translation>该时间范围内的节点样本超过 %1 个</translation>
-    </message>
-    <message>
-        <source>a metric, a function, a number or (</source>
-        <translation>指标、函数、数字或 (</translation>
-    </message>
-    <message>
-        <source>a function of the self metrics (%1)</source>
-        <translation>自身指标支持的函数（%1）</translation>
-    </message>
-    <message>
-        <source>a selector without a window</source>
-        <translation>不带窗口的选择器</translation>
-    </message>
-    <message>
-        <source>a selector with a window such as x[5m]</source>
-        <translation>带窗口的选择器，例如 x[5m]</translation>
-    </message>
-    <message>
-        <source>a label or )</source>
-        <translation>标签或 )</translation>
-    </message>
-    <message>
-        <source>a metric or a matcher</source>
-        <translation>指标或匹配条件</translation>
-    </message>
-    <message>
-        <source>a label or }</source>
-        <translation>标签或 }</translation>
-    </message>
-    <message>
-        <source>a duration such as 5m and ]</source>
-        <translation>形如 5m 的时长和 ]</translation>
-    </message>
-    <message>
-        <source>a text in quotes</source>
-        <translation>带引号的文本</translation>
-    </message>
-    <message>
-        <source>the closing quote</source>
-        <translation>右引号</translation>
-    </message>
-    <message>
-        <source>%L1, not &quot;%2&quot;</source>
-        <translation>%L1，而不是“%2”</translation>
-    </message>
-    <message>
-        <source>at most %1 levels of nesting</source>
-        <translation>最多 %1 层嵌套</translation>
-    </message>
-    <message>
-        <source>the query has %1 characters: at most %2 are accepted</source>
-        <translation>查询有 %1 个字符：最多允许 %2 个</translation>
-    </message>
-    <message>
-        <source>%1 series at %2 times: at most %3 points are calculated</source>
-        <translation>%1 个序列、%2 个时间点：最多计算 %3 个点</translation>
-    </message>
-    <message>
-        <source>a selector with a window needs a function such as rate around it</source>
-        <translation>带窗口的选择器必须放在 rate 之类的函数中</translation>
-    </message>
-    <message>
-        <source>%1 needs series, not a number</source>
-        <translation>%1 需要序列，而不是数字</translation>
-    </message>
-    <message>
-        <source>Invalid role specified</source>
-        <translation>指定的角色无效</translation>
-    </message>
-    <message>
-        <source>Number of seconds before expiration should be set</source>
-        <translation>必须设置有效期的秒数</translation>
-    </message>
-    <message>
-        <source>Number of seconds before expiration is greater than the global limit</source>
-        <translation>有效期的秒数超过了全局上限</translation>
-    </message>
-    <message>
-        <source>invalid SecondsToLive value</source>
-        <translation>SecondsToLive 的值无效</translation>
-    </message>
-    <message>
-        <source>service account token with given name already exists in the organization</source>
-        <translation>该组织中已存在同名的服务账号令牌</translation>
-    </message>
-    <message>
-        <source>negative value for SecondsToLive</source>
-        <translation>SecondsToLive 的值为负数</translation>
-    </message>
-    <message>
-        <source>API key, organization ID and name must be unique</source>
-        <translation>该组织中已存在同名的 API 密钥</translation>
-    </message>
-    <message>
-        <source>Failed to delete service account token</source>
-        <translation>无法删除服务账号令牌</translation>
-    </message>
-    <message>
-        <source>Failed to delete API key</source>
-        <translation>无法删除 API 密钥</translation>
-    </message>
-    <message>
-        <source>invalid role specified</source>
-        <translation>指定的角色无效</translation>
-    </message>
-    <message>
-        <source>Failed to retrieve service account</source>
-        <translation>无法获取服务账号</translation>
-    </message>
-    <message>
-        <source>Failed to create service account: service account already exists</source>
-        <translation>无法创建服务账号：该服务账号已存在</translation>
-    </message>
-    <message>
-        <source>Too many unknown tokens: try again in 10 seconds</source>
-        <translation>未知令牌过多：请 10 秒后再试</translation>
-    </message>
-    <message>
-        <source>Invalid username or password</source>
-        <translation>用户名或密码错误</translation>
-    </message>
-    <message>
-        <source>bad login data</source>
-        <translation>登录数据有误</translation>
-    </message>
-    <message>
-        <source>Invalid or expired sign-in code</source>
-        <translation>登录码无效或已过期</translation>
-    </message>
-    <message>
-        <source>the counters of failed sign-ins are deleted as fast as they are made</source>
-        <translation>登录失败的计数器刚创建就被删除</translation>
-    </message>
-    <message>
-        <source>invalid API key</source>
-        <translation>API 密钥无效</translation>
-    </message>
-    <message>
-        <source>Revoked token</source>
-        <translation>令牌已撤销</translation>
-    </message>
-    <message>
-        <source>Expired API key</source>
-        <translation>API 密钥已过期</translation>
-    </message>
-    <message>
-        <source>Service account is disabled</source>
-        <translation>服务账号已禁用</translation>
-    </message>
-    <message>
-        <source>Invalid Basic Auth Header</source>
-        <translation>Basic 认证请求头无效</translation>
-    </message>
-    <message>
-        <source>You cannot logout yourself</source>
-        <translation>不能在此处让自己退出登录</translation>
-    </message>
-    <message>
-        <source>Cannot revoke active user auth token</source>
-        <translation>无法撤销当前正在使用的会话</translation>
-    </message>
-    <message>
-        <source>Token revoked</source>
-        <translation>令牌已被撤销</translation>
-    </message>
-    <message>
-        <source>the new session is gone</source>
-        <translation>新会话已不存在</translation>
-    </message>
-    <message>
-        <source>User auth token not found</source>
-        <translation>未找到会话</translation>
-    </message>
-    <message>
-        <source>Path should be relative</source>
-        <translation>路径应为相对路径</translation>
-    </message>
-    <message>
-        <source>Invalid short URL path</source>
-        <translation>短链接的路径无效</translation>
-    </message>
-    <message>
-        <source>The snapshot would be larger than %1 MiB: take it of one panel, or choose fewer series.</source>
-        <translation>快照将超过 %1 MiB：请只为一个面板创建快照，或选择更少的序列。</translation>
-    </message>
-    <message>
-        <source>External dashboard creation is disabled</source>
-        <translation>已禁用创建外部快照</translation>
-    </message>
-    <message>
-        <source>seconds, or 0 for never</source>
-        <translation>秒数，或表示永不过期的 0</translation>
-    </message>
-    <message>
-        <source>expected at most %1 letters, digits, hyphens or underscores</source>
-        <translation>最多 %1 个字母、数字、连字符或下划线</translation>
-    </message>
-    <message>
-        <source>Snapshot not found</source>
-        <translation>未找到快照</translation>
-    </message>
-    <message>
-        <source>Dashboard Snapshots are disabled</source>
-        <translation>仪表板快照已禁用</translation>
-    </message>
-    <message>
-        <source>A snapshot with this key or deleteKey already exists</source>
-        <translation>已存在使用此 key 或 deleteKey 的快照</translation>
-    </message>
-    <message>
-        <source>Access denied to this snapshot</source>
-        <translation>无权访问此快照</translation>
-    </message>
-    <message>
-        <source>Invalid dashboard ID</source>
-        <translation>仪表板 ID 无效</translation>
-    </message>
-    <message>
-        <source>Team not found</source>
-        <translation>未找到团队</translation>
-    </message>
-    <message>
-        <source>email must have at most %1 characters</source>
-        <translation>邮箱地址最多 %1 个字符</translation>
-    </message>
-    <message>
-        <source>Team member not found.</source>
-        <translation>未找到团队成员。</translation>
-    </message>
-    <message>
-        <source>Failed to delete Team. ID not found</source>
-        <translation>无法删除团队：未找到该 ID</translation>
-    </message>
-    <message>
-        <source>failed to set user permission: user %1 is no member of this organization</source>
-        <translation>无法设置用户权限：用户 %1 不是此组织的成员</translation>
-    </message>
-    <message>
-        <source>%1 is no member of this organization</source>
-        <translation>%1 不是此组织的成员</translation>
-    </message>
-    <message>
-        <source>New password too short</source>
-        <translation>新密码太短</translation>
-    </message>
-    <message>
-        <source>Invalid old password</source>
-        <translation>旧密码错误</translation>
-    </message>
-    <message>
-        <source>Validation error, need to specify either username or email</source>
-        <translation>必须提供用户名或邮箱地址</translation>
-    </message>
-    <message>
-        <source>the password has %1 bytes: at most %2 are accepted</source>
-        <translation>密码有 %1 字节：最多允许 %2 字节</translation>
-    </message>
-    <message>
-        <source>expected at least %1 characters</source>
-        <translation>应至少有 %1 个字符</translation>
-    </message>
-    <message>
-        <source>there is an organization &quot;%1&quot; already, so the user cannot have one of that name</source>
-        <translation>已存在组织“%1”，因此无法为该用户创建同名组织</translation>
-    </message>
-    <message>
-        <source>organization not found</source>
-        <translation>未找到组织</translation>
-    </message>
-    <message>
-        <source>Update would result in user login conflict</source>
-        <translation>该用户名或邮箱地址已被他人使用</translation>
-    </message>
-    <message>
-        <source>Not a valid organization</source>
-        <translation>不是有效的组织</translation>
-    </message>
-    <message>
-        <source>cannot remove last grafana admin</source>
-        <translation>无法移除最后一位服务器管理员</translation>
-    </message>
-    <message>
-        <source>the integration was deleted</source>
-        <translation>该集成已被删除</translation>
-    </message>
-    <message>
-        <source>no contact point has an integration with uid &quot;%1&quot;</source>
-        <translation>没有任何联络点含有 uid 为“%1”的集成</translation>
-    </message>
-    <message>
-        <source>%L1; the file begins with the ``` of Markdown</source>
-        <translation>%L1；文件以 Markdown 的 ``` 开头</translation>
-    </message>
-    <message>
-        <source>%L1; lines are indented with tabs, expected spaces</source>
-        <translation>%L1；有些行使用制表符缩进，应使用空格</translation>
-    </message>
-    <message>
-        <source>%L1; the file has no-break spaces (U+00A0), expected plain ones</source>
-        <translation>%L1；文件含有不换行空格（U+00A0），应使用普通空格</translation>
-    </message>
-    <message>
-        <source>expected at most 64 levels, and aliases that make the file at most ten times as large</source>
-        <translation>最多 64 层，且别名展开后文件最多为原来的十倍</translation>
-    </message>
-    <message>
-        <source>%1 line %2: %L3</source>
-        <translation>%1 第 %2 行：%L3</translation>
-    </message>
-    <message>
-        <source>%1the file: expected %L2, got %L3</source>
-        <translation>%1文件：应为 %L2，实际为 %L3</translation>
-    </message>
-    <message>
-        <source>at most %1 MiB and 64 levels</source>
-        <translation>最多 %1 MiB 和 64 层</translation>
-    </message>
-    <message>
-        <source>the start was given up</source>
-        <translation>已放弃启动</translation>
-    </message>
-    <message>
-        <source>the lease %1 has another holder by now</source>
-        <translation>租约 %1 现已由其他节点持有</translation>
-    </message>
-    <message>
-        <source>the database does not answer</source>
-        <translation>数据库没有响应</translation>
-    </message>
-    <message>
-        <source>Too many sign-ins at once, please try again</source>
-        <translation>同时登录的请求过多，请重试</translation>
-    </message>
-    <message>
-        <source>any of %1</source>
-        <translation>%1 中的任意一项</translation>
-    </message>
-    <message>
-        <source>origin not allowed</source>
-        <translation>不允许该来源</translation>
-    </message>
-    <message>
-        <source>malformed request header</source>
-        <translation>请求头格式有误</translation>
-    </message>
-    <message>
-        <source>request line is too long</source>
-        <translation>请求行过长</translation>
-    </message>
-    <message>
-        <source>request header is too large</source>
-        <translation>请求头过大</translation>
-    </message>
-    <message>
-        <source>request body is too large: at most %1 bytes are accepted here</source>
-        <translation>请求体过大：此处最多允许 %1 字节</translation>
-    </message>
-    <message>
-        <source>too many request bodies at once</source>
-        <translation>同时上传的请求体过多</translation>
-    </message>
-    <message>
-        <source>malformed request body</source>
-        <translation>请求体格式有误</translation>
-    </message>
-    <message>
-        <source>the request took too long</source>
-        <translation>请求耗时过长</translation>
-    </message>
-    <message>
-        <source>the request did not come in time</source>
-        <translation>请求未及时到达</translation>
-    </message>
-    <message>
-        <source>the server is stopping</source>
-        <translation>服务器正在停止</translation>
-    </message>
-    <message>
-        <source>malformed request target</source>
-        <translation>请求目标格式有误</translation>
-    </message>
-    <message>
-        <source>the server is starting</source>
-        <translation>服务器正在启动</translation>
-    </message>
-    <message>
-        <source>request bodies must not be compressed</source>
-        <translation>请求体不能压缩</translation>
-    </message>
-    <message>
-        <source>a WebSocket needs HTTP/1.1</source>
-        <translation>WebSocket 需要 HTTP/1.1</translation>
-    </message>
-    <message>
-        <source>%1 is invalid</source>
-        <translation>%1 无效</translation>
-    </message>
-    <message>
-        <source>expected application/json, got nothing</source>
-        <translation>应为 application/json，但未提供</translation>
-    </message>
-    <message>
-        <source>expected application/json, got %1</source>
-        <translation>应为 application/json，实际为 %1</translation>
-    </message>
-    <message>
-        <source>the body: %L1</source>
-        <translation>请求体：%L1</translation>
-    </message>
-    <message>
-        <source>Internal Server Error</source>
-        <translation>服务器内部错误</translation>
-    </message>
-    <message>
-        <source>Not Found</source>
-        <translation>未找到</translation>
-    </message>
-    <message>
-        <source>expected a WebSocket of version 13</source>
-        <translation>应为版本 13 的 WebSocket</translation>
-    </message>
-    <message>
-        <source>The request could not be started</source>
-        <translation>无法发起请求</translation>
-    </message>
-    <message>
-        <source>The request was cancelled</source>
-        <translation>请求已取消</translation>
-    </message>
-    <message>
-        <source>The node is stopping</source>
-        <translation>节点正在停止</translation>
-    </message>
-    <message>
-        <source>The server</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>too many e-mails wait for the mail server</source>
-        <translation>等待邮件服务器的邮件过多</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;: expected an e-mail address such as ada@example.org</source>
-        <translation>“%1”：应为形如 ada@example.org 的邮箱地址</translation>
-    </message>
-    <message>
-        <source>the node is stopping</source>
-        <translation>节点正在停止</translation>
-    </message>
-    <message>
-        <source>out of memory</source>
-        <translation>内存不足</translation>
-    </message>
-    <message>
-        <source>the mail server cannot be reached</source>
-        <translation>无法连接邮件服务器</translation>
-    </message>
-    <message>
-        <source>the mail server offers no encryption, which [smtp] startTLS_policy or a password demands</source>
-        <translation>邮件服务器不提供加密，而 [smtp] startTLS_policy 或使用密码都要求加密</translation>
-    </message>
-    <message>
-        <source>the mail server did not say whether it took the message</source>
-        <translation>邮件服务器未告知是否已接收该邮件</translation>
-    </message>
-    <message>
-        <source>the mail server does not answer</source>
-        <translation>邮件服务器没有响应</translation>
-    </message>
-    <message>
-        <source>%L1 could not be reached</source>
-        <translation>无法连接%L1</translation>
-    </message>
-    <message>
-        <source>Out of memory</source>
-        <translation>内存不足</translation>
-    </message>
-    <message>
-        <source>header &quot;%1&quot;: expected a name without &apos;:&apos; and a value of one line</source>
-        <translation>请求头“%1”：应为不含“:”的名称和单行的值</translation>
-    </message>
-    <message>
-        <source>%L1 did not answer within %2 s</source>
-        <translation>%L1未在 %2 秒内响应</translation>
-    </message>
-    <message>
-        <source>%L1 gave an answer that is not valid HTTP</source>
-        <translation>%L1的响应不是有效的 HTTP</translation>
-    </message>
-    <message>
-        <source>The TLS certificates do not fit: check CA certificate, server name, client certificate and key</source>
-        <translation>TLS 证书不匹配：请检查 CA 证书、服务器名称、客户端证书和密钥</translation>
-    </message>
-    <message>
-        <source>%L1 broke off, or its answer is not valid HTTP</source>
-        <translation>%L1中断了连接，或其响应不是有效的 HTTP</translation>
-    </message>
-    <message>
-        <source>there is no such file that the user who runs this may read</source>
-        <translation>没有运行此程序的用户可读取的该文件</translation>
-    </message>
-    <message>
-        <source>%1 at %2 cannot be used: %L3</source>
-        <translation>无法使用位于 %2 的 %1：%L3</translation>
-    </message>
-    <message>
-        <source>no database host is configured</source>
-        <translation>未配置数据库主机</translation>
-    </message>
-    <message>
-        <source>text must not contain the character U+0000</source>
-        <translation>文本不能含有字符 U+0000</translation>
-    </message>
-    <message>
-        <source>unknown parameter &quot;%1&quot;, expected sslmode, sslrootcert, sslcert, sslkey or host</source>
-        <translation>未知的参数“%1”，应为 sslmode、sslrootcert、sslcert、sslkey 或 host</translation>
-    </message>
-    <message>
-        <source>database type &quot;%1&quot; is unknown, expected sqlite3, postgres or mysql</source>
-        <translation>未知的数据库类型“%1”，应为 sqlite3、postgres 或 mysql</translation>
-    </message>
-    <message>
-        <source>ssl_mode &quot;%1&quot; is unknown, expected disable, allow, prefer, require, verify-ca or verify-full</source>
-        <translation>未知的 ssl_mode“%1”，应为 disable、allow、prefer、require、verify-ca 或 verify-full</translation>
-    </message>
-    <message>
-        <source>expected postgres://…, mysql://… or sqlite3:///path</source>
-        <translation>应为 postgres://…、mysql://… 或 sqlite3:///path</translation>
-    </message>
-    <message>
-        <source>expected the path of a file after sqlite3://</source>
-        <translation>sqlite3:// 之后应为文件路径</translation>
-    </message>
-    <message>
-        <source>expected the database&apos;s name after the host, as in …@host:port/name</source>
-        <translation>主机之后应为数据库名称，例如 …@host:port/name</translation>
-    </message>
-    <message>
-        <source>the database holds tables of another program, such as &quot;%1&quot;; expected an empty database</source>
-        <translation>数据库中有其他程序的表，例如“%1”；应为空数据库</translation>
-    </message>
-    <message>
-        <source>%1 holds the migration lock of the database, and nothing moved for %2 s</source>
-        <translation>%1 持有数据库的迁移锁，且已有 %2 秒没有进展</translation>
-    </message>
-    <message>
-        <source>waits for %1, which migrates the database</source>
-        <translation>正在等待 %1 迁移数据库</translation>
-    </message>
-    <message>
-        <source>%1 still runs; upgrade it to release %2, or stop it, before release %3 changes the schema</source>
-        <translation>%1 仍在运行；请在版本 %3 更改表结构之前将其升级到版本 %2 或停止它</translation>
-    </message>
-    <message>
-        <source>An entry with these values exists already</source>
-        <translation>已存在具有这些值的条目</translation>
-    </message>
-    <message>
-        <source>The database is busy</source>
-        <translation>数据库正忙</translation>
-    </message>
-    <message>
-        <source>The database does not answer</source>
-        <translation>数据库没有响应</translation>
-    </message>
-    <message>
-        <source>The database accepts no writes at present</source>
-        <translation>数据库目前不接受写入</translation>
-    </message>
-    <message>
-        <source>The database did not finish a statement in time</source>
-        <translation>数据库未能及时执行完语句</translation>
-    </message>
-    <message>
-        <source>The disk of the database is full or cannot be written; free some space there</source>
-        <translation>数据库的磁盘已满或无法写入；请释放一些空间</translation>
-    </message>
-    <message>
-        <source>The database does not confirm commits: its synchronous standby may be gone, or the disk of its log stalls. A change that was under way may still take effect</source>
-        <translation>数据库不确认提交：可能是其同步备库已失效，或日志所在的磁盘卡住。进行中的更改仍可能生效</translation>
-    </message>
-    <message>
-        <source>The tables of the database are gone, as if it was dropped and made anew. Restore a backup, or run &quot;metrics-dashboard-server migrate&quot; to begin with an empty database; the nodes then serve again by themselves</source>
-        <translation>数据库的表已不存在，似乎数据库被删除后又重新创建。请还原备份，或运行“metrics-dashboard-server migrate”从空数据库开始；之后节点会自动恢复服务</translation>
-    </message>
-    <message>
-        <source>The database has no connections or memory left</source>
-        <translation>数据库的连接或内存已耗尽</translation>
-    </message>
-    <message>
-        <source>This is more than the database takes at once; raise its setting max_allowed_packet</source>
-        <translation>超出了数据库单次可接收的大小；请调高其 max_allowed_packet 设置</translation>
-    </message>
-    <message>
-        <source>The file of the database is damaged; stop the node and restore a backup</source>
-        <translation>数据库文件已损坏；请停止节点并还原备份</translation>
-    </message>
-    <message>
-        <source>The file of the database was deleted or replaced while the node used it; stop the node, delete the files -wal and -shm beside it, and start the node again</source>
-        <translation>数据库文件在节点使用期间被删除或替换；请停止节点，删除其旁边的 -wal 和 -shm 文件，然后重新启动节点</translation>
-    </message>
-    <message>
-        <source>The database refuses access</source>
-        <translation>数据库拒绝访问</translation>
-    </message>
-    <message>
-        <source>The database has forgotten a prepared statement</source>
-        <translation>数据库丢失了一条预处理语句</translation>
-    </message>
-    <message>
-        <source>ssl_mode verify-full is not possible with MySQL, whose Qt driver cannot check the server&apos;s name; use verify-ca with the certificate of an authority of your own</source>
-        <translation>MySQL 无法使用 ssl_mode verify-full，因为其 Qt 驱动不能校验服务器名称；请使用 verify-ca 和您自己的证书颁发机构的证书</translation>
-    </message>
-    <message>
-        <source>it is a Galera cluster (wsrep_on), whose nodes do not share locks; use one primary</source>
-        <translation>这是 Galera 集群（wsrep_on），其节点之间不共享锁；请使用单一主库</translation>
-    </message>
-    <message>
-        <source>it is a multi-primary group (group_replication_single_primary_mode=OFF); use one primary</source>
-        <translation>这是多主复制组（group_replication_single_primary_mode=OFF）；请使用单一主库</translation>
-    </message>
-    <message>
-        <source>its binlog_format is STATEMENT, which cannot log what nodes write; set binlog_format=ROW</source>
-        <translation>其 binlog_format 为 STATEMENT，无法记录节点的写入；请设置 binlog_format=ROW</translation>
-    </message>
-    <message>
-        <source>it is a replica or read-only</source>
-        <translation>它是副本或处于只读状态</translation>
-    </message>
-    <message>
-        <source>it runs with --sysdate-is-now, which makes SYSDATE() stand still; remove that option</source>
-        <translation>它以 --sysdate-is-now 运行，导致 SYSDATE() 停止变化；请移除该选项</translation>
-    </message>
-    <message>
-        <source>it offers no TLS, which ssl_mode %1 demands</source>
-        <translation>它不提供 TLS，而 ssl_mode %1 要求使用 TLS</translation>
-    </message>
-    <message>
-        <source>the connection is closed</source>
-        <translation>连接已关闭</translation>
-    </message>
-    <message>
-        <source>larger than max_allowed_packet</source>
-        <translation>大于 max_allowed_packet</translation>
-    </message>
-    <message>
-        <source>the encoding of the database %1 is %2, which cannot hold every character; expected one made with ENCODING &apos;UTF8&apos;</source>
-        <translation>数据库 %1 的编码为 %2，无法存储所有字符；应为使用 ENCODING &apos;UTF8&apos; 创建的数据库</translation>
-    </message>
-    <message>
-        <source>an earlier statement failed</source>
-        <translation>之前的一条语句已失败</translation>
-    </message>
-    <message>
-        <source>the user that runs this may not read and write %1; make it that user&apos;s file</source>
-        <translation>运行此程序的用户无权读写 %1；请将该文件的所有者改为此用户</translation>
-    </message>
-    <message>
-        <source>%L1; put a backup in its place, or move it away to begin with an empty database</source>
-        <translation>%L1；请用备份替换它，或将其移走以从空数据库开始</translation>
-    </message>
-    <message>
-        <source>%L1; free some space on its disk</source>
-        <translation>%L1；请释放其磁盘上的一些空间</translation>
-    </message>
-    <message>
-        <source>width, height and scale make %1 × %2 pixels: expected at most %3 million, and %4 a side</source>
-        <translation>width、height 和 scale 得出 %1 × %2 像素：最多 %3 百万像素，且每边不超过 %4</translation>
-    </message>
-    <message>
-        <source>the renderer is short of memory</source>
-        <translation>渲染器内存不足</translation>
-    </message>
-    <message>
-        <source>width %1 makes too many pages: expected at most %2</source>
-        <translation>width 为 %1 时页数过多：最多 %2 页</translation>
-    </message>
-    <message>
-        <source>panelId is %1: expected a panel that this dashboard shows</source>
-        <translation>panelId 为 %1：应为此仪表板所显示的面板</translation>
-    </message>
-    <message>
-        <source>a node with the same identity is running elsewhere</source>
-        <translation>具有相同身份的节点正在别处运行</translation>
-    </message>
-    <message>
-        <source>the database %1 says that it was left for itself; set [database] url</source>
-        <translation>数据库 %1 声称已迁往它自身；请设置 [database] url</translation>
-    </message>
-    <message>
-        <source>the database was left for %1</source>
-        <translation>数据库已迁往 %1</translation>
-    </message>
-    <message>
-        <source>a move from %1 has not finished filling this database; start the node with that one</source>
-        <translation>来自 %1 的迁移尚未写完此数据库；请使用原数据库启动节点</translation>
-    </message>
-    <message>
-        <source>the program that copied has said nothing for a minute</source>
-        <translation>执行复制的程序已有一分钟没有消息</translation>
-    </message>
-    <message>
-        <source>[security] secret_key is not set, and the one that this node has made is not the cluster&apos;s</source>
-        <translation>未设置 [security] secret_key，而此节点自行生成的密钥不是集群的密钥</translation>
-    </message>
-    <message>
-        <source>[security] secret_key differs from the one that the cluster was made with</source>
-        <translation>[security] secret_key 与创建集群时所用的不同</translation>
-    </message>
-    <message>
-        <source>something else</source>
-        <translation>其他内容</translation>
-    </message>
-    <message>
-        <source>the body: expected an object, got %L1</source>
-        <translation>请求体：应为对象，实际为 %L1</translation>
-    </message>
-    <message>
-        <source>expected an object, got %L1</source>
-        <translation>应为对象，实际为 %L1</translation>
-    </message>
-    <message>
-        <source>text without NUL characters</source>
-        <translation>不含 NUL 字符的文本</translation>
-    </message>
-    <message>
-        <source>text that is not empty</source>
-        <translation>非空文本</translation>
-    </message>
-    <message>
-        <source>expected text</source>
-        <translation>应为文本</translation>
-    </message>
-    <message>
-        <source>a positive whole number</source>
-        <translation>正整数</translation>
-    </message>
-    <message>
-        <source>a whole number from 0 to %1</source>
-        <translation>0 到 %1 之间的整数</translation>
-    </message>
-    <message>
-        <source>a list of texts</source>
-        <translation>文本列表</translation>
-    </message>
-    <message>
-        <source>the body: expected %L1, got %L2</source>
-        <translation>请求体：应为 %L1，实际为 %L2</translation>
-    </message>
-    <message>
-        <source>a whole number from %1 to %2</source>
-        <translation>%1 到 %2 之间的整数</translation>
-    </message>
-    <message>
-        <source>The answer is not as expected: %L1</source>
-        <translation>响应与预期不符：%L1</translation>
-    </message>
-    <message>
-        <source>another kind of value</source>
-        <translation>其他类型的值</translation>
-    </message>
-    <message>
-        <source>fields.type &quot;%1&quot;: expected time, number, string, boolean or other</source>
-        <translation>fields.type“%1”：应为 time、number、string、boolean 或 other</translation>
-    </message>
-    <message>
-        <source>expected row numbers of a number field</source>
-        <translation>应为数值字段的行号</translation>
-    </message>
-    <message>
-        <source>data.values of field &quot;%1&quot;, row %2: expected a %3 or null</source>
-        <translation>字段“%1”的 data.values 第 %2 行：应为 %3 或 null</translation>
-    </message>
-    <message>
-        <source>expected an object with the fields of a frame</source>
-        <translation>应为包含数据帧各字段的对象</translation>
-    </message>
-    <message>
-        <source>expected %1 columns, one for each field, got %2</source>
-        <translation>应有 %1 列（每个字段一列），实际为 %2 列</translation>
-    </message>
-    <message>
-        <source>expected columns of equal length, got %1 and %2 rows</source>
-        <translation>各列长度应相同，实际为 %1 行和 %2 行</translation>
-    </message>
-    <message>
-        <source>bad request data</source>
-        <translation>请求数据有误</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a duration: expected a number with a unit, such as 30s, 5m or 1h30m</source>
-        <translation>“%1”不是时长：应为带单位的数字，例如 30s、5m 或 1h30m</translation>
-    </message>
-    <message>
-        <source>JSON of %1 bytes: at most %2 are accepted</source>
-        <translation>JSON 有 %1 字节：最多允许 %2 字节</translation>
-    </message>
-    <message>
-        <source>not valid JSON: %1</source>
-        <translation>不是有效的 JSON：%1</translation>
-    </message>
-    <message>
-        <source>expected a JSON object</source>
-        <translation>应为 JSON 对象</translation>
-    </message>
-    <message>
-        <source>regular expression: at most %1 bytes are accepted</source>
-        <translation>正则表达式：最多允许 %1 字节</translation>
-    </message>
-    <message>
-        <source>regular expression, at character %1: %2</source>
-        <translation>正则表达式第 %1 个字符处：%2</translation>
-    </message>
-    <message>
-        <source>the text begins as %1 and does not go on so: expected it saved as UTF-8</source>
-        <translation>文本以 %1 编码开头，但后面并非如此：应保存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>line %1 is not in the encoding UTF-8 but in a code page such as Windows-1252, and does not tell in which: expected it saved as UTF-8</source>
-        <translation>第 %1 行不是 UTF-8 编码，而是某种未注明的代码页（如 Windows-1252）：应保存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>无法读取 %1：%2</translation>
-    </message>
-    <message>
-        <source>%1 is larger than %2 MiB</source>
-        <translation>%1 大于 %2 MiB</translation>
-    </message>
-    <message>
-        <source>Expected a time like now-6h, got &quot;%1&quot;</source>
-        <translation>应为形如 now-6h 的时间，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; does not tell day from month: expected %2</source>
-        <translation>“%1”无法区分日和月：应为 %2</translation>
-    </message>
-    <message>
-        <source>The range ends (%1) before it begins (%2)</source>
-        <translation>时间范围的结束（%1）早于开始（%2）</translation>
-    </message>
-    <message>
-        <source>the gazetteer %1 is not built in, only countries.json and usa-states.json are</source>
-        <translation>未内置地名库 %1，只内置了 countries.json 和 usa-states.json</translation>
-    </message>
-    <message>
-        <source>no fields have latitude and longitude, a geohash or a place to look up</source>
-        <translation>没有字段包含经纬度、geohash 或可查找的地点</translation>
-    </message>
-    <message>
-        <source>it would give more than %1 cells</source>
-        <translation>它会产生超过 %1 个单元格</translation>
-    </message>
-    <message>
-        <source>Transformation %1 is left out: %L2.</source>
-        <translation>已略过转换 %1：%L2。</translation>
-    </message>
-    <message>
-        <source>Only the first %1 transformations are carried out.</source>
-        <translation>仅执行前 %1 个转换。</translation>
-    </message>
-    <message>
-        <source>Transformation %1 is unknown and left out.</source>
-        <translation>未知的转换 %1 已被略过。</translation>
-    </message>
-    <message>
-        <source>it would give %1 rows of %2 columns; at most %3 cells are possible</source>
-        <translation>它会产生 %1 行 %2 列；最多只能有 %3 个单元格</translation>
-    </message>
-    <message>
-        <source>%1 needs numbers at two different x or more</source>
-        <translation>%1 至少需要两个不同 x 处的数值</translation>
-    </message>
-    <message>
-        <source>no frame has both xFieldName &quot;%1&quot; and yFieldName &quot;%2&quot;</source>
-        <translation>没有数据帧同时包含 xFieldName“%1”和 yFieldName“%2”</translation>
-    </message>
-    <message>
-        <source>it needs the name of the label whose values become columns</source>
-        <translation>需要指定将其值转为列的标签名称</translation>
-    </message>
-    <message>
-        <source>%1 is not possible, only prepare, heading and distance are</source>
-        <translation>不支持 %1，只支持 prepare、heading 和 distance</translation>
-    </message>
-    <message>
-        <source>You&apos;ll need additional permissions to perform this action. Permissions needed: %L1</source>
-        <translation>执行此操作需要更多权限。所需权限：%L1</translation>
-    </message>
-    <message>
-        <source>An override is left out: %L1</source>
-        <translation>已略过一项覆盖：%L1</translation>
-    </message>
-    <message>
-        <source>Tab &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
-        <translation>选项卡“%1”按 %2 个值重复；仅显示前 %3 个</translation>
-    </message>
-    <message>
-        <source>Row &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
-        <translation>行“%1”按 %2 个值重复；仅显示前 %3 个</translation>
-    </message>
-    <message>
-        <source>Panel &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
-        <translation>面板“%1”按 %2 个值重复；仅显示前 %3 个</translation>
-    </message>
-    <message>
-        <source>Data source not found: %1</source>
-        <translation>未找到数据源：%1</translation>
-    </message>
-    <message>
-        <source>target refers to #%1: expected the refId of another query</source>
-        <translation>target 引用了 #%1：应为另一个查询的 refId</translation>
-    </message>
-    <message>
-        <source>target refers to #%1 in a circle, or to more than 200 queries or 1 MiB</source>
-        <translation>target 循环引用了 #%1，或引用超过 200 个查询或 1 MiB</translation>
-    </message>
-    <message>
-        <source>Filter: expected %L1, got &quot;%2&quot;</source>
-        <translation>筛选条件：应为 %L1，实际为“%2”</translation>
-    </message>
-    <message>
-        <source>the name of a label</source>
-        <translation>标签名称</translation>
-    </message>
-    <message>
-        <source>one of = != =~ !~</source>
-        <translation>= != =~ !~ 之一</translation>
-    </message>
-    <message>
-        <source>variable %1: expected one of its options, because it is used as it is</source>
-        <translation>变量 %1：由于会被原样使用，应为其选项之一</translation>
-    </message>
-    <message>
-        <source>The query is longer than 4 MiB with the values of its variables: choose fewer.</source>
-        <translation>代入变量的值后查询超过 4 MiB：请少选一些值。</translation>
-    </message>
-    <message>
-        <source>The dashboard is stored in schema v2, and its rows and tabs cannot be rearranged in the classic view: read it with ?apiVersion=v2, change that and save it</source>
-        <translation>该仪表板以 v2 结构存储，其行和选项卡无法在经典视图中重新排列：请使用 ?apiVersion=v2 读取，修改后再保存</translation>
-    </message>
-    <message>
-        <source>The legacy alert of panel &quot;%1&quot; is left out.</source>
-        <translation>面板“%1”的旧版告警已略去。</translation>
-    </message>
-    <message>
-        <source>The variable &quot;%1&quot; has a type that schema v2 lacks.</source>
-        <translation>变量“%1”的类型在 v2 结构中不存在。</translation>
-    </message>
-    <message>
-        <source>Panels that the layout does not place are left out.</source>
-        <translation>布局中未放置的面板已略去。</translation>
-    </message>
-    <message>
-        <source>Variables of rows and tabs become those of the dashboard; of equal names the first counts.</source>
-        <translation>行和选项卡的变量将成为仪表板的变量；同名时以第一个为准。</translation>
-    </message>
-    <message>
-        <source>Rules that show or hide are left out.</source>
-        <translation>显示或隐藏规则已略去。</translation>
-    </message>
-    <message>
-        <source>Tabs become rows.</source>
-        <translation>选项卡将变为行。</translation>
-    </message>
-    <message>
-        <source>Rows and tabs within others stand one after another.</source>
-        <translation>嵌套的行和选项卡将依次排列。</translation>
-    </message>
-    <message>
-        <source>Rows without a heading get one.</source>
-        <translation>没有标题的行将获得标题。</translation>
-    </message>
-    <message>
-        <source>Automatic grids become fixed ones.</source>
-        <translation>自动网格将变为固定网格。</translation>
-    </message>
-    <message>
-        <source>%L1 (line %2; JSON has no comments, and no comma before a closing bracket)</source>
-        <translation>%L1（第 %2 行；JSON 不允许注释，右括号前也不能有逗号）</translation>
-    </message>
-    <message>
-        <source>apiVersion is &quot;%1&quot;: expected v0alpha1, v1beta1, v1, v2alpha1, v2beta1 or v2</source>
-        <translation>apiVersion 为“%1”：应为 v0alpha1、v1beta1、v1、v2alpha1、v2beta1 或 v2</translation>
-    </message>
-    <message>
-        <source>queries in one panel</source>
-        <translation>同一面板中的查询</translation>
-    </message>
-    <message>
-        <source>conditions in one rule</source>
-        <translation>同一规则中的条件</translation>
-    </message>
-    <message>
-        <source>panels in one row</source>
-        <translation>同一行中的面板</translation>
-    </message>
-    <message>
-        <source>quick ranges</source>
-        <translation>快捷时间范围</translation>
-    </message>
-    <message>
-        <source>annotation queries</source>
-        <translation>标注查询</translation>
-    </message>
-    <message>
-        <source>The library panel &quot;%1&quot; was not found.</source>
-        <translation>未找到库面板“%1”。</translation>
-    </message>
-    <message>
-        <source>The library panel &quot;%1&quot; is left out: those of one dashboard have at most 16 MiB.</source>
-        <translation>已略过库面板“%1”：一个仪表板的库面板合计最多 16 MiB。</translation>
-    </message>
-    <message>
-        <source>The variable refers to itself by way of others</source>
-        <translation>该变量通过其他变量引用了自身</translation>
-    </message>
-    <message>
-        <source>Variables of type %1 are not supported</source>
-        <translation>不支持类型为 %1 的变量</translation>
-    </message>
-    <message>
-        <source>label is &quot;%1&quot;: expected the name of a label</source>
-        <translation>label 为“%1”：应为标签名称</translation>
-    </message>
-    <message>
-        <source>%L1; the data is shown as a table.</source>
-        <translation>%L1；数据以表格形式显示。</translation>
-    </message>
-    <message>
-        <source>No row has a place on the map: %L1</source>
-        <translation>没有任何行在地图上有位置：%L1</translation>
-    </message>
-    <message>
-        <source>Some of the data is not on the map: %L1.</source>
-        <translation>部分数据不在地图上：%L1。</translation>
-    </message>
-    <message>
-        <source>%L1: %L2</source>
-        <extracomment>%L1: the name of a field, or what failed; %L2: why</extracomment>
-        <translation>%L1：%L2</translation>
-    </message>
-    <message>
-        <source>%L1.</source>
-        <translation>%L1。</translation>
-    </message>
-    <message>
-        <source>expected %L1</source>
-        <translation>应为 %L1</translation>
-    </message>
-    <message>
-        <source>text</source>
-        <translation>文本</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <translation>空</translation>
-    </message>
-    <message>
-        <source>user</source>
-        <translation>用户</translation>
-    </message>
-    <message>
-        <source>team</source>
-        <translation>团队</translation>
-    </message>
-    <message>
-        <source>not taken over: %L1</source>
-        <translation>未导入：%L1</translation>
-    </message>
-    <message>
-        <source>there is no data source with the uid &quot;%1&quot;: its rules %L2</source>
-        <translation>没有 uid 为“%1”的数据源：其规则%L2</translation>
-    </message>
-    <message>
-        <source>invalid alert: %L1</source>
-        <translation>告警无效：%L1</translation>
-    </message>
-    <message>
-        <source>The template of &quot;%1&quot; failed, so the built-in text is used (%L2).</source>
-        <translation>“%1”的模板出错，因此使用内置文本（%L2）。</translation>
-    </message>
-    <message>
-        <source>Results have been limited to %1 rows because %L2 was reached.</source>
-        <translation>由于达到 %L2，结果已限制为 %1 行。</translation>
-    </message>
-    <message>
-        <source>There are %1 %L2; the first %3 are read</source>
-        <translation>%L2共有 %1 个；仅读取前 %3 个</translation>
-    </message>
-    <message>
-        <source>links</source>
-        <translation>链接</translation>
-    </message>
-    <message>
-        <source>panels</source>
-        <translation>面板</translation>
-    </message>
-    <message>
-        <source>variables</source>
-        <translation>变量</translation>
-    </message>
-    <message>
-        <source>1 alert</source>
-        <translation>1 个告警</translation>
-    </message>
-    <message>
-        <source>The data source answered HTTP status %1: %2</source>
-        <translation>数据源返回 HTTP 状态 %1：%2</translation>
-    </message>
-    <message>
-        <source>The layout &quot;%1&quot; is not known; its panels are left out.</source>
-        <translation>未知的布局“%1”；其面板已略去。</translation>
-    </message>
-    <message>
-        <source>The element &quot;%1&quot; has a place in the layout, but does not exist.</source>
-        <translation>元素“%1”在布局中有位置，但并不存在。</translation>
-    </message>
-    <message>
-        <source>The element &quot;%1&quot; is placed too often.</source>
-        <translation>元素“%1”被放置的次数过多。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 elements are shown.</source>
-        <translation>仅显示 %2 个元素中的前 %1 个。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 connections are shown.</source>
-        <translation>仅显示 %2 条连线中的前 %1 条。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 layers are shown.</source>
-        <translation>仅显示 %2 个图层中的前 %1 个。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 places are shown.</source>
-        <translation>仅显示 %2 个地点中的前 %1 个。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 nodes are shown.</source>
-        <translation>仅显示 %2 个节点中的前 %1 个。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 edges are shown.</source>
-        <translation>仅显示 %2 条边中的前 %1 条。</translation>
-    </message>
-    <message>
-        <source>The first %1 of %2 points are shown.</source>
-        <translation>仅显示 %2 个点中的前 %1 个。</translation>
-    </message>
-    <message>
-        <source>last second</source>
-        <translation>最近 1 秒</translation>
-    </message>
-    <message>
-        <source>last minute</source>
-        <translation>最近 1 分钟</translation>
-    </message>
-    <message>
-        <source>last hour</source>
-        <translation>最近 1 小时</translation>
-    </message>
-    <message>
-        <source>last day</source>
-        <translation>最近 1 天</translation>
-    </message>
-    <message>
-        <source>last week</source>
-        <translation>最近 1 周</translation>
-    </message>
-    <message>
-        <source>last month</source>
-        <translation>最近 1 个月</translation>
-    </message>
-    <message>
-        <source>last year</source>
-        <translation>最近 1 年</translation>
-    </message>
-    <message>
-        <source>last %1 seconds</source>
-        <translation>最近 %1 秒</translation>
-    </message>
-    <message>
-        <source>last %1 minutes</source>
-        <translation>最近 %1 分钟</translation>
-    </message>
-    <message>
-        <source>last %1 hours</source>
-        <translation>最近 %1 小时</translation>
-    </message>
-    <message>
-        <source>last %1 days</source>
-        <translation>最近 %1 天</translation>
-    </message>
-    <message>
-        <source>last %1 weeks</source>
-        <translation>最近 %1 周</translation>
-    </message>
-    <message>
-        <source>last %1 months</source>
-        <translation>最近 %1 个月</translation>
-    </message>
-    <message>
-        <source>last %1 years</source>
-        <translation>最近 %1 年</translation>
-    </message>
-    <message>
-        <source>since now%1</source>
-        <translation>自 now%1 起</translation>
-    </message>
-    <message>
-        <source>until now%1</source>
-        <translation>至 now%1</translation>
-    </message>
-    <message>
-        <source>Addresses</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>Class</source>
-        <translation>类别</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Colour</source>
-        <translation>颜色</translation>
-    </message>
-    <message>
-        <source>Component</source>
-        <translation>组件</translation>
-    </message>
-    <message>
-        <source>Delivery</source>
-        <translation>投递</translation>
-    </message>
-    <message>
-        <source>Description</source>
-        <translation>描述</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>Devices</source>
-        <translation>设备</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>分组</translation>
-    </message>
-    <message>
-        <source>Markup</source>
-        <translation>标记格式</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>消息</translation>
-    </message>
-    <message>
-        <source>Password</source>
-        <translation>密码</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <translation>优先级</translation>
-    </message>
-    <message>
-        <source>Recipient</source>
-        <translation>接收者</translation>
-    </message>
-    <message>
-        <source>Responders</source>
-        <translation>响应人</translation>
-    </message>
-    <message>
-        <source>Severity</source>
-        <translation>严重程度</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>来源</translation>
-    </message>
-    <message>
-        <source>Subject</source>
-        <translation>主题</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
-    </message>
-    <message>
-        <source>Text</source>
-        <translation>文本</translation>
-    </message>
-    <message>
-        <source>Title</source>
-        <translation>标题</translation>
-    </message>
-    <message>
-        <source>Token</source>
-        <translation>令牌</translation>
-    </message>
+    <name>SearchProviderTexts</name>
     <message>
         <source>User</source>
         <translation>用户</translation>
     </message>
     <message>
-        <source>CA certificate</source>
-        <translation>CA 证书</translation>
+        <source>Dashboard</source>
+        <translation>仪表板</translation>
     </message>
     <message>
-        <source>API key</source>
-        <translation>API 密钥</translation>
+        <source>Rule</source>
+        <translation>规则</translation>
     </message>
     <message>
-        <source>API token</source>
-        <translation>API 令牌</translation>
+        <source>Team</source>
+        <translation>团队</translation>
     </message>
     <message>
-        <source>API URL</source>
-        <translation>API URL</translation>
+        <source>Data source</source>
+        <translation>数据源</translation>
     </message>
     <message>
-        <source>HTTP method</source>
-        <translation>HTTP 方法</translation>
-    </message>
-    <message>
-        <source>template &quot;%1&quot;</source>
-        <translation>模板“%1”</translation>
-    </message>
-    <message>
-        <source>query %1</source>
-        <translation>查询 %1</translation>
-    </message>
-    <message>
-        <source>expression %1</source>
-        <translation>表达式 %1</translation>
-    </message>
-    <message>
-        <source>a series has %1 bytes of labels: at most %2 are accepted</source>
-        <translation>某个序列的标签有 %1 字节：最多允许 %2 字节</translation>
-    </message>
-    <message>
-        <source>there are two series with the labels %1</source>
-        <translation>有两个标签同为 %1 的序列</translation>
-    </message>
-    <message>
-        <source>condition %1</source>
-        <translation>条件 %1</translation>
-    </message>
-    <message>
-        <source>The state of the rule cannot be stored: %L1</source>
-        <translation>无法存储规则的状态：%L1</translation>
-    </message>
-    <message>
-        <source>%L1 (contact point %2)</source>
-        <translation>%L1（联络点 %2）</translation>
-    </message>
-    <message>
-        <source>contact points</source>
+        <source>Contact point</source>
         <translation>联络点</translation>
     </message>
     <message>
-        <source>expected a mapping, got text with a no-break space (U+00A0)</source>
-        <translation>应为映射，实际为含不换行空格 (U+00A0) 的文本</translation>
+        <source>Node</source>
+        <translation>节点</translation>
     </message>
+</context>
+<context>
+    <name>Server</name>
     <message>
-        <source>expected a mapping</source>
-        <translation>应为映射</translation>
+        <source>items[%1]: expected exactly one of user, team and role</source>
+        <comment>access.ambiguousSubject</comment>
+        <translation>items[%1] 用于指定用户、团队或角色：应恰好指定其中一项</translation>
     </message>
     <message>
-        <source>the timing &quot;%1&quot; is missing or was refused, so this route notifies without it</source>
-        <translation>时间表“%1”不存在或已被拒绝，因此此路由发送通知时不使用它</translation>
+        <source>any of %1</source>
+        <comment>access.anyOf</comment>
+        <translation>%1 中的任意一项</translation>
     </message>
     <message>
-        <source>The OAuth2 server</source>
-        <translation>OAuth2 服务器</translation>
+        <source>any user</source>
+        <comment>access.anyUser</comment>
+        <translation>任何用户</translation>
     </message>
     <message>
-        <source>The OAuth2 server returned status %1 without an access token: %2</source>
-        <translation>OAuth2 服务器返回了状态码 %1，但没有访问令牌：%2</translation>
+        <source>builtin role</source>
+        <comment>access.builtinRole</comment>
+        <translation>内置角色</translation>
     </message>
     <message>
-        <source>The OAuth2 server returned status %1 without an access token</source>
-        <translation>OAuth2 服务器返回了状态码 %1，但没有访问令牌</translation>
+        <source>Access denied</source>
+        <comment>access.denied</comment>
+        <translation>无权访问</translation>
     </message>
     <message>
-        <source>the template of the URL must give at most 16 KiB that begin with http:// or https://</source>
-        <translation>URL 模板的结果必须以 http:// 或 https:// 开头，且不超过 16 KiB</translation>
+        <source>failed to set builtin role permission: expected the role Viewer, Editor or Admin, got &quot;%1&quot;</source>
+        <comment>access.invalidBuiltinRole</comment>
+        <translation>无法设置内置角色的权限：应为角色 Viewer、Editor 或 Admin，实际为“%1”</translation>
     </message>
     <message>
-        <source>expected text, got %L1</source>
-        <translation>应为文本，实际为 %L1</translation>
+        <source>failed to set %1 permission: expected %2 or nothing, got &quot;%3&quot;</source>
+        <comment>access.invalidPermission</comment>
+        <translation>无法设置权限（%1）：应为 %2 或留空，实际为“%3”</translation>
     </message>
     <message>
-        <source>an id, a name or a username</source>
-        <translation>id、name 或 username</translation>
-    </message>
-    <message>
-        <source>a URL that begins with http://, https:// or socks5://</source>
-        <translation>以 http://、https:// 或 socks5:// 开头的 URL</translation>
-    </message>
-    <message>
-        <source>an address that begins with http:// or https://</source>
-        <translation>以 http:// 或 https:// 开头的地址</translation>
-    </message>
-    <message>
-        <source>expected an object of names and values</source>
-        <translation>应为由名称和值组成的对象</translation>
-    </message>
-    <message>
-        <source>expected a single value, got an object or a list</source>
-        <translation>应为单个值，实际为对象或列表</translation>
-    </message>
-    <message>
-        <source>an address such as https://example.org/hook</source>
-        <translation>形如 https://example.org/hook 的地址</translation>
-    </message>
-    <message>
-        <source>expected a fixed host and a / before the first template, because the integration has secrets</source>
-        <translation>该集成含有机密，因此第一个模板之前应为固定的主机和 /</translation>
-    </message>
-    <message>
-        <source>expected the credentials in place of [REDACTED]</source>
-        <translation>应填写凭据，而不是 [REDACTED]</translation>
-    </message>
-    <message>
-        <source>only administrators may set a proxy</source>
-        <translation>只有管理员可以设置代理</translation>
-    </message>
-    <message>
-        <source>invalid object specification: type: expected one of %1, got &quot;%2&quot;</source>
-        <translation>内容无效：type：应为 %1 之一，实际为“%2”</translation>
-    </message>
-    <message>
-        <source>Matchers from match_re</source>
-        <translation>来自 match_re 的匹配条件</translation>
-    </message>
-    <message>
-        <source>One label=regex a line. Alertmanager spells these differently in its group keys.</source>
-        <translation>每行一个“标签=正则表达式”。Alertmanager 在分组键中对它们的写法不同。</translation>
-    </message>
-    <message>
-        <source>Proxy URL</source>
-        <translation>代理 URL</translation>
-    </message>
-    <message>
-        <source>Only administrators may set a proxy.</source>
-        <translation>只有管理员可以设置代理。</translation>
-    </message>
-    <message>
-        <source>Hosts without proxy</source>
-        <translation>不使用代理的主机</translation>
-    </message>
-    <message>
-        <source>Proxy headers</source>
-        <translation>代理请求头</translation>
-    </message>
-    <message>
-        <source>Follow redirects</source>
-        <translation>跟随重定向</translation>
-    </message>
-    <message>
-        <source>Put the message into the embed</source>
-        <translation>将消息放入嵌入内容</translation>
-    </message>
-    <message>
-        <source>Hide the link button</source>
-        <translation>隐藏链接按钮</translation>
-    </message>
-    <message>
-        <source>Show the message as HTML</source>
-        <translation>以 HTML 显示消息</translation>
-    </message>
-    <message>
-        <source>Attach the image</source>
-        <translation>附加图片</translation>
-    </message>
-    <message>
-        <source>Escape values in HTML templates</source>
-        <translation>转义 HTML 模板中的值</translation>
-    </message>
-    <message>
-        <source>Payload format</source>
-        <translation>消息体格式</translation>
-    </message>
-    <message>
-        <source>OAuth2 token URL</source>
-        <translation>OAuth2 令牌 URL</translation>
-    </message>
-    <message>
-        <source>OAuth2 client ID</source>
-        <translation>OAuth2 客户端 ID</translation>
-    </message>
-    <message>
-        <source>OAuth2 client secret</source>
-        <translation>OAuth2 客户端密钥</translation>
-    </message>
-    <message>
-        <source>Separated by spaces or lines.</source>
-        <translation>以空格或换行分隔。</translation>
-    </message>
-    <message>
-        <source>OAuth2: accept any certificate</source>
-        <translation>OAuth2：接受任何证书</translation>
-    </message>
-    <message>
-        <source>OAuth2 client certificate</source>
-        <translation>OAuth2 客户端证书</translation>
-    </message>
-    <message>
-        <source>OAuth2 client key</source>
-        <translation>OAuth2 客户端证书私钥</translation>
-    </message>
-    <message>
-        <source>OAuth2 proxy URL</source>
-        <translation>OAuth2 代理 URL</translation>
-    </message>
-    <message>
-        <source>OAuth2 hosts without proxy</source>
-        <translation>OAuth2 不使用代理的主机</translation>
-    </message>
-    <message>
-        <source>OAuth2 proxy headers</source>
-        <translation>OAuth2 代理请求头</translation>
-    </message>
-    <message>
-        <source>OAuth2: use the proxy of the node</source>
-        <translation>OAuth2：使用节点的代理</translation>
-    </message>
-    <message>
-        <source>%1 integration: the setting &quot;%2&quot; is unknown and has no effect</source>
-        <translation>%1 集成：设置“%2”未知，不起作用</translation>
-    </message>
-    <message>
-        <source>expected a list, got %L1</source>
-        <translation>应为列表，实际为 %L1</translation>
-    </message>
-    <message>
-        <source>the regular expression &quot;%1&quot; is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit</source>
-        <translation>正则表达式“%1”在 Grafana 和 Alertmanager 中无效；它将由 PCRE2 执行，并受匹配上限限制</translation>
-    </message>
-    <message>
-        <source>the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted</source>
-        <translation>配置嵌套过深：最多允许 55 层策略和 110 层设置</translation>
-    </message>
-    <message>
-        <source>A matcher or mute timing could not be applied to an alert: %1</source>
-        <translation>无法将匹配条件或时间表应用于告警：%1</translation>
-    </message>
-    <message>
-        <source>Correct it. Until then it suppresses no notification.</source>
-        <translation>请更正。在此之前，它不会抑制任何通知。</translation>
-    </message>
-    <message>
-        <source>the stored matchers cannot be read</source>
-        <translation>无法读取已存储的匹配条件</translation>
-    </message>
-    <message>
-        <source>unknown field, expected times, weekdays, days_of_month, months, years or location</source>
-        <translation>未知字段，应为 times、weekdays、days_of_month、months、years 或 location</translation>
-    </message>
-    <message>
-        <source>a negative last day after a negative first day</source>
-        <translation>负数的结束日（因为起始日为负数）</translation>
-    </message>
-    <message>
-        <source>invalid object specification: time_intervals[%1]: %L2</source>
-        <translation>内容无效：time_intervals[%1]：%L2</translation>
-    </message>
-    <message>
-        <source>expected a number, got %L1</source>
-        <translation>应为数字，实际为 %L1</translation>
-    </message>
-    <message>
-        <source>upgrade or stop these nodes first: %1</source>
-        <translation>请先升级或停止这些节点：%1</translation>
-    </message>
-    <message>
-        <source>expected seconds since 1970, before the year 2262, got %1</source>
-        <translation>应为自 1970 年起的秒数（早于 2262 年），实际为 %1</translation>
-    </message>
-    <message>
-        <source>a time like &quot;%1&quot;</source>
-        <translation>形如“%1”的时间</translation>
-    </message>
-    <message>
-        <source>Base64 with the alphabet for URLs</source>
-        <translation>使用 URL 字母表的 Base64</translation>
-    </message>
-    <message>
-        <source>a URL with the parameter g0.expr</source>
-        <translation>带有参数 g0.expr 的 URL</translation>
-    </message>
-    <message>
-        <source>seconds or milliseconds since 1970</source>
-        <translation>自 1970 年起的秒数或毫秒数</translation>
-    </message>
-    <message>
-        <source>the item is not in the trash, or its uid is in use again</source>
-        <translation>该项不在回收站中，或其 uid 已被再次使用</translation>
-    </message>
-    <message>
-        <source>uid &quot;%1&quot; belongs to an item in the trash: expected another one</source>
-        <translation>uid“%1”属于回收站中的某一项：应使用其他 uid</translation>
-    </message>
-    <message>
-        <source>a string</source>
-        <translation>字符串</translation>
-    </message>
-    <message>
-        <source>a duration such as 15s</source>
-        <translation>形如 15s 的时长</translation>
-    </message>
-    <message>
-        <source>jsonData.%1 is not supported and has no effect</source>
-        <translation>不支持 jsonData.%1，该设置不起作用</translation>
-    </message>
-    <message>
-        <source>dashboard provider %1: the file %2</source>
-        <translation>仪表板提供程序 %1：文件 %2</translation>
-    </message>
-    <message>
-        <source>Correct the files. The log lists every item.</source>
-        <translation>请更正这些文件。日志中列出了每个条目。</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query: the result has no column &quot;%1&quot;</source>
-        <translation>变量的查询：结果中没有列“%1”</translation>
-    </message>
-    <message>
-        <source>Query %1: %2: expected %L3, got %L4</source>
-        <translation>查询 %1：%2：应为 %L3，实际为 %L4</translation>
-    </message>
-    <message>
-        <source>a metric such as count or avg</source>
-        <translation>count 或 avg 之类的指标</translation>
-    </message>
-    <message>
-        <source>_term, _count or the id of a metric</source>
-        <translation>_term、_count 或某个指标的 id</translation>
-    </message>
-    <message>
-        <source>a filter with one of = != &lt; &gt; =~ !~</source>
-        <translation>使用 = != &lt; &gt; =~ !~ 之一的筛选条件</translation>
-    </message>
-    <message>
-        <source>the name of a query</source>
-        <translation>查询的名称</translation>
-    </message>
-    <message>
-        <source>%1 needs two numbers</source>
-        <translation>%1 需要两个数字</translation>
-    </message>
-    <message>
-        <source>%1 needs a number</source>
-        <translation>%1 需要一个数字</translation>
-    </message>
-    <message>
-        <source>the name of a query or expression</source>
-        <translation>查询或表达式的名称</translation>
-    </message>
-    <message>
-        <source>a formula such as $A &gt; 1</source>
-        <translation>形如 $A &gt; 1 的公式</translation>
-    </message>
-    <message>
-        <source>a duration such as 10s</source>
-        <translation>形如 10s 的时长</translation>
-    </message>
-    <message>
-        <source>expected exactly one condition, got %1</source>
-        <translation>应恰好有一个条件，实际为 %1</translation>
-    </message>
-    <message>
-        <source>expected math, reduce, resample, threshold or classic_conditions</source>
-        <translation>应为 math、reduce、resample、threshold 或 classic_conditions</translation>
-    </message>
-    <message>
-        <source>SQL expressions are not supported</source>
-        <translation>不支持 SQL 表达式</translation>
-    </message>
-    <message>
-        <source>no expression command type in query: %L1</source>
-        <translation>查询未指定表达式类型：%L1</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a recognized expression type: %L2</source>
-        <translation>“%1”不是可识别的表达式类型：%L2</translation>
-    </message>
-    <message>
-        <source>%1 series were dropped: no labels on the other side match</source>
-        <translation>已丢弃 %1 个序列：另一侧没有匹配的标签</translation>
-    </message>
-    <message>
-        <source>The table would have more than 20,000,000 cells: select fewer series or columns</source>
-        <translation>表格将超过 20,000,000 个单元格：请减少所选的序列或列</translation>
-    </message>
-    <message>
-        <source>InfluxDB returned only a part of the result, because of its max-row-limit.</source>
-        <translation>受 max-row-limit 限制，InfluxDB 只返回了部分结果。</translation>
-    </message>
-    <message>
-        <source>the name of a function</source>
-        <translation>函数的名称</translation>
-    </message>
-    <message>
-        <source>Data source &quot;%1&quot;: the query language SQL is not supported: expected InfluxQL or Flux</source>
-        <translation>数据源“%1”：不支持查询语言 SQL：应为 InfluxQL 或 Flux</translation>
-    </message>
-    <message>
-        <source>Only the first 5,000 lines are shown.</source>
-        <translation>仅显示前 5,000 行。</translation>
-    </message>
-    <message>
-        <source>The variable&apos;s query: expected type 0 (label names), or type 1 with a label</source>
-        <translation>变量的查询：应为 type 0（标签名称），或带有标签的 type 1</translation>
-    </message>
-    <message>
-        <source>Min step (interval) &quot;%1&quot; is not applied: expected a duration such as 1m.</source>
-        <translation>未应用最小步长 (interval)“%1”：应为形如 1m 的时长。</translation>
-    </message>
-    <message>
-        <source>connection refused, or no route to the host</source>
-        <translation>连接被拒绝，或没有到主机的路由</translation>
-    </message>
-    <message>
-        <source>TLS: the server does not offer it</source>
-        <translation>TLS：服务器不提供</translation>
-    </message>
-    <message>
-        <source>connection refused</source>
-        <translation>连接被拒绝</translation>
-    </message>
-    <message>
-        <source>unknown host: %L1</source>
-        <translation>未知主机：%L1</translation>
-    </message>
-    <message>
-        <source>CSV column &quot;%1&quot; is read as text, since its dates are ambiguous: expected dates such as 2024-05-31</source>
-        <translation>CSV 列“%1”的日期有歧义，因此按文本读取：应为形如 2024-05-31 的日期</translation>
-    </message>
-    <message>
-        <source>the first CSV row looks like a title: expected the names of the columns</source>
-        <translation>CSV 的第一行像是标题：应为各列的名称</translation>
-    </message>
-    <message>
-        <source>the CSV text has a double quote that is never closed</source>
-        <translation>CSV 文本中有未闭合的双引号</translation>
-    </message>
-    <message>
-        <source>folder &quot;%1&quot; would give more people access to &quot;%2&quot;: restore it to the top level, then move it</source>
-        <translation>文件夹“%1”会让更多人能够访问“%2”：请先将其还原到顶层，再移动</translation>
-    </message>
-    <message>
-        <source>a public link or library panel of &quot;%1&quot; was not restored: its uid or token is in use</source>
-        <translation>“%1”的某个公开链接或库面板未还原：其 uid 或令牌已被使用</translation>
+        <source>organisation administrator</source>
+        <comment>access.orgAdmin</comment>
+        <translation>组织的管理员</translation>
     </message>
     <message>
         <source>member of the organisation</source>
+        <comment>access.orgMember</comment>
         <translation>组织成员</translation>
     </message>
     <message>
-        <source>the mail server requires [smtp] user and password, or encryption</source>
-        <translation>邮件服务器要求提供 [smtp] 的 user 和 password，或使用加密</translation>
+        <source>You&apos;ll need additional permissions to perform this action. Permissions needed: %1</source>
+        <comment>access.permissionsNeeded</comment>
+        <translation>执行此操作需要更多权限。所需权限：%1</translation>
     </message>
     <message>
-        <source>the mail server refused the message</source>
-        <translation>邮件服务器拒绝了该邮件</translation>
+        <source>server administrator</source>
+        <comment>access.serverAdmin</comment>
+        <translation>服务器管理员</translation>
     </message>
     <message>
-        <source>the mail server does not take the message now</source>
-        <translation>邮件服务器暂时不接收该邮件</translation>
+        <source>server administrators</source>
+        <comment>access.serverAdmins</comment>
+        <translation>服务器管理员</translation>
     </message>
     <message>
-        <source>the mail server does not accept [smtp] user and password</source>
-        <translation>邮件服务器不接受 [smtp] 的 user 和 password</translation>
+        <source>a permission on a service account needs a userId or a teamId</source>
+        <comment>access.serviceAccountNeedsSubject</comment>
+        <translation>服务账号的权限需要 userId 或 teamId</translation>
     </message>
     <message>
-        <source>no supported authentication mechanism</source>
-        <translation>没有受支持的身份验证机制</translation>
+        <source>signed in</source>
+        <comment>access.signedIn</comment>
+        <translation>已登录</translation>
     </message>
     <message>
-        <source>unknown host</source>
-        <translation>未知主机</translation>
+        <source>team</source>
+        <comment>access.team</comment>
+        <translation>团队</translation>
     </message>
     <message>
-        <source>no encrypted connection to the mail server</source>
-        <translation>无法与邮件服务器建立加密连接</translation>
+        <source>a permission on a team needs a userId</source>
+        <comment>access.teamNeedsUser</comment>
+        <translation>团队的权限需要 userId</translation>
     </message>
     <message>
-        <source>expected a URL that begins with http://, https:// or socks5://</source>
-        <translation>应为以 http://、https:// 或 socks5:// 开头的 URL</translation>
+        <source>user</source>
+        <comment>access.user</comment>
+        <translation>用户</translation>
     </message>
     <message>
-        <source>regular expression: %L1</source>
-        <translation>正则表达式：%L1</translation>
+        <source>requires dashboard_uid</source>
+        <comment>alerts.dashboardUidRequired</comment>
+        <translation>应同时提供 dashboard_uid</translation>
     </message>
     <message>
-        <source>the end of the text</source>
-        <translation>文本结尾</translation>
+        <source>invalid alert: %1</source>
+        <comment>alerts.invalid</comment>
+        <translation>告警无效：%1</translation>
     </message>
     <message>
-        <source>a comma or %1</source>
-        <translation>逗号或 %1</translation>
+        <source>%1 new alerts were rejected: %2 are already firing</source>
+        <comment>alerts.limitReached</comment>
+        <translation>%1 个新告警被拒绝：已有 %2 个在告警中</translation>
     </message>
     <message>
-        <source>a field name in double quotes</source>
-        <translation>用双引号括起的字段名</translation>
+        <source>expected a list of at most %1 alerts, got something else</source>
+        <comment>alerts.notAList</comment>
+        <translation>应为最多包含 %1 个告警的列表，实际不是列表</translation>
     </message>
     <message>
-        <source>a colon</source>
-        <translation>冒号</translation>
+        <source>expected at most %1 KiB, got %2 bytes</source>
+        <comment>alerts.tooLarge</comment>
+        <translation>最多 %1 KiB，实际为 %2 字节</translation>
     </message>
     <message>
-        <source>a digit</source>
-        <translation>一位数字</translation>
+        <source>expected a list of at most %1 alerts, got %2</source>
+        <comment>alerts.tooMany</comment>
+        <translation>应为最多包含 %1 个告警的列表，实际为 %2 个</translation>
     </message>
     <message>
-        <source>a number below 1.8e308</source>
-        <translation>小于 1.8e308 的数字</translation>
+        <source>%1 (alerts received: %2)</source>
+        <comment>alerts.withReceivedCount</comment>
+        <translation>%1（已接收的告警：%2）</translation>
     </message>
     <message>
-        <source>a closing double quote, or an escaped control character</source>
-        <translation>闭合的双引号或经过转义的控制字符</translation>
+        <source>dashboardId %1: no such dashboard</source>
+        <comment>annotations.dashboardIdNotFound</comment>
+        <translation>dashboardId %1：没有这个仪表板</translation>
     </message>
     <message>
-        <source>a valid escape sequence</source>
-        <translation>有效的转义序列</translation>
+        <source>dashboardUID &quot;%1&quot;: no such dashboard</source>
+        <comment>annotations.dashboardUidNotFound</comment>
+        <translation>dashboardUID“%1”：没有这个仪表板</translation>
     </message>
     <message>
-        <source>text in UTF-8</source>
-        <translation>UTF-8 文本</translation>
+        <source>Failed to save Graphite annotation</source>
+        <comment>annotations.graphiteSaveFailed</comment>
+        <translation>无法保存 Graphite 标注</translation>
     </message>
     <message>
-        <source>line %1, column %2: expected %L3</source>
-        <translation>第 %1 行第 %2 列：应为 %L3</translation>
+        <source>Invalid dashboard UID in annotation request</source>
+        <comment>annotations.invalidDashboardUid</comment>
+        <translation>标注请求中的仪表板 UID 无效</translation>
     </message>
     <message>
-        <source>More than %1 MiB of memory are needed ([memory] request_limit_mb): use less data</source>
-        <translation>所需内存超过 %1 MiB（[memory] request_limit_mb）：请减少数据量</translation>
+        <source>expected Unix time in milliseconds, got %1</source>
+        <comment>annotations.invalidTime</comment>
+        <translation>应为自 1970 年起的毫秒数，实际为 %1</translation>
     </message>
     <message>
-        <source>The node has no memory left for this at present ([memory] node_limit_mb): try again</source>
-        <translation>节点目前没有可用于此操作的内存（[memory] node_limit_mb）：请重试</translation>
+        <source>Annotation not found</source>
+        <comment>annotations.notFound</comment>
+        <translation>未找到标注</translation>
     </message>
     <message>
-        <source>the regular expression &quot;%1&quot; exceeds the matching limit: simplify it</source>
-        <translation>正则表达式“%1”超出匹配上限：请将其简化</translation>
+        <source>Failed to save annotation</source>
+        <comment>annotations.saveFailed</comment>
+        <translation>无法保存标注</translation>
     </message>
     <message>
-        <source>expected a time zone such as Europe/Berlin or UTC, got &quot;%1&quot;</source>
-        <translation>应为形如 Europe/Berlin 或 UTC 的时区，实际为“%1”</translation>
+        <source>expected at most %1 characters each, got %2</source>
+        <comment>annotations.tagTooLong</comment>
+        <translation>每项最多 %1 个字符，实际为 %2 个</translation>
     </message>
     <message>
-        <source>%1 is &quot;%2&quot;, expected a calculation such as last, mean or max</source>
-        <translation>%1 为“%2”，应为 last、mean 或 max 之类的计算</translation>
+        <source>expected text, got none</source>
+        <comment>annotations.textMissing</comment>
+        <translation>应为文本，但未提供</translation>
     </message>
     <message>
-        <source>%1 is &quot;%2&quot;, expected one of %3</source>
-        <translation>%1 为“%2”，应为 %3 之一</translation>
+        <source>Failed to delete API key</source>
+        <comment>apiKeys.deleteFailed</comment>
+        <translation>无法删除 API 密钥</translation>
     </message>
     <message>
-        <source>the joined strings would be longer than 64 MiB</source>
-        <translation>连接后的字符串将超过 64 MiB</translation>
+        <source>Invalid role specified</source>
+        <comment>apiKeys.invalidRole</comment>
+        <translation>指定的角色无效</translation>
     </message>
     <message>
-        <source>window.windowSize is %1, expected a number above 0</source>
-        <translation>window.windowSize 为 %1，应为大于 0 的数字</translation>
+        <source>API key, organization ID and name must be unique</source>
+        <comment>apiKeys.nameExists</comment>
+        <translation>该组织中已存在同名的 API 密钥</translation>
     </message>
     <message>
-        <source>%1 is &quot;%2&quot;, expected a number</source>
-        <translation>%1 为“%2”，应为数字</translation>
+        <source>negative value for SecondsToLive</source>
+        <comment>apiKeys.negativeSecondsToLive</comment>
+        <translation>SecondsToLive 的值为负数</translation>
     </message>
     <message>
-        <source>no series has the label %1</source>
-        <translation>没有序列带有标签 %1</translation>
+        <source>expected csv or json, got &quot;%1&quot;</source>
+        <comment>audit.invalidFormat</comment>
+        <translation>应为 csv 或 json，实际为“%1”</translation>
     </message>
     <message>
-        <source>too many rows are equal in the fields that all frames have</source>
-        <translation>在所有数据帧共有的字段上，相同的行过多</translation>
+        <source>expected a whole number of 0 or more, got &quot;%1&quot;</source>
+        <comment>audit.invalidNumber</comment>
+        <translation>应为不小于 0 的整数，实际为“%1”</translation>
     </message>
     <message>
-        <source>An option is ignored: %L1.</source>
-        <translation>已忽略一个选项：%L1。</translation>
+        <source>expected 1 to %1 characters, got %2</source>
+        <comment>audit.invalidReasonLength</comment>
+        <translation>应为 1 到 %1 个字符，实际为 %2 个</translation>
     </message>
     <message>
-        <source>The series cannot be joined: %L1</source>
-        <translation>无法连接这些序列：%L1</translation>
+        <source>expected ok, failed or unknown, got &quot;%1&quot;</source>
+        <comment>audit.invalidResult</comment>
+        <translation>应为 ok、failed 或 unknown，实际为“%1”</translation>
     </message>
     <message>
-        <source>The first %1 series are shown.</source>
-        <translation>仅显示前 %1 个序列。</translation>
-    </message>
-    <message>
-        <source>The values cannot be counted: %L1</source>
-        <translation>无法统计这些值：%L1</translation>
-    </message>
-    <message>
-        <source>contact point %1: %L2</source>
-        <translation>联络点 %1：%L2</translation>
-    </message>
-    <message>
-        <source>alert rule &quot;%1&quot; was not restored: %L2</source>
-        <translation>告警规则“%1”未还原：%L2</translation>
-    </message>
-    <message>
-        <source>No notification could be created: %L1</source>
-        <translation>无法创建通知：%L1</translation>
-    </message>
-    <message>
-        <source>the template of the URL failed: %L1</source>
-        <translation>URL 的模板执行失败：%L1</translation>
-    </message>
-    <message>
-        <source>Items of the provisioning files were not applied (%1): %L2</source>
-        <translation>预配文件中有条目未应用（%1）：%L2</translation>
-    </message>
-    <message>
-        <source>OAuth2 CA certificate</source>
-        <translation>OAuth2 CA 证书</translation>
-    </message>
-    <message>
-        <source>OAuth2 parameters</source>
-        <translation>OAuth2 参数</translation>
-    </message>
-    <message>
-        <source>OAuth2 scopes</source>
-        <translation>OAuth2 权限范围</translation>
-    </message>
-    <message>
-        <source>%L1 via proxy %2:%3</source>
-        <translation>%L1（经代理 %2:%3）</translation>
-    </message>
-    <message>
-        <source>unknown host of the proxy</source>
-        <translation>代理的主机未知</translation>
-    </message>
-    <message>
-        <source>no field is named &quot;%1&quot;</source>
-        <translation>没有名为“%1”的字段</translation>
-    </message>
-    <message>
-        <source>The annotations &quot;%1&quot; could not be loaded: %L2</source>
-        <translation>无法加载标注“%1”：%L2</translation>
-    </message>
-    <message>
-        <source>Some annotations could not be loaded.</source>
-        <translation>部分标注无法加载。</translation>
-    </message>
-    <message>
-        <source>the notification has already been retried or delivered</source>
-        <translation>该通知已重试或已送达</translation>
-    </message>
-    <message>
-        <source>only notifications about alerts can be retried</source>
-        <translation>只有告警通知可以重试</translation>
-    </message>
-    <message>
-        <source>only a failed notification can be retried, and this one is in state &quot;%1&quot;</source>
-        <translation>只有失败的通知可以重试，而此通知的状态为“%1”</translation>
-    </message>
-    <message>
-        <source>a newer notification of this alert group has been delivered</source>
-        <translation>此告警分组已有更新的通知送达</translation>
-    </message>
-    <message>
-        <source>a newer notification of this alert group has replaced this one</source>
-        <translation>此告警分组中更新的通知已取代此通知</translation>
-    </message>
-    <message>
-        <source>notification not found</source>
-        <translation>未找到通知</translation>
-    </message>
-    <message>
-        <source>the alert group has changed since this notification was created</source>
-        <translation>此通知创建后告警分组已发生变化</translation>
-    </message>
-    <message>
-        <source>an alert in this notification is no longer firing</source>
-        <translation>此通知中的某个告警已不再触发</translation>
-    </message>
-    <message>
-        <source>an alert that this notification reports as resolved is firing again</source>
-        <translation>此通知报告为已恢复的某个告警再次触发</translation>
-    </message>
-    <message>
-        <source>%1 requested a retry</source>
-        <translation>%1 请求了重试</translation>
-    </message>
-    <message>
-        <source>%1 marked it as delivered</source>
-        <translation>%1 将其标记为已送达</translation>
-    </message>
-    <message>
-        <source>the integration was removed from its contact point</source>
-        <translation>该集成已从其联络点中移除</translation>
-    </message>
-    <message>
-        <source>Node %1 created it to test the contact point.</source>
-        <translation>节点 %1 为测试联络点而创建了它。</translation>
-    </message>
-    <message>
-        <source>Node %1 created it as the fallback for %2.</source>
-        <translation>节点 %1 将其创建为 %2 的备用通知。</translation>
-    </message>
-    <message>
-        <source>Node %1 created it because alerts were still firing after the repeat interval.</source>
-        <translation>节点 %1 创建了它，因为重复间隔过后告警仍在触发。</translation>
-    </message>
-    <message>
-        <source>Node %1 created it because its alerts had resolved.</source>
-        <translation>节点 %1 创建了它，因为其告警已恢复。</translation>
-    </message>
-    <message>
-        <source>Node %1 created it because an alert was firing that had not been notified yet.</source>
-        <translation>节点 %1 创建了它，因为有尚未通知的告警正在触发。</translation>
-    </message>
-    <message>
-        <source>Node %1 created it because the alert group had changed: %2 firing, %3 resolved.</source>
-        <translation>节点 %1 创建了它，因为告警分组发生了变化：%2 个触发，%3 个恢复。</translation>
-    </message>
-    <message>
-        <source>Node %1 delivered it on attempt %2.</source>
-        <translation>节点 %1 在第 %2 次尝试时将其送达。</translation>
-    </message>
-    <message>
-        <source>It was recorded as delivered afterwards.</source>
-        <translation>它事后被记录为已送达。</translation>
-    </message>
-    <message>
-        <source>It was not sent, because the contact point was in shadow mode.</source>
-        <translation>它未被发送，因为联络点处于影子模式。</translation>
-    </message>
-    <message>
-        <source>It was not sent, because %L1.</source>
-        <translation>它未被发送，因为%L1。</translation>
-    </message>
-    <message>
-        <source>It was dropped before delivery, because the alert group had changed.</source>
-        <translation>它在送达前被丢弃，因为告警分组发生了变化。</translation>
-    </message>
-    <message>
-        <source>Its delivery status is unknown. It is not retried automatically, because the integration delivers at most once.</source>
-        <translation>其投递状态未知。由于该集成最多投递一次，不会自动重试。</translation>
-    </message>
-    <message>
-        <source>It failed permanently: %L1.</source>
-        <translation>它已永久失败：%L1。</translation>
-    </message>
-    <message>
-        <source>Attempt %1 failed, and it will be retried: %L2.</source>
-        <translation>第 %1 次尝试失败，将会重试：%L2。</translation>
-    </message>
-    <message>
-        <source>It is queued for its first attempt.</source>
-        <translation>它正在排队等待首次尝试。</translation>
-    </message>
-    <message>
-        <source>Node %1 is sending it.</source>
-        <translation>节点 %1 正在发送它。</translation>
-    </message>
-    <message>
-        <source>Node %1 took over, because node %2 did not finish in time.</source>
-        <translation>节点 %1 已接管，因为节点 %2 未能按时完成。</translation>
-    </message>
-    <message>
-        <source>The receiver got it %1 times, with the same key.</source>
-        <translation>接收方以相同的键收到了 %1 次。</translation>
-    </message>
-    <message>
-        <source>The receiver may get a duplicate with the same key, because attempt %1 by node %2 may have arrived: %L3.</source>
-        <translation>接收方可能收到键相同的重复通知，因为节点 %2 的第 %1 次尝试可能已送达：%L3。</translation>
-    </message>
-    <message>
-        <source>%1 dismissed the failure.</source>
-        <translation>%1 忽略了该失败。</translation>
-    </message>
-    <message>
-        <source>A newer notification of this alert group has been delivered since.</source>
-        <translation>此后该告警分组已有更新的通知送达。</translation>
-    </message>
-    <message>
-        <source>A notification was created: a new alert is firing.</source>
-        <translation>已创建通知：有新告警触发。</translation>
-    </message>
-    <message>
-        <source>A notification was created: an alert has resolved.</source>
-        <translation>已创建通知：有告警已恢复。</translation>
-    </message>
-    <message>
-        <source>A notification was created: alerts are still firing after the repeat interval.</source>
-        <translation>已创建通知：重复间隔过后告警仍在触发。</translation>
-    </message>
-    <message>
-        <source>A resolved notification was created: the policies now route the alerts to another contact point.</source>
-        <translation>已创建恢复通知：策略现已将告警路由到其他联络点。</translation>
-    </message>
-    <message>
-        <source>No new notification: the last one is still pending.</source>
-        <translation>无新通知：上一条仍待发送。</translation>
-    </message>
-    <message>
-        <source>No notification: the mute timing &quot;%1&quot; is active.</source>
-        <translation>无通知：静默时段“%1”正在生效。</translation>
-    </message>
-    <message>
-        <source>No notification: outside the active time interval &quot;%1&quot;.</source>
-        <translation>无通知：不在生效时段“%1”之内。</translation>
-    </message>
-    <message>
-        <source>No notification: the new alerts are silenced or inhibited (%1).</source>
-        <translation>无通知：新告警已被静默或抑制（%1）。</translation>
-    </message>
-    <message>
-        <source>No notification: this is a fallback, and the integration before it has not failed.</source>
-        <translation>无通知：这是备用集成，而它前面的集成没有失败。</translation>
-    </message>
-    <message>
-        <source>No notification: resolved notifications are disabled for this integration.</source>
-        <translation>无通知：此集成已禁用恢复通知。</translation>
-    </message>
-    <message>
-        <source>No notification: nothing has changed since the last one.</source>
-        <translation>无通知：自上一条以来没有变化。</translation>
-    </message>
-    <message>
-        <source>the notification is in state &quot;%1&quot;, expected &quot;unknown&quot;</source>
-        <translation>通知的状态为“%1”，应为“unknown”</translation>
-    </message>
-    <message>
-        <source>only a failed notification can be dismissed, and this one is in state &quot;%1&quot;</source>
-        <translation>只有失败的通知可以忽略，而此通知的状态为“%1”</translation>
-    </message>
-    <message>
-        <source>%L1 as the fallback for %2</source>
-        <translation>%L1（作为 %2 的备用）</translation>
-    </message>
-    <message>
-        <source>Notified %L1 at %2 by node %3</source>
-        <translation>%L1已于 %2 由节点 %3 发出</translation>
-    </message>
-    <message>
-        <source>Would have been notified %L1 at %2, but the contact point was in shadow mode</source>
-        <translation>%L1本应于 %2 发出，但联络点当时处于影子模式</translation>
-    </message>
-    <message>
-        <source>Would have been notified %L1 at %2, but %L3</source>
-        <translation>%L1本应于 %2 发出，但%L3</translation>
-    </message>
-    <message>
-        <source>Possibly notified %L1: the delivery status of the notification of %2 is unknown</source>
-        <translation>%L1可能已送达：%2 的通知投递状态未知</translation>
-    </message>
-    <message>
-        <source>Not notified %L1, because the notification of %2 failed: %L3</source>
-        <translation>%L1未送达，因为 %2 的通知投递失败：%L3</translation>
-    </message>
-    <message>
-        <source>Not yet notified %L1: the notification of %2 is pending (no attempt yet)</source>
-        <translation>%L1尚未送达：%2 的通知待发送（尚未尝试）</translation>
-    </message>
-    <message>
-        <source>Not yet notified %L1: the notification of %2 is pending (%L3)</source>
-        <translation>%L1尚未送达：%2 的通知待发送（%L3）</translation>
-    </message>
-    <message>
-        <source>Not yet notified %L1: node %2 is sending the notification of %3</source>
-        <translation>%L1尚未送达：节点 %2 正在发送 %3 的通知</translation>
-    </message>
-    <message>
-        <source>Not yet notified: its group is waiting for the next flush (group wait %1, group interval %2)</source>
-        <translation>尚未通知：其分组正在等待下次刷新（分组等待 %1，分组间隔 %2）</translation>
-    </message>
-    <message>
-        <source>Not notified separately: the data source is unreachable, and one alert covers all its rules.</source>
-        <translation>未单独通知：数据源不可达，由一个告警代表其所有规则。</translation>
-    </message>
-    <message>
-        <source>Not notified: the rule names no contact point.</source>
-        <translation>未通知：该规则未指定联络点。</translation>
-    </message>
-    <message>
-        <source>Not notified: contact point %1 has no integration.</source>
-        <translation>未通知：联络点 %1 没有集成。</translation>
-    </message>
-    <message>
-        <source>Not notified: the policies route it to %1, not to %2.</source>
-        <translation>未通知：策略将其路由到 %1，而不是 %2。</translation>
-    </message>
-    <message>
-        <source>muted by the time interval &quot;%1&quot;</source>
-        <translation>被时间表“%1”屏蔽</translation>
-    </message>
-    <message>
-        <source>outside the active time interval &quot;%1&quot;</source>
-        <translation>不在生效时间表“%1”之内</translation>
-    </message>
-    <message>
-        <source>Not notified: it is %L1</source>
-        <translation>未通知：该告警%L1</translation>
-    </message>
-    <message>
-        <source>Not notified: this is a fallback, and the integration before it has not failed</source>
-        <translation>未通知：这是备用集成，而它前面的集成没有失败</translation>
-    </message>
-    <message>
-        <source>over before a notification was delivered</source>
-        <translation>在通知送达之前就已结束</translation>
-    </message>
-    <message>
-        <source>Not notified: it was %L1, and resolved at %2</source>
-        <translation>未通知：该告警当时%L1，并于 %2 恢复</translation>
-    </message>
-    <message>
-        <source>Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration</source>
-        <translation>已通知触发，但未通知恢复：此集成已禁用恢复通知</translation>
-    </message>
-    <message>
-        <source>Not yet notified that it resolved: the time interval &quot;%1&quot; suppresses notifications</source>
-        <translation>尚未通知恢复：时间表“%1”抑制了通知</translation>
-    </message>
-    <message>
-        <source>Not notified: it is still pending, since %1</source>
-        <translation>未通知：该告警自 %1 起仍处于待触发状态</translation>
-    </message>
-    <message>
-        <source>Not notified: it was only pending, until %1</source>
-        <translation>未通知：该告警仅处于待触发状态，直到 %1</translation>
-    </message>
-    <message>
-        <source>expected separate, merge or replace, got &quot;%1&quot;</source>
-        <translation>应为 separate、merge 或 replace，实际为 &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>shadow mode needs the old system&apos;s routes: expected alertmanager.yml or exported policies. %1</source>
-        <translation>影子模式需要旧系统的路由：应为 alertmanager.yml 或导出的策略。%1</translation>
-    </message>
-    <message>
-        <source>shadow mode has already been started: import into it, or end it first</source>
-        <translation>影子模式已启动：请导入其中，或先将其结束</translation>
-    </message>
-    <message>
-        <source>alerts that are posted to the Alertmanager API notify as before: shadow mode gets only those sent to its own URL</source>
-        <translation>发送到 Alertmanager API 的告警照常通知：影子模式只接收发送到其专用 URL 的告警</translation>
-    </message>
-    <message>
-        <source>shadow mode is on: this import joins it, and sends nothing until it is promoted</source>
-        <translation>影子模式已开启：此次导入将加入其中，正式启用前不发送任何通知</translation>
-    </message>
-    <message>
-        <source>it would change the notifications of all contact points: import it again after promotion</source>
-        <translation>它会更改所有联络点的通知：请在正式启用后重新导入</translation>
-    </message>
-    <message>
-        <source>the files have no receiver &quot;%1&quot;: it sends no notifications until it is imported or filled in</source>
-        <translation>文件中没有接收器“%1”：在导入或填写之前，它不会发送通知</translation>
-    </message>
-    <message>
-        <source>these routes apply only to imported rules and received alerts; for other rules too, import them with &quot;merge&quot;</source>
-        <translation>这些路由仅适用于导入的规则和接收的告警；如需用于其他规则，请使用“merge”导入</translation>
-    </message>
-    <message>
-        <source>the default policy had a placeholder address and now notifies &quot;%1&quot;</source>
-        <translation>默认策略原为占位地址，现在通知“%1”</translation>
-    </message>
-    <message>
-        <source>alerts that match no policy go to &quot;%1&quot;, not to &quot;%2&quot;</source>
-        <translation>不匹配任何策略的告警发送到“%1”，而不是“%2”</translation>
-    </message>
-    <message>
-        <source>the policy tree is provisioned, so routes can only be imported with &quot;separate&quot;</source>
-        <translation>策略树是预配的，因此只能使用“separate”导入路由</translation>
-    </message>
-    <message>
-        <source>replaces the present policy tree (policies: %1)</source>
-        <translation>替换现有策略树（策略数：%1）</translation>
-    </message>
-    <message>
-        <source>routes of shadow mode always stay separate from the other policies</source>
-        <translation>影子模式的路由始终与其他策略分开</translation>
-    </message>
-    <message>
-        <source>the function query returns nothing here: templates cannot query data sources</source>
-        <translation>query 函数在此不返回任何内容：模板无法查询数据源</translation>
-    </message>
-    <message>
-        <source>the import itself will need the data source that these rules query</source>
-        <translation>导入本身需要这些规则所查询的数据源</translation>
-    </message>
-    <message>
-        <source>%1 firing</source>
-        <translation>%1 个告警中</translation>
-    </message>
-    <message>
-        <source>%1 resolved</source>
-        <translation>%1 个已恢复</translation>
-    </message>
-    <message>
-        <source>%1 more not listed</source>
-        <translation>另有 %1 个未列出</translation>
-    </message>
-    <message>
-        <source>All active alerts</source>
-        <translation>所有活动告警</translation>
-    </message>
-    <message>
-        <source>%1All active alerts: %2</source>
-        <translation>%1所有活动告警：%2</translation>
-    </message>
-    <message>
-        <source>%1 h %2 min</source>
-        <translation>%1 小时 %2 分钟</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>less than a minute</source>
-        <translation>不到一分钟</translation>
-    </message>
-    <message>
-        <source>View dashboard</source>
-        <translation>查看仪表板</translation>
-    </message>
-    <message>
-        <source>View panel</source>
-        <translation>查看面板</translation>
-    </message>
-    <message>
-        <source>View rule</source>
-        <translation>查看规则</translation>
-    </message>
-    <message>
-        <source>View source</source>
-        <translation>查看来源</translation>
-    </message>
-    <message>
-        <source>the message is empty: its template gives no text for the test alert</source>
-        <translation>消息为空：其模板对测试告警不生成文本</translation>
-    </message>
-    <message>
-        <source>the node stopped, hung or lost its database connection during delivery</source>
-        <translation>节点在投递期间停止、挂起或断开了数据库连接</translation>
-    </message>
-    <message>
-        <source>the node stopped, hung or lost its database connection before delivery</source>
-        <translation>节点在投递之前停止、挂起或断开了数据库连接</translation>
-    </message>
-    <message>
-        <source>delivery status unknown; not retried (at_most_once)</source>
-        <translation>投递状态未知；不重试（at_most_once）</translation>
-    </message>
-    <message>
-        <source>delivered after another node had taken over</source>
-        <translation>在另一个节点接管之后送达</translation>
-    </message>
-    <message>
-        <source>Whether a notification is retried when its delivery status is unknown.</source>
-        <translation>投递状态未知时是否重试通知。</translation>
-    </message>
-    <message>
-        <source>For example 5m. The next integration is the fallback, and gets only notifications that are not delivered by then.</source>
-        <translation>例如 5m。下一个集成作为备用，只接收届时仍未送达的通知。</translation>
-    </message>
-    <message>
-        <source>A contact point that is notified instead of the next integration.</source>
-        <translation>代替下一个集成接收通知的联络点。</translation>
-    </message>
-    <message>
-        <source>the template &quot;%1&quot; is not defined, so the built-in text is sent</source>
-        <translation>模板“%1”未定义，因此发送内置文本</translation>
-    </message>
-    <message>
-        <source>the template &quot;%1&quot; is empty</source>
-        <translation>模板“%1”为空</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is a template group and gives no text: call a template that it defines (%2)</source>
-        <translation>“%1”是模板组，不生成文本：请调用其中定义的模板（%2）</translation>
-    </message>
-    <message>
-        <source>someone else has started shadow mode meanwhile</source>
-        <translation>其他人已在此期间启动了影子模式</translation>
-    </message>
-    <message>
-        <source>shadow mode has not been started</source>
-        <translation>影子模式尚未启动</translation>
-    </message>
-    <message>
-        <source>someone else has changed shadow mode meanwhile</source>
-        <translation>其他人已在此期间更改了影子模式</translation>
+        <source>This session is read-only: enable write access and give a reason first</source>
+        <comment>audit.sessionReadOnly</comment>
+        <translation>此会话为只读：请先填写理由以开启写入</translation>
     </message>
     <message>
         <source>expected at most %1 words, got %2</source>
+        <comment>audit.tooManyWords</comment>
         <translation>应最多为 %1 个词，实际为 %2</translation>
     </message>
     <message>
-        <source>%1 has no dashboard with the ID %2</source>
-        <translation>%1 上没有 ID 为 %2 的仪表板</translation>
+        <source>write access can be enabled only for a session: expected a session cookie or token, got a password</source>
+        <comment>audit.writeAccessNeedsSession</comment>
+        <translation>只有会话才有写入时段：应提供其 Cookie 或令牌，实际为密码</translation>
     </message>
     <message>
-        <source>%1 responded with status %2</source>
-        <translation>%1 返回了状态 %2</translation>
+        <source>bad login data</source>
+        <comment>auth.badLoginData</comment>
+        <translation>登录数据有误</translation>
     </message>
     <message>
-        <source>The response of %1 is not a dashboard</source>
-        <translation>%1 的响应不是仪表板</translation>
+        <source>Expired API key</source>
+        <comment>auth.expiredApiKey</comment>
+        <translation>API 密钥已过期</translation>
     </message>
     <message>
-        <source>Import by ID is turned off: see [grafana_com] enabled</source>
-        <translation>按 ID 导入已关闭：请参阅 [grafana_com] enabled</translation>
+        <source>invalid API key</source>
+        <comment>auth.invalidApiKey</comment>
+        <translation>API 密钥无效</translation>
     </message>
     <message>
-        <source>The console&apos;s Licence page shows the status of each node. Give all nodes the same root_url and [enterprise] license_public_keys.</source>
-        <translation>控制台的“许可证”页面显示每个节点的状态。请为所有节点设置相同的 root_url 和 [enterprise] license_public_keys。</translation>
+        <source>Invalid Basic Auth Header</source>
+        <comment>auth.invalidBasicAuth</comment>
+        <translation>Basic 认证请求头无效</translation>
     </message>
     <message>
-        <source>No issuer key is trusted, so no licence can be used. Add the issuer&apos;s public key to [enterprise] license_public_keys on every node and restart it.</source>
-        <translation>没有受信任的签发者密钥，因此无法使用任何许可证。请在每个节点的 [enterprise] license_public_keys 中添加签发者的公钥并重启。</translation>
+        <source>Invalid username or password</source>
+        <comment>auth.invalidCredentials</comment>
+        <translation>用户名或密码错误</translation>
     </message>
     <message>
-        <source>The licence is not signed by a key that this program trusts. Add the issuer&apos;s public key to [enterprise] license_public_keys.</source>
-        <translation>该许可证不是由本程序信任的密钥签名的。请将签发者的公钥添加到 [enterprise] license_public_keys。</translation>
+        <source>Invalid or expired sign-in code</source>
+        <comment>auth.invalidSignInCode</comment>
+        <translation>登录码无效或已过期</translation>
     </message>
     <message>
-        <source>expected a public key, as &quot;metrics-dashboard-licence public-key&quot; prints it, not the private one</source>
-        <translation>应为“metrics-dashboard-licence public-key”输出的公钥，而不是私钥</translation>
+        <source>You cannot logout yourself</source>
+        <comment>auth.logoutSelf</comment>
+        <translation>不能在此处让自己退出登录</translation>
     </message>
     <message>
-        <source>%1 restarted (%2) after it stopped unexpectedly.</source>
-        <translation>%1 在意外停止后已重启（%2）。</translation>
+        <source>the new session no longer exists</source>
+        <comment>auth.newSessionMissing</comment>
+        <translation>新会话已不存在</translation>
     </message>
     <message>
-        <source>%1 has sent no heartbeat for 15 s.</source>
-        <translation>%1 已有 15 秒未发送心跳。</translation>
+        <source>Cannot revoke active user auth token</source>
+        <comment>auth.revokeActiveToken</comment>
+        <translation>无法撤销当前正在使用的会话</translation>
     </message>
     <message>
-        <source>%1 is sending heartbeats again.</source>
-        <translation>%1 已恢复发送心跳。</translation>
+        <source>Revoked token</source>
+        <comment>auth.revokedToken</comment>
+        <translation>令牌已撤销</translation>
     </message>
     <message>
-        <source>%1 had the identity of another running node and was given a new one.</source>
-        <translation>%1 与另一个运行中的节点身份相同，已获得新身份。</translation>
+        <source>Service account is disabled</source>
+        <comment>auth.serviceAccountDisabled</comment>
+        <translation>服务账号已禁用</translation>
     </message>
     <message>
-        <source>%1 created schema version %2.</source>
-        <translation>%1 创建了架构版本 %2。</translation>
+        <source>failed to record the sign-in attempt, because its counter was deleted concurrently</source>
+        <comment>auth.throttleUpdateFailed</comment>
+        <translation>无法记录此次登录尝试，因为其计数器同时被删除</translation>
     </message>
     <message>
-        <source>%1 migrated the schema from version %2 to %3.</source>
-        <translation>%1 已将架构从版本 %2 迁移到 %3。</translation>
+        <source>User auth token not found</source>
+        <comment>auth.tokenNotFound</comment>
+        <translation>未找到会话</translation>
     </message>
     <message>
-        <source>%1 is removing the parts of the schema that only releases before %2 need.</source>
-        <translation>%1 正在移除仅 %2 之前的版本需要的架构部分。</translation>
+        <source>Token revoked</source>
+        <comment>auth.tokenRevoked</comment>
+        <translation>令牌已被撤销</translation>
     </message>
     <message>
-        <source>the index of a frame, starting at 0</source>
-        <translation>数据帧的索引（从 0 开始）</translation>
+        <source>Too many sign-ins at once, please try again</source>
+        <comment>auth.tooManySignIns</comment>
+        <translation>同时登录的请求过多，请重试</translation>
     </message>
     <message>
-        <source>milliseconds since 1970, not before loadedFrom</source>
-        <translation>自 1970 年起的毫秒数，且不早于 loadedFrom</translation>
-    </message>
-    <message>
-        <source>a date and time such as 2027-01-31T08:00 or 2027-01-31T08:00:00+01:00</source>
-        <translation>日期和时间，例如 2027-01-31T08:00 或 2027-01-31T08:00:00+01:00</translation>
-    </message>
-    <message>
-        <source>a time that daylight saving does not skip on that day</source>
-        <translation>当天不会因夏令时而被跳过的时间</translation>
-    </message>
-    <message>
-        <source>a time after the start</source>
-        <translation>开始之后的时间</translation>
-    </message>
-    <message>
-        <source>last, or the day of startDate</source>
-        <translation>last 或 startDate 的日期</translation>
-    </message>
-    <message>
-        <source>hours, days, weeks or months</source>
-        <translation>hours、days、weeks 或 months</translation>
-    </message>
-    <message>
-        <source>a number from 1 to 1000</source>
-        <translation>1 到 1000 之间的数字</translation>
-    </message>
-    <message>
-        <source>once, hourly, daily, weekly, monthly, last, custom or never</source>
-        <translation>once、hourly、daily、weekly、monthly、last、custom 或 never</translation>
-    </message>
-    <message>
-        <source>it only with an hourly or daily schedule</source>
-        <translation>仅用于每小时或每天的计划</translation>
-    </message>
-    <message>
-        <source>%1 is not supported: a report is one PDF of dashboards[0], timed by schedule.startDate</source>
-        <translation>不支持 %1：报告是 dashboards[0] 的一个 PDF，时间由 schedule.startDate 决定</translation>
-    </message>
-    <message>
-        <source>at most 10,000 characters</source>
-        <translation>最多 10,000 个字符</translation>
-    </message>
-    <message>
-        <source>dashboards has %1 entries: expected exactly one</source>
-        <translation>dashboards 有 %1 项：应恰好为一项</translation>
-    </message>
-    <message>
-        <source>the uid of a dashboard</source>
-        <translation>仪表板的 uid</translation>
-    </message>
-    <message>
-        <source>a start and a later end, such as now-7d and now</source>
-        <translation>开始时间和更晚的结束时间，例如 now-7d 和 now</translation>
-    </message>
-    <message>
-        <source>an e-mail address such as ada@example.org</source>
-        <translation>电子邮件地址，例如 ada@example.org</translation>
-    </message>
-    <message>
-        <source>Not sent to %1: %L2</source>
-        <translation>未发送给 %1：%L2</translation>
-    </message>
-    <message>
-        <source>The node stopped or lost its database connection while it prepared the report.</source>
-        <translation>节点在准备报告时停止或失去了数据库连接。</translation>
-    </message>
-    <message>
-        <source>No e-mail can be sent. Set up [smtp] in the configuration.</source>
-        <translation>无法发送电子邮件。请在配置中设置 [smtp]。</translation>
-    </message>
-    <message>
-        <source>No PDF can be rendered. Install metrics-dashboard-renderer beside the server program.</source>
-        <translation>无法渲染 PDF。请在服务器程序旁安装 metrics-dashboard-renderer。</translation>
-    </message>
-    <message>
-        <source>No node could send the report within 24 hours.</source>
-        <translation>24 小时内没有节点能够发送该报告。</translation>
-    </message>
-    <message>
-        <source>The node was too busy to render the report.</source>
-        <translation>节点过于繁忙，无法渲染报告。</translation>
-    </message>
-    <message>
-        <source>expected emails, or useEmailsFromReport set to true</source>
-        <translation>应提供 emails，或将 useEmailsFromReport 设为 true</translation>
-    </message>
-    <message>
-        <source>Branding of reports (/api/reports/settings) is not supported.</source>
-        <translation>不支持报告品牌设置（/api/reports/settings）。</translation>
-    </message>
-    <message>
-        <source>/api/reports/test-email is not supported. Save the report, then use /api/reports/email.</source>
-        <translation>不支持 /api/reports/test-email。请先保存报告，再使用 /api/reports/email。</translation>
-    </message>
-    <message>
-        <source>Scheduled reports need a valid licence. %L1</source>
-        <translation>定时报告需要有效的许可证。%L1</translation>
-    </message>
-    <message>
-        <source>The dashboard %1 does not exist. Restore it, or choose another dashboard.</source>
-        <translation>仪表板 %1 不存在。请恢复它或选择其他仪表板。</translation>
-    </message>
-    <message>
-        <source>The owner, %1, has no access to the dashboard. Grant it, or save the report to become its owner.</source>
-        <translation>所有者 %1 无权访问该仪表板。请授予权限，或保存报告以成为其所有者。</translation>
-    </message>
-    <message>
-        <source>The dashboard has no variable &quot;%1&quot;. Remove it from the report.</source>
-        <translation>仪表板没有变量“%1”。请将其从报告中移除。</translation>
-    </message>
-    <message>
-        <source>The owner was deleted. Save the report to become its owner.</source>
-        <translation>所有者已被删除。保存报告即可成为其所有者。</translation>
-    </message>
-    <message>
-        <source>The owner, %1, is disabled. Save the report to become its owner.</source>
-        <translation>所有者 %1 已被禁用。保存报告即可成为其所有者。</translation>
-    </message>
-    <message>
-        <source>The owner, %1, has left the organisation. Save the report to become its owner.</source>
-        <translation>所有者 %1 已离开该组织。保存报告即可成为其所有者。</translation>
-    </message>
-    <message>
-        <source>A report needs an owner: save it as a user or with a service account token.</source>
-        <translation>报告需要所有者：请以用户身份或使用服务账户令牌保存。</translation>
-    </message>
-    <message>
-        <source>An organisation can have at most %1 reports. Delete one first.</source>
-        <translation>一个组织最多可有 %1 个报告。请先删除一个。</translation>
-    </message>
-    <message>
-        <source>Someone else has changed the report. Reload it and try again.</source>
-        <translation>其他人已更改该报告。请重新加载后再试。</translation>
-    </message>
-    <message>
-        <source>%1 runs of this report are waiting already. See its history.</source>
-        <translation>此报告已有 %1 次运行在等待。请查看其历史记录。</translation>
-    </message>
-    <message>
-        <source>Report not found</source>
-        <translation>未找到报告</translation>
+        <source>Too many unknown tokens: try again in 10 seconds</source>
+        <comment>auth.tooManyUnknownTokens</comment>
+        <translation>未知令牌过多：请 10 秒后再试</translation>
     </message>
     <message>
         <source>Nearly all users sign in through %1, which is not a trusted proxy. They count as one client, so one user&apos;s wrong passwords slow down the others.</source>
+        <comment>auth.untrustedProxy</comment>
         <translation>几乎所有用户都通过 %1 登录，而它不是受信任的代理。这些用户被视为同一客户端，因此一人输错密码会拖慢其他人。</translation>
     </message>
     <message>
         <source>If that is your load balancer, add it to [server] trusted_proxies on all nodes, and restart them.</source>
+        <comment>auth.untrustedProxyAdvice</comment>
         <translation>如果这是您的负载均衡器，请在所有节点上将其加入 [server] trusted_proxies 并重启节点。</translation>
     </message>
     <message>
-        <source>More than one node is named %1.</source>
-        <translation>有多个节点名为 %1。</translation>
+        <source>%1 backtests are already running on this node: try again in a moment</source>
+        <comment>backtest.busy</comment>
+        <translation>此节点上已有 %1 个回测在运行：请稍后重试</translation>
     </message>
     <message>
-        <source>Give each node a unique instance_name.</source>
-        <translation>请为每个节点设置唯一的 instance_name。</translation>
+        <source>the backtest was cancelled</source>
+        <comment>backtest.cancelled</comment>
+        <translation>回测已取消</translation>
     </message>
     <message>
-        <source>Check the log on its machine, and restart the node if it should be running.</source>
-        <translation>请检查其所在机器上的日志；如果该节点应当运行，请重启它。</translation>
+        <source>expected the change to test in rule, policies or bulk, got none of them</source>
+        <comment>backtest.changeMissing</comment>
+        <translation>应以 rule、policies 或 bulk 给出所编辑的内容，但均未提供</translation>
     </message>
     <message>
-        <source>the node is starting</source>
-        <translation>节点正在启动</translation>
+        <source>query %1 on data source &quot;%2&quot;: %3</source>
+        <comment>backtest.dataSourceFailed</comment>
+        <translation>查询 %1 使用“%2”：%3</translation>
     </message>
     <message>
-        <source>the database is read-only</source>
-        <translation>数据库处于只读状态</translation>
+        <source>intervalSeconds is %1, expected a multiple of 10, up to one week</source>
+        <comment>backtest.invalidInterval</comment>
+        <translation>intervalSeconds 为 %1，应为 10 的倍数且不超过一周</translation>
     </message>
     <message>
-        <source>the database is unreachable</source>
-        <translation>无法连接数据库</translation>
+        <source>from is %1 and to is %2: expected a time range in the past of at most 7 days</source>
+        <comment>backtest.invalidTimeRange</comment>
+        <translation>from 为 %1，to 为 %2：应为过去最长 7 天的时间范围</translation>
     </message>
     <message>
-        <source>the node is shutting down</source>
-        <translation>节点正在关闭</translation>
+        <source>The data source was queried in long time ranges. Results may differ for a query that aggregates over its whole range.</source>
+        <comment>backtest.longRangesQueried</comment>
+        <translation>数据源是按较长的时间段查询的：对整个时间范围做汇总的查询，结果可能不同。</translation>
     </message>
     <message>
-        <source>the node is draining</source>
-        <translation>节点正在排空</translation>
+        <source>Only the first %1 notifications are listed. The counts include all of them.</source>
+        <comment>backtest.notificationsTruncated</comment>
+        <translation>仅列出前 %1 条通知，计数包含全部通知。</translation>
     </message>
     <message>
-        <source>Make the directory [paths] provisioning identical on all nodes.</source>
-        <translation>请使所有节点上的 [paths] provisioning 目录保持一致。</translation>
+        <source>Policies or contact points have changed since the start of this time range. &quot;Before&quot; uses the current ones.</source>
+        <comment>backtest.policiesChanged</comment>
+        <translation>自该时段开始以来，策略或联络点已有变化：“之前”按当前的配置计算。</translation>
     </message>
     <message>
-        <source>Set the same value on all nodes, and restart the nodes that you changed.</source>
-        <translation>请在所有节点上设置相同的值，并重启修改过的节点。</translation>
+        <source>query %1: %2</source>
+        <comment>backtest.queryFailed</comment>
+        <translation>查询 %1：%2</translation>
     </message>
     <message>
-        <source>Set %1 to the same value on all nodes, and restart the nodes that you changed.</source>
-        <translation>请在所有节点上将 %1 设为相同的值，并重启修改过的节点。</translation>
+        <source>query %1 returns no timestamps, so it must run once for each evaluation: choose a shorter time range</source>
+        <comment>backtest.queryWithoutTimes</comment>
+        <translation>查询 %1 不返回时间，因此每次评估都要单独查询：请选择更短的时间</translation>
     </message>
     <message>
-        <source>%1 min %2 s</source>
-        <translation>%1 分 %2 秒</translation>
+        <source>the backtest did not finish within %1 s: choose a shorter time range</source>
+        <comment>backtest.timeout</comment>
+        <translation>回测未在 %1 秒内完成：请选择更短的时间范围</translation>
+    </message>
+    <message>
+        <source>alerts change state more than %1 times: choose a shorter time range</source>
+        <comment>backtest.tooManyChanges</comment>
+        <translation>告警变化超过 %1 次：请选择更短的时间</translation>
+    </message>
+    <message>
+        <source>the backtest needs %1 queries, and the limit is %2: choose a shorter time range or fewer rules</source>
+        <comment>backtest.tooManyQueries</comment>
+        <translation>回测需要 %1 次查询，上限为 %2：请选择更短的时间范围或更少的规则</translation>
+    </message>
+    <message>
+        <source>alerts changed state more than %1 times: choose a shorter time range</source>
+        <comment>backtest.tooManyRecordedChanges</comment>
+        <translation>告警已变化超过 %1 次：请选择更短的时间</translation>
+    </message>
+    <message>
+        <source>the rule has too many series for %1 queries: choose a shorter time range</source>
+        <comment>backtest.tooManySeries</comment>
+        <translation>该规则的序列太多，%1 次查询无法完成：请选择更短的时间</translation>
+    </message>
+    <message>
+        <source>rules cannot query data sources of type &quot;%1&quot;</source>
+        <comment>backtest.unsupportedDataSource</comment>
+        <translation>规则无法查询类型为“%1”的数据源</translation>
+    </message>
+    <message>
+        <source>All %1 nodes are ready.</source>
+        <comment>cluster.allNodesReady</comment>
+        <translation>全部 %1 个节点均已就绪。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 differs from the database clock by up to %2 ms.</source>
+        <comment>cluster.clockOffset</comment>
+        <translation>%1 的时钟与数据库的时钟最多相差 %2 ms。</translation>
+    </message>
+    <message>
+        <source>Synchronise the clocks of the nodes and the database server, for example with chrony.</source>
+        <comment>cluster.clockOffsetAdvice</comment>
+        <translation>请同步各节点与数据库服务器的时钟，例如使用 chrony。</translation>
+    </message>
+    <message>
+        <source>[security] secret_key differs from the cluster&apos;s key</source>
+        <comment>cluster.configuredKeyMismatch</comment>
+        <translation>[security] secret_key 与创建集群时所用的不同</translation>
     </message>
     <message>
         <source>The data directory was copied from a running node, so this node was given a new identity.</source>
+        <comment>cluster.dataDirectoryCopied</comment>
         <translation>数据目录复制自运行中的节点，因此本节点已获得新身份。</translation>
     </message>
     <message>
         <source>Give each node its own data directory. No other action is needed.</source>
+        <comment>cluster.dataDirectoryCopiedAdvice</comment>
         <translation>请为每个节点使用独立的数据目录。无需其他操作。</translation>
     </message>
     <message>
-        <source>The schema of the database needs release %1 or later, so nodes of release %2 refuse all requests.</source>
-        <translation>数据库架构需要版本 %1 或更高，因此版本 %2 的节点会拒绝所有请求。</translation>
+        <source>the database is not responding</source>
+        <comment>cluster.databaseNotResponding</comment>
+        <translation>数据库没有响应</translation>
     </message>
     <message>
-        <source>nodes of an older release are still running; upgrade or stop them (the log names them)</source>
-        <translation>仍有旧版本的节点在运行；请升级或停止它们（日志中列出了名称）</translation>
+        <source>the database is read-only</source>
+        <comment>cluster.databaseReadOnly</comment>
+        <translation>数据库处于只读状态</translation>
     </message>
     <message>
-        <source>another node migrates the database</source>
-        <translation>另一个节点正在迁移数据库</translation>
+        <source>the database is unreachable</source>
+        <comment>cluster.databaseUnreachable</comment>
+        <translation>无法连接数据库</translation>
+    </message>
+    <message>
+        <source>a node with the same identity is running elsewhere</source>
+        <comment>cluster.duplicateIdentity</comment>
+        <translation>具有相同身份的节点正在别处运行</translation>
+    </message>
+    <message>
+        <source>More than one node is named %1.</source>
+        <comment>cluster.duplicateNodeName</comment>
+        <translation>有多个节点名为 %1。</translation>
+    </message>
+    <message>
+        <source>Give each node a unique instance_name.</source>
+        <comment>cluster.duplicateNodeNameAdvice</comment>
+        <translation>请为每个节点设置唯一的 instance_name。</translation>
+    </message>
+    <message>
+        <source>[security] secret_key is not set, and the key that this node generated does not match the cluster&apos;s key</source>
+        <comment>cluster.generatedKeyMismatch</comment>
+        <translation>未设置 [security] secret_key，而此节点自行生成的密钥不是集群的密钥</translation>
+    </message>
+    <message>
+        <source>the lease %1 is now held by another node</source>
+        <comment>cluster.leaseLost</comment>
+        <translation>租约 %1 现已由其他节点持有</translation>
+    </message>
+    <message>
+        <source>Connect the nodes to PostgreSQL directly, or through a pooler in session mode instead of transaction mode.</source>
+        <comment>cluster.listenNotifyAdvice</comment>
+        <translation>请让节点不经事务模式的连接池访问 PostgreSQL，或改用会话模式的连接池。</translation>
     </message>
     <message>
         <source>This node receives no LISTEN/NOTIFY messages from PostgreSQL, so it sees changes from other nodes up to a second later.</source>
+        <comment>cluster.listenNotifyUnavailable</comment>
         <translation>本节点收不到 PostgreSQL 的 LISTEN/NOTIFY 消息，因此最多晚一秒才能看到其他节点的更改。</translation>
     </message>
     <message>
+        <source>A schema migration has made no progress for %1 minutes.</source>
+        <comment>cluster.migrationStalled</comment>
+        <translation>数据库结构迁移已有 %1 分钟没有进展。</translation>
+    </message>
+    <message>
+        <source>Search the node logs for &quot;migration&quot;, and check the database for statements that are waiting for a lock.</source>
+        <comment>cluster.migrationStalledAdvice</comment>
+        <translation>请在各节点的日志中查找“migration”，并检查数据库中是否有等待锁的语句。</translation>
+    </message>
+    <message>
+        <source>Nodes of releases %1 to %2 have run side by side for a day.</source>
+        <comment>cluster.mixedReleases</comment>
+        <translation>版本 %1 至 %2 的节点已混合运行一天。</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade: install the same version on all nodes.</source>
+        <comment>cluster.mixedReleasesAdvice</comment>
+        <translation>请完成升级：在所有节点上安装同一版本。</translation>
+    </message>
+    <message>
+        <source>No node is ready.</source>
+        <comment>cluster.noNodeReady</comment>
+        <translation>没有就绪的节点。</translation>
+    </message>
+    <message>
+        <source>Check the log on its machine, and restart the node if it should be running.</source>
+        <comment>cluster.nodeDownAdvice</comment>
+        <translation>请检查其所在机器上的日志；如果该节点应当运行，请重启它。</translation>
+    </message>
+    <message>
+        <source>the node is draining</source>
+        <comment>cluster.nodeDraining</comment>
+        <translation>节点正在排空</translation>
+    </message>
+    <message>
+        <source>the node is shutting down</source>
+        <comment>cluster.nodeShuttingDown</comment>
+        <translation>节点正在关闭</translation>
+    </message>
+    <message>
+        <source>the node is starting</source>
+        <comment>cluster.nodeStarting</comment>
+        <translation>节点正在启动</translation>
+    </message>
+    <message>
+        <source>nodes of an older release are still running; upgrade or stop them (see the log for their names)</source>
+        <comment>cluster.olderNodesRunning</comment>
+        <translation>仍有旧版本的节点在运行；请升级或停止它们（日志中列出了名称）</translation>
+    </message>
+    <message>
+        <source>Make the directory [paths] provisioning identical on all nodes.</source>
+        <comment>cluster.provisioningAdvice</comment>
+        <translation>请使所有节点上的 [paths] provisioning 目录保持一致。</translation>
+    </message>
+    <message>
+        <source>The provisioning files of %1 differ from those of %2, which are the ones applied.</source>
+        <comment>cluster.provisioningDiffers</comment>
+        <translation>%1 的预配文件与 %2 的不一致，当前应用的是后者。</translation>
+    </message>
+    <message>
+        <source>The provisioning files differ between %1, so changes to them are not applied.</source>
+        <comment>cluster.provisioningUndecided</comment>
+        <translation>预配文件在 %1 之间不一致，因此不会应用对它们的任何更改。</translation>
+    </message>
+    <message>
+        <source>All nodes are ready, but there are warnings.</source>
+        <comment>cluster.readyWithWarnings</comment>
+        <translation>所有节点均已就绪，但存在警告。</translation>
+    </message>
+    <message>
+        <source>Start Redis, or correct [live] ha_engine_address. No data is lost in the meantime.</source>
+        <comment>cluster.redisAdvice</comment>
+        <translation>请启动 Redis，或更正 [live] ha_engine_address；在此期间不会丢失任何内容。</translation>
+    </message>
+    <message>
         <source>Redis is unreachable from this node, so it sees changes from other nodes up to a second later.</source>
+        <comment>cluster.redisUnreachable</comment>
         <translation>本节点无法连接 Redis，因此最多晚一秒才能看到其他节点的更改。</translation>
     </message>
     <message>
-        <source>The first %1 of %2 values are shown.</source>
-        <translation>仅显示 %2 个值中的前 %1 个。</translation>
+        <source>another node is migrating the schema</source>
+        <comment>cluster.schemaMigrating</comment>
+        <translation>另一个节点正在迁移数据库结构</translation>
     </message>
     <message>
-        <source>This visualization shows %1 of %2 frames. Use a table to see the others, or combine them with a transformation.</source>
-        <translation>此可视化显示 %2 个数据帧中的 %1 个。请用表格查看其余数据帧，或用转换将它们合并。</translation>
+        <source>The database schema requires release %1 or later, so nodes of release %2 refuse all requests.</source>
+        <comment>cluster.schemaTooNew</comment>
+        <translation>数据库架构需要版本 %1 或更高，因此版本 %2 的节点会拒绝所有请求。</translation>
     </message>
     <message>
-        <source>Resolved: %L1</source>
-        <translation>已恢复：%L1</translation>
+        <source>Upgrade the node to release %1 or later.</source>
+        <comment>cluster.schemaTooNewAdvice</comment>
+        <translation>请将该节点升级到版本 %1 或更高。</translation>
     </message>
     <message>
-        <source>The first %1 of %2 columns are shown.</source>
-        <translation>仅显示 %2 列中的前 %1 列。</translation>
+        <source>secret_key of %1 differs from the cluster&apos;s key, so the node refuses requests.</source>
+        <comment>cluster.secretKeyMismatch</comment>
+        <translation>%1 的 secret_key 与集群的密钥不同，因此该节点拒绝请求。</translation>
     </message>
     <message>
-        <source>%1 was shut down.</source>
-        <extracomment>%1: a node</extracomment>
-        <translation>%1 已关闭。</translation>
+        <source>Set its [security] secret_key to that of the other nodes and restart it. A node without this setting generates a key and stores it in the file secret_key in its data directory.</source>
+        <comment>cluster.secretKeyMismatchAdvice</comment>
+        <translation>请为它设置与其他节点相同的 [security] secret_key 并重启。未设置此项的节点会自行生成一个，即其数据目录中的 secret_key 文件。</translation>
     </message>
     <message>
-        <source>%1 drained %2.</source>
-        <extracomment>%1: a user, %2: a node</extracomment>
-        <translation>%1 排空了 %2。</translation>
+        <source>Set %1 to the same value on all nodes, and restart the nodes that you changed.</source>
+        <comment>cluster.settingAdvice</comment>
+        <translation>请在所有节点上将 %1 设为相同的值，并重启修改过的节点。</translation>
     </message>
     <message>
-        <source>%1 resumed %2.</source>
-        <extracomment>%1: a user, %2: a node</extracomment>
-        <translation>%1 恢复了 %2。</translation>
+        <source>%1 of %2 differs from that of %3.</source>
+        <comment>cluster.settingDiffers</comment>
+        <translation>%2 的 %1 与 %3 的不一致。</translation>
     </message>
     <message>
-        <source>The database was unavailable for %1.</source>
-        <extracomment>%1: a duration, such as 1 min 17 s</extracomment>
-        <translation>数据库曾不可用 %1。</translation>
+        <source>%1 differs between %2.</source>
+        <comment>cluster.settingUndecided</comment>
+        <translation>%1 在 %2 之间不一致。</translation>
     </message>
     <message>
-        <source>%1 stopped unexpectedly.</source>
-        <extracomment>%1: one node or several</extracomment>
-        <translation>%1 意外停止。</translation>
+        <source>Set the same value on all nodes, and restart the nodes that you changed.</source>
+        <comment>cluster.settingsAdvice</comment>
+        <translation>请在所有节点上设置相同的值，并重启修改过的节点。</translation>
+    </message>
+    <message>
+        <source>The node is ready.</source>
+        <comment>cluster.singleNodeReady</comment>
+        <translation>节点已就绪。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 nodes are ready; not ready: %3.</source>
+        <comment>cluster.someNodesReady</comment>
+        <translation>%1/%2 个节点已就绪；未就绪：%3。</translation>
+    </message>
+    <message>
+        <source>startup was aborted</source>
+        <comment>cluster.startupAborted</comment>
+        <translation>启动已中止</translation>
+    </message>
+    <message>
+        <source>upgrade or stop these nodes first: %1</source>
+        <comment>cluster.upgradeNodesFirst</comment>
+        <translation>请先升级或停止这些节点：%1</translation>
+    </message>
+    <message>
+        <source>Resolved: %1</source>
+        <comment>cluster.warningResolved</comment>
+        <translation>已恢复：%1</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <comment>common.bytes</comment>
+        <translation>%1 字节</translation>
+    </message>
+    <message>
+        <source>Internal error</source>
+        <comment>common.internalError</comment>
+        <translation>内部错误</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <comment>common.moreNotShown</comment>
+        <translation>另外 %1 个</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <comment>common.notFound</comment>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>the item is not in the trash, or its uid is in use again</source>
+        <comment>content.notInTrash</comment>
+        <translation>该项不在回收站中，或其 uid 已被再次使用</translation>
+    </message>
+    <message>
+        <source>uid &quot;%1&quot; belongs to an item in the trash: choose another uid</source>
+        <comment>content.uidInTrash</comment>
+        <translation>uid“%1”属于回收站中的某一项：应使用其他 uid</translation>
+    </message>
+    <message>
+        <source>uid contains illegal characters</source>
+        <comment>content.uidInvalid</comment>
+        <translation>uid 含有非法字符</translation>
+    </message>
+    <message>
+        <source>uid too long, max 40 characters</source>
+        <comment>content.uidTooLong</comment>
+        <translation>uid 过长，最多 40 个字符</translation>
+    </message>
+    <message>
+        <source>the organisation&apos;s content version has not been initialised yet</source>
+        <comment>content.versionMissing</comment>
+        <translation>组织的内容版本尚未初始化</translation>
+    </message>
+    <message>
+        <source>Data source is read only</source>
+        <comment>correlations.dataSourceReadOnly</comment>
+        <translation>数据源为只读</translation>
+    </message>
+    <message>
+        <source>At least one of label, description or config is required</source>
+        <comment>correlations.emptyUpdate</comment>
+        <translation>label、description 和 config 至少需要一项</translation>
+    </message>
+    <message>
+        <source>label has %1 characters: at most %2 are accepted</source>
+        <comment>correlations.labelTooLong</comment>
+        <translation>label 有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>Correlation not found</source>
+        <comment>correlations.notFound</comment>
+        <translation>未找到关联</translation>
+    </message>
+    <message>
+        <source>Source data source not found</source>
+        <comment>correlations.sourceNotFound</comment>
+        <translation>未找到源数据源</translation>
+    </message>
+    <message>
+        <source>Access denied to this dashboard</source>
+        <comment>dashboards.accessDenied</comment>
+        <translation>无权访问此仪表板</translation>
+    </message>
+    <message>
+        <source>Folder not found</source>
+        <comment>dashboards.folderNotFound</comment>
+        <translation>未找到文件夹</translation>
+    </message>
+    <message>
+        <source>Initial save</source>
+        <comment>dashboards.initialSave</comment>
+        <translation>首次保存</translation>
+    </message>
+    <message>
+        <source>the input &quot;%1&quot; has no value: add it to inputs</source>
+        <comment>dashboards.inputMissing</comment>
+        <translation>输入项“%1”没有值：应在 inputs 中提供</translation>
+    </message>
+    <message>
+        <source>expected classic, upgraded, v2 or stored, got &quot;%1&quot;</source>
+        <comment>dashboards.invalidFormat</comment>
+        <translation>应为 classic、upgraded、v2 或 stored，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>annotation queries</source>
+        <comment>dashboards.itemAnnotationQueries</comment>
+        <translation>标注查询</translation>
+    </message>
+    <message>
+        <source>conditions in one rule</source>
+        <comment>dashboards.itemConditions</comment>
+        <translation>同一规则中的条件</translation>
+    </message>
+    <message>
+        <source>links</source>
+        <comment>dashboards.itemLinks</comment>
+        <translation>链接</translation>
+    </message>
+    <message>
+        <source>panels</source>
+        <comment>dashboards.itemPanels</comment>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>queries in one panel</source>
+        <comment>dashboards.itemQueries</comment>
+        <translation>同一面板中的查询</translation>
+    </message>
+    <message>
+        <source>quick ranges</source>
+        <comment>dashboards.itemQuickRanges</comment>
+        <translation>快捷时间范围</translation>
+    </message>
+    <message>
+        <source>panels in one row</source>
+        <comment>dashboards.itemRowPanels</comment>
+        <translation>同一行中的面板</translation>
+    </message>
+    <message>
+        <source>variables</source>
+        <comment>dashboards.itemVariables</comment>
+        <translation>变量</translation>
+    </message>
+    <message>
+        <source>There are %1 %2; only the first %3 are used</source>
+        <comment>dashboards.itemsLimited</comment>
+        <translation>%2共有 %1 个；仅读取前 %3 个</translation>
+    </message>
+    <message>
+        <source>%1 (line %2; JSON does not allow comments or trailing commas)</source>
+        <comment>dashboards.jsonSyntaxHint</comment>
+        <translation>%1（第 %2 行；JSON 不允许注释，右括号前也不能有逗号）</translation>
+    </message>
+    <message>
+        <source>Dashboard must be set</source>
+        <comment>dashboards.missing</comment>
+        <translation>必须提供仪表板</translation>
+    </message>
+    <message>
+        <source>A dashboard with the same name in the folder already exists</source>
+        <comment>dashboards.nameExists</comment>
+        <translation>该文件夹中已存在同名的仪表板</translation>
+    </message>
+    <message>
+        <source>Dashboard not found</source>
+        <comment>dashboards.notFound</comment>
+        <translation>未找到仪表板</translation>
+    </message>
+    <message>
+        <source>provisioned dashboard cannot be deleted</source>
+        <comment>dashboards.provisionedDelete</comment>
+        <translation>无法删除已预配的仪表板</translation>
+    </message>
+    <message>
+        <source>Cannot save provisioned dashboard</source>
+        <comment>dashboards.provisionedSave</comment>
+        <translation>无法保存已预配的仪表板</translation>
+    </message>
+    <message>
+        <source>Restored from version %1</source>
+        <comment>dashboards.restoredFromVersion</comment>
+        <translation>从版本 %1 还原</translation>
+    </message>
+    <message>
+        <source>Dashboard name cannot be the same as folder</source>
+        <comment>dashboards.sameNameAsFolder</comment>
+        <translation>仪表板不能与文件夹同名</translation>
+    </message>
+    <message>
+        <source>Access denied to save dashboard</source>
+        <comment>dashboards.saveDenied</comment>
+        <translation>无权保存仪表板</translation>
+    </message>
+    <message>
+        <source>Failed to save dashboard: %1</source>
+        <comment>dashboards.saveFailed</comment>
+        <translation>无法保存仪表板：%1</translation>
+    </message>
+    <message>
+        <source>Dashboard title cannot be empty</source>
+        <comment>dashboards.titleEmpty</comment>
+        <translation>仪表板标题不能为空</translation>
+    </message>
+    <message>
+        <source>dashboard title has %1 characters: at most %2 are accepted</source>
+        <comment>dashboards.titleTooLong</comment>
+        <translation>仪表板标题有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>dashboard has %1 bytes of text: the limit for viewers is 1 MiB</source>
+        <comment>dashboards.tooLargeForViewers</comment>
+        <translation>仪表板文本有 %1 字节：对查看者最多读取 1 MiB</translation>
+    </message>
+    <message>
+        <source>A dashboard with the same uid already exists</source>
+        <comment>dashboards.uidExists</comment>
+        <translation>已存在 uid 相同的仪表板</translation>
+    </message>
+    <message>
+        <source>apiVersion is &quot;%1&quot;: expected v0alpha1, v1beta1, v1, v2alpha1, v2beta1 or v2</source>
+        <comment>dashboards.unknownApiVersion</comment>
+        <translation>apiVersion 为“%1”：应为 v0alpha1、v1beta1、v1、v2alpha1、v2beta1 或 v2</translation>
+    </message>
+    <message>
+        <source>The dashboard has been changed by someone else</source>
+        <comment>dashboards.versionConflict</comment>
+        <translation>仪表板已被他人修改</translation>
+    </message>
+    <message>
+        <source>Dashboard version not found</source>
+        <comment>dashboards.versionNotFound</comment>
+        <translation>未找到仪表板版本</translation>
+    </message>
+    <message>
+        <source>the YAML has %1 dashboards: expected one</source>
+        <comment>dashboards.yamlHasSeveral</comment>
+        <translation>YAML 中有 %1 个仪表板：应只有一个</translation>
+    </message>
+    <message>
+        <source>the YAML has %1 bytes: at most 8 MiB are accepted, or 16 MiB of JSON</source>
+        <comment>dashboards.yamlTooLarge</comment>
+        <translation>YAML 有 %1 字节：最多允许 8 MiB，JSON 则为 16 MiB</translation>
+    </message>
+    <message>
+        <source>The database denied access</source>
+        <comment>database.accessDenied</comment>
+        <translation>数据库拒绝访问</translation>
+    </message>
+    <message>
+        <source>The database is busy</source>
+        <comment>database.busy</comment>
+        <translation>数据库正忙</translation>
+    </message>
+    <message>
+        <source>The database is not confirming commits: its synchronous standby may be down, or its log disk may be stalled. A change that was in progress may still take effect</source>
+        <comment>database.commitUnconfirmed</comment>
+        <translation>数据库不确认提交：可能是其同步备库已失效，或日志所在的磁盘卡住。进行中的更改仍可能生效</translation>
+    </message>
+    <message>
+        <source>the connection is closed</source>
+        <comment>database.connectionClosed</comment>
+        <translation>连接已关闭</translation>
+    </message>
+    <message>
+        <source>The database disk is full or not writable; free some space on it</source>
+        <comment>database.diskFull</comment>
+        <translation>数据库的磁盘已满或无法写入；请释放一些空间</translation>
+    </message>
+    <message>
+        <source>An entry with these values already exists</source>
+        <comment>database.duplicateEntry</comment>
+        <translation>已存在具有这些值的条目</translation>
+    </message>
+    <message>
+        <source>an earlier statement failed</source>
+        <comment>database.earlierStatementFailed</comment>
+        <translation>之前的一条语句已失败</translation>
+    </message>
+    <message>
+        <source>larger than max_allowed_packet</source>
+        <comment>database.exceedsMaxPacket</comment>
+        <translation>大于 max_allowed_packet</translation>
+    </message>
+    <message>
+        <source>The database file is corrupt; stop the node and restore a backup</source>
+        <comment>database.fileCorrupt</comment>
+        <translation>数据库文件已损坏；请停止节点并还原备份</translation>
+    </message>
+    <message>
+        <source>the current user cannot read and write %1; make that user the owner of the file</source>
+        <comment>database.filePermissions</comment>
+        <translation>运行此程序的用户无权读写 %1；请将该文件的所有者改为此用户</translation>
+    </message>
+    <message>
+        <source>The database file was deleted or replaced while the node was using it; stop the node, delete the -wal and -shm files next to it, and start the node again</source>
+        <comment>database.fileReplaced</comment>
+        <translation>数据库文件在节点使用期间被删除或替换；请停止节点，删除其旁边的 -wal 和 -shm 文件，然后重新启动节点</translation>
+    </message>
+    <message>
+        <source>the file does not exist or is not readable by the current user</source>
+        <comment>database.fileUnreadable</comment>
+        <translation>没有运行此程序的用户可读取的该文件</translation>
+    </message>
+    <message>
+        <source>the database contains tables of another application, such as &quot;%1&quot;; expected an empty database</source>
+        <comment>database.foreignTables</comment>
+        <translation>数据库中有其他程序的表，例如“%1”；应为空数据库</translation>
+    </message>
+    <message>
+        <source>%1; free some space on its disk</source>
+        <comment>database.freeSpaceAdvice</comment>
+        <translation>%1；请释放其磁盘上的一些空间</translation>
+    </message>
+    <message>
+        <source>it is a Galera cluster (wsrep_on), whose nodes do not share locks; use a single primary</source>
+        <comment>database.galeraUnsupported</comment>
+        <translation>这是 Galera 集群（wsrep_on），其节点之间不共享锁；请使用单一主库</translation>
+    </message>
+    <message>
+        <source>no database host is configured</source>
+        <comment>database.hostMissing</comment>
+        <translation>未配置数据库主机</translation>
+    </message>
+    <message>
+        <source>expected postgres://…, mysql://… or sqlite3:///path</source>
+        <comment>database.invalidUrl</comment>
+        <translation>应为 postgres://…、mysql://… 或 sqlite3:///path</translation>
+    </message>
+    <message>
+        <source>%1 holds the schema migration lock and has made no progress for %2 s</source>
+        <comment>database.migrationLockStalled</comment>
+        <translation>%1 持有数据库的迁移锁，且已有 %2 秒没有进展</translation>
+    </message>
+    <message>
+        <source>it is a multi-primary group (group_replication_single_primary_mode=OFF); use a single primary</source>
+        <comment>database.multiPrimaryUnsupported</comment>
+        <translation>这是多主复制组（group_replication_single_primary_mode=OFF）；请使用单一主库</translation>
+    </message>
+    <message>
+        <source>expected the database name after the host, as in …@host:port/name</source>
+        <comment>database.nameMissing</comment>
+        <translation>主机之后应为数据库名称，例如 …@host:port/name</translation>
+    </message>
+    <message>
+        <source>The database is not responding</source>
+        <comment>database.notResponding</comment>
+        <translation>数据库没有响应</translation>
+    </message>
+    <message>
+        <source>text must not contain the character U+0000</source>
+        <comment>database.nulCharacter</comment>
+        <translation>文本不能含有字符 U+0000</translation>
+    </message>
+    <message>
+        <source>%1 is still running; upgrade it to release %2, or stop it, before release %3 changes the schema</source>
+        <comment>database.oldNodeRunning</comment>
+        <translation>%1 仍在运行；请在版本 %3 更改表结构之前将其升级到版本 %2 或停止它</translation>
+    </message>
+    <message>
+        <source>The data is too large for the database; increase its max_allowed_packet setting</source>
+        <comment>database.packetTooLarge</comment>
+        <translation>超出了数据库单次可接收的大小；请调高其 max_allowed_packet 设置</translation>
+    </message>
+    <message>
+        <source>A prepared statement no longer exists in the database</source>
+        <comment>database.preparedStatementLost</comment>
+        <translation>数据库中的某条预处理语句已不存在</translation>
+    </message>
+    <message>
+        <source>The database is currently read-only</source>
+        <comment>database.readOnly</comment>
+        <translation>数据库目前不接受写入</translation>
+    </message>
+    <message>
+        <source>it is a replica or read-only</source>
+        <comment>database.replica</comment>
+        <translation>它是副本或处于只读状态</translation>
+    </message>
+    <message>
+        <source>The database has run out of connections or memory</source>
+        <comment>database.resourcesExhausted</comment>
+        <translation>数据库的连接或内存已耗尽</translation>
+    </message>
+    <message>
+        <source>%1; replace it with a backup, or move it away to start with an empty database</source>
+        <comment>database.restoreAdvice</comment>
+        <translation>%1；请用备份替换它，或将其移走以从空数据库开始</translation>
+    </message>
+    <message>
+        <source>expected a file path after sqlite3://</source>
+        <comment>database.sqlitePathMissing</comment>
+        <translation>sqlite3:// 之后应为文件路径</translation>
+    </message>
+    <message>
+        <source>its binlog_format is STATEMENT, which cannot replicate the nodes&apos; writes; set binlog_format=ROW</source>
+        <comment>database.statementBinlog</comment>
+        <translation>其 binlog_format 为 STATEMENT，无法记录节点的写入；请设置 binlog_format=ROW</translation>
+    </message>
+    <message>
+        <source>A database statement timed out</source>
+        <comment>database.statementTimeout</comment>
+        <translation>数据库未能及时执行完语句</translation>
+    </message>
+    <message>
+        <source>it runs with --sysdate-is-now, which freezes SYSDATE() during a statement; remove that option</source>
+        <comment>database.sysdateIsNow</comment>
+        <translation>它以 --sysdate-is-now 运行，导致 SYSDATE() 停止变化；请移除该选项</translation>
+    </message>
+    <message>
+        <source>The database tables are missing; the database may have been dropped and recreated. Restore a backup, or run &quot;metrics-dashboard-server migrate&quot; to start with an empty database. The nodes then recover automatically</source>
+        <comment>database.tablesMissing</comment>
+        <translation>数据库的表已不存在，似乎数据库被删除后又重新创建。请还原备份，或运行“metrics-dashboard-server migrate”从空数据库开始；之后节点会自动恢复服务</translation>
+    </message>
+    <message>
+        <source>it does not support TLS, which ssl_mode %1 requires</source>
+        <comment>database.tlsUnsupported</comment>
+        <translation>它不提供 TLS，而 ssl_mode %1 要求使用 TLS</translation>
+    </message>
+    <message>
+        <source>ssl_mode &quot;%1&quot; is unknown, expected disable, allow, prefer, require, verify-ca or verify-full</source>
+        <comment>database.unknownSslMode</comment>
+        <translation>未知的 ssl_mode“%1”，应为 disable、allow、prefer、require、verify-ca 或 verify-full</translation>
+    </message>
+    <message>
+        <source>database type &quot;%1&quot; is unknown, expected sqlite3, postgres or mysql</source>
+        <comment>database.unknownType</comment>
+        <translation>未知的数据库类型“%1”，应为 sqlite3、postgres 或 mysql</translation>
+    </message>
+    <message>
+        <source>unknown parameter &quot;%1&quot;, expected sslmode, sslrootcert, sslcert, sslkey or host</source>
+        <comment>database.unknownUrlParameter</comment>
+        <translation>未知的参数“%1”，应为 sslmode、sslrootcert、sslcert、sslkey 或 host</translation>
+    </message>
+    <message>
+        <source>%1 at %2 cannot be used: %3</source>
+        <comment>database.unusable</comment>
+        <translation>无法使用位于 %2 的 %1：%3</translation>
+    </message>
+    <message>
+        <source>ssl_mode verify-full is not supported with MySQL, because its Qt driver cannot verify the server name; use verify-ca with the certificate of your own CA</source>
+        <comment>database.verifyFullUnsupported</comment>
+        <translation>MySQL 无法使用 ssl_mode verify-full，因为其 Qt 驱动不能校验服务器名称；请使用 verify-ca 和您自己的证书颁发机构的证书</translation>
+    </message>
+    <message>
+        <source>waiting for %1 to migrate the schema</source>
+        <comment>database.waitingForMigration</comment>
+        <translation>正在等待 %1 迁移数据库</translation>
+    </message>
+    <message>
+        <source>the encoding of the database %1 is %2, which cannot store all characters; create the database with ENCODING &apos;UTF8&apos;</source>
+        <comment>database.wrongEncoding</comment>
+        <translation>数据库 %1 的编码为 %2，无法存储所有字符；应为使用 ENCODING &apos;UTF8&apos; 创建的数据库</translation>
+    </message>
+    <message>
+        <source>Data source is working</source>
+        <comment>datasources.healthy</comment>
+        <translation>数据源工作正常</translation>
+    </message>
+    <message>
+        <source>expected names of 1 to %1 characters</source>
+        <comment>datasources.invalidKeyLength</comment>
+        <translation>名称应为 1 到 %1 个字符</translation>
+    </message>
+    <message>
+        <source>Validation error, invalid URL</source>
+        <comment>datasources.invalidUrl</comment>
+        <translation>URL 无效</translation>
+    </message>
+    <message>
+        <source>expected a URL such as http://prometheus:9090, got &quot;%1&quot;</source>
+        <comment>datasources.invalidUrlDetail</comment>
+        <translation>应为形如 http://prometheus:9090 的 URL，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>data source with the same name already exists</source>
+        <comment>datasources.nameExists</comment>
+        <translation>已存在同名的数据源</translation>
+    </message>
+    <message>
+        <source>Data source not found</source>
+        <comment>datasources.notFound</comment>
+        <translation>未找到数据源</translation>
+    </message>
+    <message>
+        <source>Cannot delete read-only data source</source>
+        <comment>datasources.readOnlyDelete</comment>
+        <translation>无法删除只读数据源</translation>
+    </message>
+    <message>
+        <source>Cannot update read-only data source</source>
+        <comment>datasources.readOnlyUpdate</comment>
+        <translation>无法更新只读数据源</translation>
+    </message>
+    <message>
+        <source>data source with the same uid already exists</source>
+        <comment>datasources.uidExists</comment>
+        <translation>已存在 uid 相同的数据源</translation>
+    </message>
+    <message>
+        <source>there is no data source with uid &quot;%1&quot;</source>
+        <comment>datasources.uidNotFound</comment>
+        <translation>没有 uid 为“%1”的数据源</translation>
+    </message>
+    <message>
+        <source>jsonData.%1 is not supported and has no effect</source>
+        <comment>datasources.unsupportedSetting</comment>
+        <translation>不支持 jsonData.%1，该设置不起作用</translation>
+    </message>
+    <message>
+        <source>Datasource has already been updated by someone else. Please reload and try again</source>
+        <comment>datasources.versionConflict</comment>
+        <translation>数据源已被他人更新。请重新加载后再试</translation>
+    </message>
+    <message>
+        <source>%1 is migrating the database to %2; wait until it finishes, or for one minute if it was interrupted</source>
+        <comment>dbMigration.alreadyRunning</comment>
+        <translation>%1 正在将数据库迁移到 %2；请等待其结束，如已中断则等待一分钟</translation>
+    </message>
+    <message>
+        <source>[database] migration_api_enabled is false; run metrics-dashboard-server migrate-database on the machine of a node</source>
+        <comment>dbMigration.apiDisabled</comment>
+        <translation>[database] migration_api_enabled 为 false；请在节点所在的机器上运行 metrics-dashboard-server migrate-database</translation>
+    </message>
+    <message>
+        <source>the database migration was cancelled</source>
+        <comment>dbMigration.cancelled</comment>
+        <translation>数据库迁移已取消</translation>
+    </message>
+    <message>
+        <source>cancelled by %1</source>
+        <comment>dbMigration.cancelledBy</comment>
+        <translation>%1 取消了迁移</translation>
+    </message>
+    <message>
+        <source>for 10 minutes, rows were written faster than they could be copied to the new database; migrate when the load is lower</source>
+        <comment>dbMigration.cannotCatchUp</comment>
+        <translation>连续 10 分钟写入速度都超过新数据库的接收速度；请在负载较低时迁移</translation>
+    </message>
+    <message>
+        <source>table %1 differs in the new database: %2 rows with the checksum %3, expected %4 with %5</source>
+        <comment>dbMigration.checksumMismatch</comment>
+        <translation>表 %1 在新数据库中不一致：有 %2 行，校验和为 %3，应为 %4 行，校验和为 %5</translation>
+    </message>
+    <message>
+        <source>the clocks of the two databases differ by %1 s; at most 5 s is allowed, because sessions and alerts depend on them</source>
+        <comment>dbMigration.clockOffset</comment>
+        <translation>两个数据库的时钟相差 %1 秒；最多允许 5 秒，因为会话和告警都依据它们计时</translation>
+    </message>
+    <message>
+        <source>the column %1 exists in only one of the two databases; expected the unmodified schema of this release</source>
+        <comment>dbMigration.columnMismatch</comment>
+        <translation>两个数据库中只有一个含有列 %1；应为此版本未经改动的表结构</translation>
+    </message>
+    <message>
+        <source>the process that was copying the data has sent no heartbeat for a minute</source>
+        <comment>dbMigration.heartbeatLost</comment>
+        <translation>执行复制的程序已有一分钟没有消息</translation>
+    </message>
+    <message>
+        <source>The database migration has just finished</source>
+        <comment>dbMigration.justFinished</comment>
+        <translation>迁移刚刚结束</translation>
+    </message>
+    <message>
+        <source>the database was migrated to %1</source>
+        <comment>dbMigration.migratedTo</comment>
+        <translation>数据库已迁移到 %1</translation>
+    </message>
+    <message>
+        <source>the database %1 is marked as migrated to itself; set [database] url</source>
+        <comment>dbMigration.migratedToItself</comment>
+        <translation>数据库 %1 被标记为已迁移到自身；请设置 [database] url</translation>
+    </message>
+    <message>
+        <source>the database %1 was migrated to %2 with a different secret key than this node&apos;s; set [database] url to the new database</source>
+        <comment>dbMigration.migratedWithOtherKey</comment>
+        <translation>数据库 %1 已迁移到 %2，所用密钥与此节点的不同；请将 [database] url 设为新数据库</translation>
+    </message>
+    <message>
+        <source>the node that was copying the data was stopped</source>
+        <comment>dbMigration.nodeStopped</comment>
+        <translation>执行复制的节点已停止</translation>
+    </message>
+    <message>
+        <source>No database migration is in progress</source>
+        <comment>dbMigration.notRunning</comment>
+        <translation>当前没有进行中的迁移</translation>
+    </message>
+    <message>
+        <source>table %1 has no primary key, which the migration requires</source>
+        <comment>dbMigration.primaryKeyMissing</comment>
+        <translation>表 %1 没有迁移所需的主键</translation>
+    </message>
+    <message>
+        <source>[security] secret_key does not match the cluster&apos;s key; use the configuration of a node</source>
+        <comment>dbMigration.secretKeyMismatch</comment>
+        <translation>[security] secret_key 不是该集群的密钥；应使用某个节点的设置</translation>
+    </message>
+    <message>
+        <source>The configuration still refers to the old database. If that is removed, the node will not find the new database at its next start.</source>
+        <comment>dbMigration.settingsOutdated</comment>
+        <translation>配置仍指向旧数据库。如果旧数据库被删除，节点下次启动时将找不到新数据库。</translation>
+    </message>
+    <message>
+        <source>Set [database] url to the new database, and restart the node.</source>
+        <comment>dbMigration.settingsOutdatedAdvice</comment>
+        <translation>请将 [database] url 设为新数据库，然后重启节点。</translation>
+    </message>
+    <message>
+        <source>the connection to the old database was lost</source>
+        <comment>dbMigration.sourceConnectionLost</comment>
+        <translation>与旧数据库的连接已断开</translation>
+    </message>
+    <message>
+        <source>triggers in the old database</source>
+        <comment>dbMigration.sourceTriggers</comment>
+        <translation>旧数据库中的触发器</translation>
+    </message>
+    <message>
+        <source>someone else has just started a database migration</source>
+        <comment>dbMigration.startedConcurrently</comment>
+        <translation>刚刚已有他人开始迁移</translation>
+    </message>
+    <message>
+        <source>the new database</source>
+        <comment>dbMigration.target</comment>
+        <translation>新数据库</translation>
+    </message>
+    <message>
+        <source>another migration has just started to write to the new database</source>
+        <comment>dbMigration.targetClaimed</comment>
+        <translation>另一个迁移刚刚开始向新数据库写入</translation>
+    </message>
+    <message>
+        <source>the migration from %1 to this database has not finished; start the node with the old database</source>
+        <comment>dbMigration.targetIncomplete</comment>
+        <translation>从 %1 到此数据库的迁移尚未完成；请使用旧数据库启动节点</translation>
+    </message>
+    <message>
+        <source>the new database already contains data; expected an empty database</source>
+        <comment>dbMigration.targetNotEmpty</comment>
+        <translation>新数据库中已有数据；应为空数据库</translation>
+    </message>
+    <message>
+        <source>table %1 of the new database</source>
+        <comment>dbMigration.targetTable</comment>
+        <translation>新数据库的表 %1</translation>
+    </message>
+    <message>
+        <source>another migration is now using the new database</source>
+        <comment>dbMigration.targetTakenOver</comment>
+        <translation>另一个迁移已占用新数据库</translation>
+    </message>
+    <message>
+        <source>the migration to %1 must finish first: start a node</source>
+        <comment>dbMigration.unfinished</comment>
+        <translation>必须先结束到 %1 的迁移：请启动一个节点</translation>
+    </message>
+    <message>
+        <source>url is empty, expected postgres://… or mysql://…</source>
+        <comment>dbMigration.urlEmpty</comment>
+        <translation>url 为空，应为 postgres://… 或 mysql://…</translation>
+    </message>
+    <message>
+        <source>url refers to an SQLite file, expected postgres://… or mysql://…</source>
+        <comment>dbMigration.urlIsSqlite</comment>
+        <translation>url 指向 SQLite 文件，应为 postgres://… 或 mysql://…</translation>
+    </message>
+    <message>
+        <source>url has an unknown scheme, expected postgres://… or mysql://…</source>
+        <comment>dbMigration.urlUnknownScheme</comment>
+        <translation>url 的协议无法识别，应为 postgres://… 或 mysql://…</translation>
+    </message>
+    <message>
+        <source>the database schema is from a different release than this program; upgrade all nodes first</source>
+        <comment>dbMigration.versionMismatch</comment>
+        <translation>数据库与此程序的版本不同；请先升级所有节点</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <comment>duration.hoursMinutes</comment>
+        <translation>%1 小时 %2 分钟</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <comment>duration.minutes</comment>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <comment>duration.minutesSeconds</comment>
+        <translation>%1 分 %2 秒</translation>
+    </message>
+    <message>
+        <source>less than a minute</source>
+        <comment>duration.underOneMinute</comment>
+        <translation>不到一分钟</translation>
+    </message>
+    <message>
+        <source>Query %1: bucketAggs is empty: expected at least one, such as a date_histogram</source>
+        <comment>elasticsearch.bucketAggsEmpty</comment>
+        <translation>查询 %1：bucketAggs 为空：应至少有一项，例如 date_histogram</translation>
+    </message>
+    <message>
+        <source>%1 data source is healthy.</source>
+        <comment>elasticsearch.healthy</comment>
+        <translation>%1 数据源工作正常。</translation>
+    </message>
+    <message>
+        <source>%1 is reachable, but has no index %2</source>
+        <comment>elasticsearch.indexNotFound</comment>
+        <translation>%1 有响应，但没有索引 %2</translation>
+    </message>
+    <message>
+        <source>Variable query: expected {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} or {&quot;find&quot;: &quot;fields&quot;}</source>
+        <comment>elasticsearch.invalidVariableQuery</comment>
+        <translation>变量的查询：应为 {&quot;find&quot;: &quot;terms&quot;, &quot;field&quot;: &quot;…&quot;} 或 {&quot;find&quot;: &quot;fields&quot;}</translation>
+    </message>
+    <message>
+        <source>Partial response: %1</source>
+        <comment>elasticsearch.partialResponse</comment>
+        <translation>响应不完整：%1</translation>
+    </message>
+    <message>
+        <source>Only the first 2,000,000 points or 100,000 series are shown.</source>
+        <comment>elasticsearch.resultTruncated</comment>
+        <translation>仅显示前 2,000,000 个点或 100,000 个序列。</translation>
+    </message>
+    <message>
+        <source>Partial response: some shards did not respond.</source>
+        <comment>elasticsearch.shardsFailed</comment>
+        <translation>响应不完整：部分分片没有响应。</translation>
+    </message>
+    <message>
+        <source>Query %1: expected at most %2 metrics and %3 bucketAggs</source>
+        <comment>elasticsearch.tooManyAggregations</comment>
+        <translation>查询 %1：最多 %2 个 metrics 和 %3 个 bucketAggs</translation>
+    </message>
+    <message>
+        <source>%1 would exceed its search.max_buckets limit: choose a longer interval or fewer terms</source>
+        <comment>elasticsearch.tooManyBuckets</comment>
+        <translation>%1 生成的桶数将超过其 search.max_buckets：请选择更长的间隔或更少的词项</translation>
+    </message>
+    <message>
+        <source>Query %1: PPL, ES|QL, raw DSL and traces are not supported: expected a Lucene query</source>
+        <comment>elasticsearch.unsupportedLanguage</comment>
+        <translation>查询 %1：不支持 PPL、ES|QL、原始 DSL 和链路追踪：应为 Lucene 查询</translation>
+    </message>
+    <message>
+        <source>condition %1</source>
+        <comment>evaluation.condition</comment>
+        <translation>条件 %1</translation>
+    </message>
+    <message>
+        <source>the condition does not refer to a query or expression of the rule</source>
+        <comment>evaluation.conditionNotFound</comment>
+        <translation>该条件不是此规则的任何查询或表达式</translation>
+    </message>
+    <message>
+        <source>there are two series with the labels %1</source>
+        <comment>evaluation.duplicateSeries</comment>
+        <translation>有两个标签同为 %1 的序列</translation>
+    </message>
+    <message>
+        <source>expression %1</source>
+        <comment>evaluation.expression</comment>
+        <translation>表达式 %1</translation>
+    </message>
+    <message>
+        <source>expression %1: %2</source>
+        <comment>evaluation.expressionFailed</comment>
+        <translation>表达式 %1：%2</translation>
+    </message>
+    <message>
+        <source>a series has %1 bytes of labels: at most %2 are accepted</source>
+        <comment>evaluation.labelsTooLarge</comment>
+        <translation>某个序列的标签有 %1 字节：最多允许 %2 字节</translation>
+    </message>
+    <message>
+        <source>query %1</source>
+        <comment>evaluation.query</comment>
+        <translation>查询 %1</translation>
+    </message>
+    <message>
+        <source>query %1 returned %2</source>
+        <comment>evaluation.queryReturned</comment>
+        <translation>查询 %1 返回了 %2</translation>
+    </message>
+    <message>
+        <source>another node has taken over the rule</source>
+        <comment>evaluation.ruleTakenOver</comment>
+        <translation>另一个节点已接管该规则</translation>
+    </message>
+    <message>
+        <source>Failed to store the rule&apos;s state: %1</source>
+        <comment>evaluation.stateNotStored</comment>
+        <translation>无法存储规则的状态：%1</translation>
+    </message>
+    <message>
+        <source>the data source returned %1: %2</source>
+        <comment>evaluation.targetError</comment>
+        <translation>数据源返回 %1：%2</translation>
+    </message>
+    <message>
+        <source>allowAsRecordingRulesTarget is disabled for the data source</source>
+        <comment>evaluation.targetNotAllowed</comment>
+        <translation>该数据源已关闭 allowAsRecordingRulesTarget</translation>
+    </message>
+    <message>
+        <source>target_datasource_uid refers to a data source of type %1, expected prometheus</source>
+        <comment>evaluation.targetNotPrometheus</comment>
+        <translation>target_datasource_uid 指向类型为 %1 的数据源，应为 Prometheus</translation>
+    </message>
+    <message>
+        <source>%1 %2: %3 cannot be parsed and is left unexpanded</source>
+        <comment>evaluation.templateUnparsable</comment>
+        <translation>%1 %2：无法解析 %3，因此保持原样</translation>
+    </message>
+    <message>
+        <source>the data source did not respond within %1 s</source>
+        <comment>evaluation.timeout</comment>
+        <translation>数据源未在 %1 秒内响应</translation>
+    </message>
+    <message>
+        <source>%1 series: the limit for a rule is %2</source>
+        <comment>evaluation.tooManySeries</comment>
+        <translation>%1 个序列：每条规则的上限为 %2</translation>
+    </message>
+    <message>
+        <source>failed to write to %1: %2</source>
+        <comment>evaluation.writeFailed</comment>
+        <translation>写入 %1 失败：%2</translation>
+    </message>
+    <message>
+        <source>all, internal or external</source>
+        <comment>expected.alertmanagerChoice</comment>
+        <translation>all、internal 或 external</translation>
+    </message>
+    <message>
+        <source>a data source of type alertmanager with handleGrafanaManagedAlerts</source>
+        <comment>expected.alertmanagerSource</comment>
+        <translation>类型为 alertmanager 且启用了 handleGrafanaManagedAlerts 的数据源</translation>
+    </message>
+    <message>
+        <source>an id, or panelId with dashboardUID or dashboardId</source>
+        <comment>expected.annotationSelector</comment>
+        <translation>id，或者 panelId 加 dashboardUID 或 dashboardId</translation>
+    </message>
+    <message>
+        <source>%1 arguments</source>
+        <comment>expected.argumentCount</comment>
+        <translation>%1 个参数</translation>
+    </message>
+    <message>
+        <source>URL-safe Base64</source>
+        <comment>expected.base64Url</comment>
+        <translation>使用 URL 字母表的 Base64</translation>
+    </message>
+    <message>
+        <source>Viewer, Editor or Admin</source>
+        <comment>expected.basicRole</comment>
+        <translation>Viewer、Editor 或 Admin</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <comment>expected.boolean</comment>
+        <translation>true 或 false</translation>
+    </message>
+    <message>
+        <source>a boolean</source>
+        <comment>expected.booleanValue</comment>
+        <translation>布尔值</translation>
+    </message>
+    <message>
+        <source>a closing double quote, or an escaped control character</source>
+        <comment>expected.closingDoubleQuote</comment>
+        <translation>闭合的双引号或经过转义的控制字符</translation>
+    </message>
+    <message>
+        <source>the closing quote</source>
+        <comment>expected.closingQuote</comment>
+        <translation>右引号</translation>
+    </message>
+    <message>
+        <source>a colon</source>
+        <comment>expected.colon</comment>
+        <translation>冒号</translation>
+    </message>
+    <message>
+        <source>a comma or %1</source>
+        <comment>expected.commaOr</comment>
+        <translation>逗号或 %1</translation>
+    </message>
+    <message>
+        <source>query or external</source>
+        <comment>expected.correlationType</comment>
+        <translation>query 或 external</translation>
+    </message>
+    <message>
+        <source>a dashboard uid</source>
+        <comment>expected.dashboardUid</comment>
+        <translation>仪表板的 uid</translation>
+    </message>
+    <message>
+        <source>a date and time such as 2027-01-31T08:00 or 2027-01-31T08:00:00+01:00</source>
+        <comment>expected.dateTime</comment>
+        <translation>日期和时间，例如 2027-01-31T08:00 或 2027-01-31T08:00:00+01:00</translation>
+    </message>
+    <message>
+        <source>last, or the day of startDate</source>
+        <comment>expected.dayOfMonth</comment>
+        <translation>last 或 startDate 的日期</translation>
+    </message>
+    <message>
+        <source>a digit</source>
+        <comment>expected.digit</comment>
+        <translation>一位数字</translation>
+    </message>
+    <message>
+        <source>a duration</source>
+        <comment>expected.duration</comment>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>a duration such as 10s</source>
+        <comment>expected.duration10s</comment>
+        <translation>形如 10s 的时长</translation>
+    </message>
+    <message>
+        <source>a duration such as 15s</source>
+        <comment>expected.duration15s</comment>
+        <translation>形如 15s 的时长</translation>
+    </message>
+    <message>
+        <source>a duration such as 1h30m</source>
+        <comment>expected.duration1h30m</comment>
+        <translation>形如 1h30m 的时长</translation>
+    </message>
+    <message>
+        <source>a duration such as 1m</source>
+        <comment>expected.duration1m</comment>
+        <translation>形如 1m 的时长</translation>
+    </message>
+    <message>
+        <source>a duration such as 30s</source>
+        <comment>expected.duration30s</comment>
+        <translation>形如 30s 的时长</translation>
+    </message>
+    <message>
+        <source>a duration such as 5m</source>
+        <comment>expected.duration5m</comment>
+        <translation>形如 5m 的时长</translation>
+    </message>
+    <message>
+        <source>a duration such as 5m and ]</source>
+        <comment>expected.durationAndBracket</comment>
+        <translation>形如 5m 的时长和 ]</translation>
+    </message>
+    <message>
+        <source>a filter with one of = != &lt; &gt; =~ !~</source>
+        <comment>expected.elasticFilter</comment>
+        <translation>使用 = != &lt; &gt; =~ !~ 之一的筛选条件</translation>
+    </message>
+    <message>
+        <source>a metric such as count or avg</source>
+        <comment>expected.elasticMetric</comment>
+        <translation>count 或 avg 之类的指标</translation>
+    </message>
+    <message>
+        <source>_term, _count or the id of a metric</source>
+        <comment>expected.elasticOrderBy</comment>
+        <translation>_term、_count 或某个指标的 id</translation>
+    </message>
+    <message>
+        <source>an e-mail address such as ada@example.org</source>
+        <comment>expected.emailAddress</comment>
+        <translation>电子邮件地址，例如 ada@example.org</translation>
+    </message>
+    <message>
+        <source>the end of the input</source>
+        <comment>expected.endOfInput</comment>
+        <translation>文本结尾</translation>
+    </message>
+    <message>
+        <source>one of Error, Alerting, OK, KeepLast</source>
+        <comment>expected.errorState</comment>
+        <translation>Error、Alerting、OK、KeepLast 之一</translation>
+    </message>
+    <message>
+        <source>a valid escape sequence</source>
+        <comment>expected.escapeSequence</comment>
+        <translation>有效的转义序列</translation>
+    </message>
+    <message>
+        <source>a time that is not skipped by daylight saving time on that day</source>
+        <comment>expected.existingLocalTime</comment>
+        <translation>当天不会因夏令时而被跳过的时间</translation>
+    </message>
+    <message>
+        <source>seconds, or 0 for never</source>
+        <comment>expected.expirySeconds</comment>
+        <translation>秒数，或表示永不过期的 0</translation>
+    </message>
+    <message>
+        <source>a number below 1.8e308</source>
+        <comment>expected.finiteNumber</comment>
+        <translation>小于 1.8e308 的数字</translation>
+    </message>
+    <message>
+        <source>a formula such as $A &gt; 1</source>
+        <comment>expected.formula</comment>
+        <translation>形如 $A &gt; 1 的公式</translation>
+    </message>
+    <message>
+        <source>the index of a frame, starting at 0</source>
+        <comment>expected.frameIndex</comment>
+        <translation>数据帧的索引（从 0 开始）</translation>
+    </message>
+    <message>
+        <source>once, hourly, daily, weekly, monthly, last, custom or never</source>
+        <comment>expected.frequency</comment>
+        <translation>once、hourly、daily、weekly、monthly、last、custom 或 never</translation>
+    </message>
+    <message>
+        <source>a function</source>
+        <comment>expected.function</comment>
+        <translation>函数</translation>
+    </message>
+    <message>
+        <source>the name of a function</source>
+        <comment>expected.functionName</comment>
+        <translation>函数的名称</translation>
+    </message>
+    <message>
+        <source>a time such as 2030-01-31T12:00:00Z</source>
+        <comment>expected.futureTimestamp</comment>
+        <translation>形如 2030-01-31T12:00:00Z 的时间</translation>
+    </message>
+    <message>
+        <source>a URL with the parameter g0.expr</source>
+        <comment>expected.graphUrl</comment>
+        <translation>带有参数 g0.expr 的 URL</translation>
+    </message>
+    <message>
+        <source>a URL that starts with http:// or https://</source>
+        <comment>expected.httpUrl</comment>
+        <translation>以 http:// 或 https:// 开头的 URL</translation>
+    </message>
+    <message>
+        <source>an index of at least %1 and less than %2</source>
+        <comment>expected.indexRange</comment>
+        <translation>不小于 %1 且小于 %2 的位置</translation>
+    </message>
+    <message>
+        <source>an instant vector selector</source>
+        <comment>expected.instantSelector</comment>
+        <translation>瞬时向量选择器</translation>
+    </message>
+    <message>
+        <source>%1, not &quot;%2&quot;</source>
+        <comment>expected.insteadOf</comment>
+        <translation>%1，而不是“%2”</translation>
+    </message>
+    <message>
+        <source>a whole number</source>
+        <comment>expected.integer</comment>
+        <translation>整数</translation>
+    </message>
+    <message>
+        <source>a whole number from %1 to %2</source>
+        <comment>expected.integerInRange</comment>
+        <translation>%1 到 %2 之间的整数</translation>
+    </message>
+    <message>
+        <source>a whole number from 0 to %1</source>
+        <comment>expected.integerUpTo</comment>
+        <translation>0 到 %1 之间的整数</translation>
+    </message>
+    <message>
+        <source>hours, days, weeks or months</source>
+        <comment>expected.intervalUnit</comment>
+        <translation>hours、days、weeks 或 months</translation>
+    </message>
+    <message>
+        <source>a JSON object or a YAML mapping</source>
+        <comment>expected.jsonOrYamlObject</comment>
+        <translation>JSON 对象或 YAML 映射</translation>
+    </message>
+    <message>
+        <source>a known function, not &quot;%1&quot;</source>
+        <comment>expected.knownFunction</comment>
+        <translation>已有的函数，而不是“%1”</translation>
+    </message>
+    <message>
+        <source>a label name</source>
+        <comment>expected.labelName</comment>
+        <translation>标签名称</translation>
+    </message>
+    <message>
+        <source>a label or }</source>
+        <comment>expected.labelOrBrace</comment>
+        <translation>标签或 }</translation>
+    </message>
+    <message>
+        <source>a label or )</source>
+        <comment>expected.labelOrParenthesis</comment>
+        <translation>标签或 )</translation>
+    </message>
+    <message>
+        <source>1 for a panel or 2 for a variable</source>
+        <comment>expected.libraryKind</comment>
+        <translation>1（面板）或 2（变量）</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <comment>expected.list</comment>
+        <translation>列表</translation>
+    </message>
+    <message>
+        <source>a list or a map</source>
+        <comment>expected.listOrMap</comment>
+        <translation>列表或映射</translation>
+    </message>
+    <message>
+        <source>a map</source>
+        <comment>expected.map</comment>
+        <translation>映射</translation>
+    </message>
+    <message>
+        <source>a mapping</source>
+        <comment>expected.mapping</comment>
+        <translation>映射</translation>
+    </message>
+    <message>
+        <source>one of = != =~ !~</source>
+        <comment>expected.matchOperator</comment>
+        <translation>= != =~ !~ 之一</translation>
+    </message>
+    <message>
+        <source>at most 10,000 characters</source>
+        <comment>expected.max10000Characters</comment>
+        <translation>最多 10,000 个字符</translation>
+    </message>
+    <message>
+        <source>at most 190 characters</source>
+        <comment>expected.max190Characters</comment>
+        <translation>最多 190 个字符</translation>
+    </message>
+    <message>
+        <source>at most 40 characters</source>
+        <comment>expected.max40Characters</comment>
+        <translation>最多 40 个字符</translation>
+    </message>
+    <message>
+        <source>at most %1 characters</source>
+        <comment>expected.maxCharacters</comment>
+        <translation>最多 %1 个字符</translation>
+    </message>
+    <message>
+        <source>at most %1 levels of nesting</source>
+        <comment>expected.maxNesting</comment>
+        <translation>最多 %1 层嵌套</translation>
+    </message>
+    <message>
+        <source>a metric or a matcher</source>
+        <comment>expected.metricOrMatcher</comment>
+        <translation>指标或匹配条件</translation>
+    </message>
+    <message>
+        <source>an object with string values</source>
+        <comment>expected.namesWithStrings</comment>
+        <translation>名称与文本的对应关系</translation>
+    </message>
+    <message>
+        <source>a negative last day after a negative first day</source>
+        <comment>expected.negativeLastDay</comment>
+        <translation>负数的结束日（因为起始日为负数）</translation>
+    </message>
+    <message>
+        <source>no arguments</source>
+        <comment>expected.noArguments</comment>
+        <translation>无参数</translation>
+    </message>
+    <message>
+        <source>one of NoData, Alerting, OK, KeepLast</source>
+        <comment>expected.noDataState</comment>
+        <translation>NoData、Alerting、OK、KeepLast 之一</translation>
+    </message>
+    <message>
+        <source>no value</source>
+        <comment>expected.noValue</comment>
+        <translation>空值</translation>
+    </message>
+    <message>
+        <source>a non-empty string</source>
+        <comment>expected.nonEmptyString</comment>
+        <translation>非空字符串</translation>
+    </message>
+    <message>
+        <source>a whole number of 0 or more</source>
+        <comment>expected.nonNegativeInteger</comment>
+        <translation>不小于 0 的整数</translation>
+    </message>
+    <message>
+        <source>a number of 0 or more</source>
+        <comment>expected.nonNegativeNumber</comment>
+        <translation>不小于 0 的数字</translation>
+    </message>
+    <message>
+        <source>a time that is not before startsAt</source>
+        <comment>expected.notBeforeStartsAt</comment>
+        <translation>不早于 startsAt 的时间</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <comment>expected.nothing</comment>
+        <translation>空</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <comment>expected.number</comment>
+        <translation>数字</translation>
+    </message>
+    <message>
+        <source>a number from 1 to 1000</source>
+        <comment>expected.number1To1000</comment>
+        <translation>1 到 1000 之间的数字</translation>
+    </message>
+    <message>
+        <source>a number from %1 to %2</source>
+        <comment>expected.numberInRange</comment>
+        <translation>%1 到 %2 之间的数字</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <comment>expected.object</comment>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>at least one label</source>
+        <comment>expected.oneLabel</comment>
+        <translation>至少一个标签</translation>
+    </message>
+    <message>
+        <source>one of %1</source>
+        <comment>expected.oneOf</comment>
+        <translation>%1 之一</translation>
+    </message>
+    <message>
+        <source>a number, a variable such as $A, a function or (</source>
+        <comment>expected.operand</comment>
+        <translation>数字、变量（如 $A）、函数或 (</translation>
+    </message>
+    <message>
+        <source>an operator or the end of the expression</source>
+        <comment>expected.operatorOrEnd</comment>
+        <translation>运算符或结尾</translation>
+    </message>
+    <message>
+        <source>Viewer, Editor, Admin or None</source>
+        <comment>expected.orgRole</comment>
+        <translation>Viewer、Editor、Admin 或 None</translation>
+    </message>
+    <message>
+        <source>a value of another type</source>
+        <comment>expected.otherType</comment>
+        <translation>其他类型的值</translation>
+    </message>
+    <message>
+        <source>a panel id</source>
+        <comment>expected.panelId</comment>
+        <translation>面板的 id</translation>
+    </message>
+    <message>
+        <source>a panel id such as 2 or panel-2</source>
+        <comment>expected.panelIdOrKey</comment>
+        <translation>面板的 id，例如 2 或 panel-2</translation>
+    </message>
+    <message>
+        <source>a duration above 0, such as 5m</source>
+        <comment>expected.positiveDuration</comment>
+        <translation>大于 0 的时长（如 5m）</translation>
+    </message>
+    <message>
+        <source>a positive whole number</source>
+        <comment>expected.positiveInteger</comment>
+        <translation>正整数</translation>
+    </message>
+    <message>
+        <source>a metric, a function, a number or (</source>
+        <comment>expected.promqlOperand</comment>
+        <translation>指标、函数、数字或 (</translation>
+    </message>
+    <message>
+        <source>a URL that starts with http://, https:// or socks5://</source>
+        <comment>expected.proxyUrl</comment>
+        <translation>以 http://、https:// 或 socks5:// 开头的 URL</translation>
+    </message>
+    <message>
+        <source>a list of queries</source>
+        <comment>expected.queryList</comment>
+        <translation>查询列表</translation>
+    </message>
+    <message>
+        <source>the name of a query</source>
+        <comment>expected.queryName</comment>
+        <translation>查询的名称</translation>
+    </message>
+    <message>
+        <source>the name of a query after $</source>
+        <comment>expected.queryNameAfterDollar</comment>
+        <translation>$ 之后的查询名称</translation>
+    </message>
+    <message>
+        <source>the name of a query or expression</source>
+        <comment>expected.queryOrExpressionName</comment>
+        <translation>查询或表达式的名称</translation>
+    </message>
+    <message>
+        <source>a whole number of 0 or more, or -1 for no limit</source>
+        <comment>expected.quotaLimit</comment>
+        <translation>不小于 0 的整数，或表示不限的 -1</translation>
+    </message>
+    <message>
+        <source>a field name in double quotes</source>
+        <comment>expected.quotedFieldName</comment>
+        <translation>用双引号括起的字段名</translation>
+    </message>
+    <message>
+        <source>a quoted string</source>
+        <comment>expected.quotedString</comment>
+        <translation>带引号的文本</translation>
+    </message>
+    <message>
+        <source>a template name in quotes</source>
+        <comment>expected.quotedTemplateName</comment>
+        <translation>带引号的模板名称</translation>
+    </message>
+    <message>
+        <source>a range vector selector such as x[5m]</source>
+        <comment>expected.rangeSelector</comment>
+        <translation>区间向量选择器，例如 x[5m]</translation>
+    </message>
+    <message>
+        <source>a struct</source>
+        <comment>expected.record</comment>
+        <translation>结构体</translation>
+    </message>
+    <message>
+        <source>a regular expression</source>
+        <comment>expected.regex</comment>
+        <translation>正则表达式</translation>
+    </message>
+    <message>
+        <source>an id, a name or a username</source>
+        <comment>expected.responder</comment>
+        <translation>id、name 或 username</translation>
+    </message>
+    <message>
+        <source>a string that identifies the rule</source>
+        <comment>expected.ruleUid</comment>
+        <translation>用于标识该规则的文本</translation>
+    </message>
+    <message>
+        <source>a supported function (%1)</source>
+        <comment>expected.selfMetricsFunction</comment>
+        <translation>受支持的函数（%1）</translation>
+    </message>
+    <message>
+        <source>something else</source>
+        <comment>expected.somethingElse</comment>
+        <translation>其他内容</translation>
+    </message>
+    <message>
+        <source>a string</source>
+        <comment>expected.string</comment>
+        <translation>字符串</translation>
+    </message>
+    <message>
+        <source>a string of at most 64 KiB</source>
+        <comment>expected.string64KiB</comment>
+        <translation>不超过 64 KiB 的文本</translation>
+    </message>
+    <message>
+        <source>a list of strings</source>
+        <comment>expected.stringList</comment>
+        <translation>文本列表</translation>
+    </message>
+    <message>
+        <source>a string, a list or a map</source>
+        <comment>expected.stringListOrMap</comment>
+        <translation>文本、列表或映射</translation>
+    </message>
+    <message>
+        <source>an object of strings</source>
+        <comment>expected.stringMap</comment>
+        <translation>值为文本的对象</translation>
+    </message>
+    <message>
+        <source>a string or a list</source>
+        <comment>expected.stringOrList</comment>
+        <translation>文本或列表</translation>
+    </message>
+    <message>
+        <source>a string without NUL characters</source>
+        <comment>expected.stringWithoutNul</comment>
+        <translation>不含 NUL 字符的文本</translation>
+    </message>
+    <message>
+        <source>strings without NUL characters</source>
+        <comment>expected.stringsWithoutNul</comment>
+        <translation>不含 NUL 的文本</translation>
+    </message>
+    <message>
+        <source>&quot;sunday&quot; as a separate entry, because the week starts on Sunday</source>
+        <comment>expected.sundayAlone</comment>
+        <translation>单独的“sunday”（因为一周从这天开始）</translation>
+    </message>
+    <message>
+        <source>the text of a template</source>
+        <comment>expected.templateText</comment>
+        <translation>模板的文本</translation>
+    </message>
+    <message>
+        <source>a time</source>
+        <comment>expected.time</comment>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>a time after the start</source>
+        <comment>expected.timeAfterStart</comment>
+        <translation>开始之后的时间</translation>
+    </message>
+    <message>
+        <source>a time such as &quot;%1&quot;</source>
+        <comment>expected.timeLike</comment>
+        <translation>形如“%1”的时间</translation>
+    </message>
+    <message>
+        <source>start_time before end_time, both as &quot;HH:MM&quot;</source>
+        <comment>expected.timeOfDayRange</comment>
+        <translation>start_time 早于 end_time，且格式均为“HH:MM”</translation>
+    </message>
+    <message>
+        <source>a start and a later end, such as now-7d and now</source>
+        <comment>expected.timeRange</comment>
+        <translation>开始时间和更晚的结束时间，例如 now-7d 和 now</translation>
+    </message>
+    <message>
+        <source>a time zone such as Europe/Berlin</source>
+        <comment>expected.timeZone</comment>
+        <translation>形如 Europe/Berlin 的时区</translation>
+    </message>
+    <message>
+        <source>a time such as 2024-05-15T10:20:30Z</source>
+        <comment>expected.timestamp</comment>
+        <translation>形如 2024-05-15T10:20:30Z 的时间</translation>
+    </message>
+    <message>
+        <source>two strings or two numbers</source>
+        <comment>expected.twoStringsOrNumbers</comment>
+        <translation>两个文本或两个数字</translation>
+    </message>
+    <message>
+        <source>Unix time in milliseconds, before the year 2200</source>
+        <comment>expected.unixMillis</comment>
+        <translation>自 1970 年起的毫秒数，且早于 2200 年</translation>
+    </message>
+    <message>
+        <source>Unix time in milliseconds, not before loadedFrom</source>
+        <comment>expected.unixMillisAfterLoadedFrom</comment>
+        <translation>自 1970 年起的毫秒数，且不早于 loadedFrom</translation>
+    </message>
+    <message>
+        <source>Unix time in seconds or milliseconds</source>
+        <comment>expected.unixTime</comment>
+        <translation>自 1970 年起的秒数或毫秒数</translation>
+    </message>
+    <message>
+        <source>valid UTF-8</source>
+        <comment>expected.utf8</comment>
+        <translation>UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>a value</source>
+        <comment>expected.value</comment>
+        <translation>一个值</translation>
+    </message>
+    <message>
+        <source>one value or &quot;first:last&quot;</source>
+        <comment>expected.valueOrRange</comment>
+        <translation>单个值或“起始:结束”</translation>
+    </message>
+    <message>
+        <source>a version number</source>
+        <comment>expected.versionNumber</comment>
+        <translation>版本号</translation>
+    </message>
+    <message>
+        <source>a URL such as https://example.org/hook</source>
+        <comment>expected.webhookUrl</comment>
+        <translation>形如 https://example.org/hook 的 URL</translation>
+    </message>
+    <message>
+        <source>whole seconds</source>
+        <comment>expected.wholeSeconds</comment>
+        <translation>整数秒</translation>
+    </message>
+    <message>
+        <source>false, unless the schedule is hourly or daily</source>
+        <comment>expected.workdaysOnly</comment>
+        <translation>false（按小时或按天的计划除外）</translation>
+    </message>
+    <message>
+        <source>at most %1 MiB and 64 levels</source>
+        <comment>expected.yamlLimits</comment>
+        <translation>最多 %1 MiB 和 64 层</translation>
+    </message>
+    <message>
+        <source>Reduce operation is not needed. Input query or expression %1 is already reduced data.</source>
+        <comment>expressions.alreadyReduced</comment>
+        <translation>无需归约。输入的查询或表达式 %1 已是归约后的数据。</translation>
+    </message>
+    <message>
+        <source>[sse.dependencyError] did not execute expression [%1] due to a failure of the dependent expression or query [%2]</source>
+        <comment>expressions.dependencyFailed</comment>
+        <translation>由于所依赖的表达式或查询 [%2] 失败，未执行表达式 [%1]</translation>
+    </message>
+    <message>
+        <source>unable to find dependent node &apos;%1&apos;</source>
+        <comment>expressions.dependencyNotFound</comment>
+        <translation>找不到所依赖的查询或表达式“%1”</translation>
+    </message>
+    <message>
+        <source>expected math, reduce, resample, threshold or classic_conditions</source>
+        <comment>expressions.expectedType</comment>
+        <translation>应为 math、reduce、resample、threshold 或 classic_conditions</translation>
+    </message>
+    <message>
+        <source>expected exactly one condition, got %1</source>
+        <comment>expressions.invalidConditionCount</comment>
+        <translation>应恰好有一个条件，实际为 %1</translation>
+    </message>
+    <message>
+        <source>%1 needs a number</source>
+        <comment>expressions.needsNumber</comment>
+        <translation>%1 需要一个数字</translation>
+    </message>
+    <message>
+        <source>%1 needs two numbers</source>
+        <comment>expressions.needsTwoNumbers</comment>
+        <translation>%1 需要两个数字</translation>
+    </message>
+    <message>
+        <source>at character %1: nested more than %2 levels deep</source>
+        <comment>expressions.nestedTooDeeply</comment>
+        <translation>第 %1 个字符处：嵌套超过 %2 层</translation>
+    </message>
+    <message>
+        <source>The result of query %1 has no numeric column, so it cannot be used in an expression</source>
+        <comment>expressions.noNumericColumn</comment>
+        <translation>查询 %1 的数据没有数值列，因此不能用于表达式</translation>
+    </message>
+    <message>
+        <source>failed to parse expression &apos;%1&apos;: %2</source>
+        <comment>expressions.parseFailed</comment>
+        <translation>无法解析表达式“%1”：%2</translation>
+    </message>
+    <message>
+        <source>the series cannot be sampled further; the time range is shorter than the interval</source>
+        <comment>expressions.rangeShorterThanInterval</comment>
+        <translation>无法对序列继续采样；时间范围短于间隔</translation>
+    </message>
+    <message>
+        <source>can only resample type series, got a number</source>
+        <comment>expressions.resampleNeedsSeries</comment>
+        <translation>只能对序列重采样，实际为数字</translation>
+    </message>
+    <message>
+        <source>expression &apos;%1&apos; cannot reference itself. Must be query or another expression</source>
+        <comment>expressions.selfReference</comment>
+        <translation>表达式“%1”不能引用自身，只能引用查询或其他表达式</translation>
+    </message>
+    <message>
+        <source>%1 series were dropped, because their labels match no series of the other operand</source>
+        <comment>expressions.seriesDropped</comment>
+        <translation>已丢弃 %1 个序列：另一侧没有匹配的标签</translation>
+    </message>
+    <message>
+        <source>SQL expressions are not supported</source>
+        <comment>expressions.sqlUnsupported</comment>
+        <translation>不支持 SQL 表达式</translation>
+    </message>
+    <message>
+        <source>at character %1: expected %2</source>
+        <comment>expressions.syntaxError</comment>
+        <translation>第 %1 个字符处：应为 %2</translation>
+    </message>
+    <message>
+        <source>the expression has %1 characters: at most %2 are accepted</source>
+        <comment>expressions.tooLong</comment>
+        <translation>表达式有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 and %2 series cannot be combined: the limit is %3 pairs</source>
+        <comment>expressions.tooManyPairs</comment>
+        <translation>无法组合 %1 个和 %2 个序列：最多尝试 %3 对</translation>
+    </message>
+    <message>
+        <source>a window of %1 ms results in more than %2 points</source>
+        <comment>expressions.tooManyPoints</comment>
+        <translation>%1 毫秒的窗口会产生超过 %2 个点</translation>
+    </message>
+    <message>
+        <source>no expression command type in query: %1</source>
+        <comment>expressions.typeMissing</comment>
+        <translation>查询未指定表达式类型：%1</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a recognized expression type: %2</source>
+        <comment>expressions.unknownType</comment>
+        <translation>“%1”不是可识别的表达式类型：%2</translation>
+    </message>
+    <message>
+        <source>the text starts as %1 but is not valid in that encoding: save it as UTF-8</source>
+        <comment>files.inconsistentEncoding</comment>
+        <translation>文本以 %1 编码开头，但后面并非如此：应保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>line %1 is not valid UTF-8 and may use a code page such as Windows-1252: save the file as UTF-8</source>
+        <comment>files.notUtf8</comment>
+        <translation>第 %1 行不是 UTF-8 编码，而是某种未注明的代码页（如 Windows-1252）：应保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 is larger than %2 MiB</source>
+        <comment>files.tooLarge</comment>
+        <translation>%1 大于 %2 MiB</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read: %2</source>
+        <comment>files.unreadable</comment>
+        <translation>无法读取 %1：%2</translation>
+    </message>
+    <message>
+        <source>No notification could be created: %1</source>
+        <comment>flush.failed</comment>
+        <translation>无法创建通知：%1</translation>
+    </message>
+    <message>
+        <source>No notification: this is a fallback, and the integration before it has not failed.</source>
+        <comment>flush.fallbackNotNeeded</comment>
+        <translation>无通知：这是备用集成，而它前面的集成没有失败。</translation>
+    </message>
+    <message>
+        <source>A notification was created: a new alert is firing.</source>
+        <comment>flush.firing</comment>
+        <translation>已创建通知：有新告警触发。</translation>
+    </message>
+    <message>
+        <source>No notification: the mute timing &quot;%1&quot; is active.</source>
+        <comment>flush.muted</comment>
+        <translation>无通知：静默时段“%1”正在生效。</translation>
+    </message>
+    <message>
+        <source>No notification: outside the active time interval &quot;%1&quot;.</source>
+        <comment>flush.outsideActiveInterval</comment>
+        <translation>无通知：不在生效时段“%1”之内。</translation>
+    </message>
+    <message>
+        <source>A notification was created: alerts are still firing after the repeat interval.</source>
+        <comment>flush.repeated</comment>
+        <translation>已创建通知：重复间隔过后告警仍在触发。</translation>
+    </message>
+    <message>
+        <source>A resolved notification was created: the policies now route the alerts to another contact point.</source>
+        <comment>flush.rerouted</comment>
+        <translation>已创建恢复通知：策略现已将告警路由到其他联络点。</translation>
+    </message>
+    <message>
+        <source>A notification was created: an alert has resolved.</source>
+        <comment>flush.resolved</comment>
+        <translation>已创建通知：有告警已恢复。</translation>
+    </message>
+    <message>
+        <source>No notification: resolved notifications are disabled for this integration.</source>
+        <comment>flush.resolvedDisabled</comment>
+        <translation>无通知：此集成已禁用恢复通知。</translation>
+    </message>
+    <message>
+        <source>No new notification: the last one is still pending.</source>
+        <comment>flush.stillPending</comment>
+        <translation>无新通知：上一条仍待发送。</translation>
+    </message>
+    <message>
+        <source>No notification: the new alerts are silenced or inhibited (%1).</source>
+        <comment>flush.suppressed</comment>
+        <translation>无通知：新告警已被静默或抑制（%1）。</translation>
+    </message>
+    <message>
+        <source>No notification: nothing has changed since the last one.</source>
+        <comment>flush.unchanged</comment>
+        <translation>无通知：自上一条以来没有变化。</translation>
+    </message>
+    <message>
+        <source>a folder cannot be moved into itself or one of its subfolders</source>
+        <comment>folders.circularMove</comment>
+        <translation>不能将文件夹移入其自身或其子文件夹</translation>
+    </message>
+    <message>
+        <source>folder cannot be deleted: folder contains alert rules</source>
+        <comment>folders.containsAlertRules</comment>
+        <translation>无法删除文件夹：其中包含告警规则</translation>
+    </message>
+    <message>
+        <source>a folder or dashboard in the general folder with the same name already exists</source>
+        <comment>folders.nameExists</comment>
+        <translation>该位置已存在同名的文件夹或仪表板</translation>
+    </message>
+    <message>
+        <source>folders can be nested at most %1 levels deep, and this would result in %2</source>
+        <comment>folders.nestedTooDeeply</comment>
+        <translation>文件夹最多可嵌套 %1 层，此操作将达到 %2 层</translation>
+    </message>
+    <message>
+        <source>folder not found</source>
+        <comment>folders.notFound</comment>
+        <translation>未找到文件夹</translation>
+    </message>
+    <message>
+        <source>folder title cannot be empty</source>
+        <comment>folders.titleEmpty</comment>
+        <translation>文件夹标题不能为空</translation>
+    </message>
+    <message>
+        <source>folder title has %1 characters: at most %2 are accepted</source>
+        <comment>folders.titleTooLong</comment>
+        <translation>文件夹标题有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>a folder/dashboard with the same uid already exists</source>
+        <comment>folders.uidExists</comment>
+        <translation>已存在 uid 相同的文件夹或仪表板</translation>
+    </message>
+    <message>
+        <source>the uid &quot;general&quot; is reserved for the root folder: choose another uid</source>
+        <comment>folders.uidReserved</comment>
+        <translation>uid“general”表示根目录：请使用其他 uid</translation>
+    </message>
+    <message>
+        <source>the folder has been changed by someone else</source>
+        <comment>folders.versionConflict</comment>
+        <translation>文件夹已被他人修改</translation>
+    </message>
+    <message>
+        <source>expected %1 columns, one for each field, got %2</source>
+        <comment>frames.columnCountMismatch</comment>
+        <translation>应有 %1 列（每个字段一列），实际为 %2 列</translation>
+    </message>
+    <message>
+        <source>expected columns of equal length, got %1 and %2 rows</source>
+        <comment>frames.columnLengthMismatch</comment>
+        <translation>各列长度应相同，实际为 %1 行和 %2 行</translation>
+    </message>
+    <message>
+        <source>expected row indexes of a numeric field</source>
+        <comment>frames.invalidEntities</comment>
+        <translation>应为数值字段的行号</translation>
+    </message>
+    <message>
+        <source>fields.type &quot;%1&quot;: expected time, number, string, boolean or other</source>
+        <comment>frames.invalidFieldType</comment>
+        <translation>fields.type“%1”：应为 time、number、string、boolean 或 other</translation>
+    </message>
+    <message>
+        <source>data.values of field &quot;%1&quot;, row %2: expected a %3 or null</source>
+        <comment>frames.invalidValue</comment>
+        <translation>字段“%1”的 data.values 第 %2 行：应为 %3 或 null</translation>
+    </message>
+    <message>
+        <source>expected an object with the fields of a frame</source>
+        <comment>frames.notObject</comment>
+        <translation>应为包含数据帧各字段的对象</translation>
+    </message>
+    <message>
+        <source>%1 has no dashboard with the ID %2</source>
+        <comment>grafanaCom.dashboardNotFound</comment>
+        <translation>%1 上没有 ID 为 %2 的仪表板</translation>
+    </message>
+    <message>
+        <source>Import by ID is disabled: see [grafana_com] enabled</source>
+        <comment>grafanaCom.disabled</comment>
+        <translation>按 ID 导入已关闭：请参阅 [grafana_com] enabled</translation>
+    </message>
+    <message>
+        <source>%1 responded with status %2</source>
+        <comment>grafanaCom.errorStatus</comment>
+        <translation>%1 返回了状态 %2</translation>
+    </message>
+    <message>
+        <source>The response from %1 is not a dashboard</source>
+        <comment>grafanaCom.invalidResponse</comment>
+        <translation>%1 的响应不是仪表板</translation>
+    </message>
+    <message>
+        <source>target has a circular reference to #%1, or expands to more than 200 queries or 1 MiB</source>
+        <comment>graphite.circularReference</comment>
+        <translation>target 循环引用了 #%1，或引用超过 200 个查询或 1 MiB</translation>
+    </message>
+    <message>
+        <source>Successfully connected to Graphite.</source>
+        <comment>graphite.healthy</comment>
+        <translation>已成功连接到 Graphite。</translation>
+    </message>
+    <message>
+        <source>Only the first 100,000 series are shown.</source>
+        <comment>graphite.seriesTruncated</comment>
+        <translation>仅显示前 100,000 个序列。</translation>
+    </message>
+    <message>
+        <source>Query %1: target is empty: expected a path such as servers.*.load, or a function</source>
+        <comment>graphite.targetEmpty</comment>
+        <translation>查询 %1：target 为空：应为形如 servers.*.load 的路径或函数</translation>
+    </message>
+    <message>
+        <source>target refers to #%1: expected the refId of another query</source>
+        <comment>graphite.unknownReference</comment>
+        <translation>target 引用了 #%1：应为另一个查询的 refId</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1 at %2</source>
+        <comment>history.acknowledged</comment>
+        <translation>已由 %1 认领，时间为 %2</translation>
+    </message>
+    <message>
+        <source>rule &quot;%1&quot; has no firing alert with the fingerprint &quot;%2&quot;</source>
+        <comment>history.alertNotFiring</comment>
+        <translation>规则“%1”没有指纹为“%2”且正在告警中的告警</translation>
+    </message>
+    <message>
+        <source>%1 as the fallback for %2</source>
+        <comment>history.asFallback</comment>
+        <translation>%1（作为 %2 的备用）</translation>
+    </message>
+    <message>
+        <source>Not notified separately: the data source is unreachable, and one alert covers all its rules.</source>
+        <comment>history.dataSourceUnreachable</comment>
+        <translation>未单独通知：数据源不可达，由一个告警代表其所有规则。</translation>
+    </message>
+    <message>
+        <source>Not notified %1, because the notification of %2 failed: %3</source>
+        <comment>history.failed</comment>
+        <translation>%1未送达，因为 %2 的通知投递失败：%3</translation>
+    </message>
+    <message>
+        <source>Not notified: this is a fallback, and the integration before it has not failed</source>
+        <comment>history.fallbackNotNeeded</comment>
+        <translation>未通知：这是备用集成，而它前面的集成没有失败</translation>
+    </message>
+    <message>
+        <source>inhibited by another alert</source>
+        <comment>history.inhibited</comment>
+        <translation>被另一个告警抑制</translation>
+    </message>
+    <message>
+        <source>inhibited by %1</source>
+        <comment>history.inhibitedBy</comment>
+        <translation>被 %1 抑制</translation>
+    </message>
+    <message>
+        <source>idleMinutes is %1, expected 0 to %2</source>
+        <comment>history.invalidIdleMinutes</comment>
+        <translation>idleMinutes 为 %1，应为 0 到 %2</translation>
+    </message>
+    <message>
+        <source>at is %1, expected a time within the last 30 days</source>
+        <comment>history.invalidTime</comment>
+        <translation>at 为 %1，应为最近 30 天内的时刻</translation>
+    </message>
+    <message>
+        <source>worseByPercent is %1, expected 0 or more</source>
+        <comment>history.invalidWorseByPercent</comment>
+        <translation>worseByPercent 为 %1，应不小于 0</translation>
+    </message>
+    <message>
+        <source>muted by the time interval &quot;%1&quot;</source>
+        <comment>history.muted</comment>
+        <translation>被时间表“%1”屏蔽</translation>
+    </message>
+    <message>
+        <source>Not notified: the rule has no contact point.</source>
+        <comment>history.noContactPoint</comment>
+        <translation>未通知：该规则未指定联络点。</translation>
+    </message>
+    <message>
+        <source>Not notified: contact point %1 has no integration.</source>
+        <comment>history.noIntegration</comment>
+        <translation>未通知：联络点 %1 没有集成。</translation>
+    </message>
+    <message>
+        <source>%1, and not again while it is %2</source>
+        <comment>history.notRepeatedWhileSuppressed</comment>
+        <translation>%1；在以下情况持续期间不再通知：%2</translation>
+    </message>
+    <message>
+        <source>Would have been notified %1 at %2, but %3</source>
+        <comment>history.notSent</comment>
+        <translation>%1本应于 %2 发出，但%3</translation>
+    </message>
+    <message>
+        <source>Notified %1 at %2 by node %3</source>
+        <comment>history.notified</comment>
+        <translation>%1已于 %2 由节点 %3 发出</translation>
+    </message>
+    <message>
+        <source>Not notified: it was only pending, until %1</source>
+        <comment>history.onlyPending</comment>
+        <translation>未通知：该告警仅处于待触发状态，直到 %1</translation>
+    </message>
+    <message>
+        <source>outside the active time interval &quot;%1&quot;</source>
+        <comment>history.outsideActiveInterval</comment>
+        <translation>不在生效时间表“%1”之内</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: the notification of %2 is pending (%3)</source>
+        <comment>history.pending</comment>
+        <translation>%1尚未送达：%2 的通知待发送（%3）</translation>
+    </message>
+    <message>
+        <source>Possibly notified %1: the delivery status of the notification of %2 is unknown</source>
+        <comment>history.possiblyNotified</comment>
+        <translation>%1可能已送达：%2 的通知投递状态未知</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: the notification of %2 is pending (no attempt yet)</source>
+        <comment>history.queued</comment>
+        <translation>%1尚未送达：%2 的通知待发送（尚未尝试）</translation>
+    </message>
+    <message>
+        <source>over before a notification was delivered</source>
+        <comment>history.resolvedBeforeDelivery</comment>
+        <translation>在通知送达之前就已结束</translation>
+    </message>
+    <message>
+        <source>Notified that it fired, but not that it resolved: resolved notifications are disabled for this integration</source>
+        <comment>history.resolvedDisabled</comment>
+        <translation>已通知触发，但未通知恢复：此集成已禁用恢复通知</translation>
+    </message>
+    <message>
+        <source>Not yet notified that it resolved: the time interval &quot;%1&quot; suppresses notifications</source>
+        <comment>history.resolvedMuted</comment>
+        <translation>尚未通知恢复：时间表“%1”抑制了通知</translation>
+    </message>
+    <message>
+        <source>Not notified: the policies route it to %1, not to %2.</source>
+        <comment>history.routedElsewhere</comment>
+        <translation>未通知：策略将其路由到 %1，而不是 %2。</translation>
+    </message>
+    <message>
+        <source>expected the uid of an alert rule, or &quot;(received)&quot;, got none</source>
+        <comment>history.ruleUidMissing</comment>
+        <translation>应为告警规则的 uid 或“(received)”，但未提供</translation>
+    </message>
+    <message>
+        <source>Not yet notified %1: node %2 is sending the notification of %3</source>
+        <comment>history.sending</comment>
+        <translation>%1尚未送达：节点 %2 正在发送 %3 的通知</translation>
+    </message>
+    <message>
+        <source>Would have been notified %1 at %2, but the contact point was in shadow mode</source>
+        <comment>history.shadowed</comment>
+        <translation>%1本应于 %2 发出，但联络点当时处于影子模式</translation>
+    </message>
+    <message>
+        <source>silenced by %1 until %2</source>
+        <comment>history.silenced</comment>
+        <translation>被 %1 静默至 %2</translation>
+    </message>
+    <message>
+        <source>Not notified: it has been pending since %1</source>
+        <comment>history.stillPending</comment>
+        <translation>未通知：该告警自 %1 起仍处于待触发状态</translation>
+    </message>
+    <message>
+        <source>Not notified: it is %1</source>
+        <comment>history.suppressed</comment>
+        <translation>未通知：该告警%1</translation>
+    </message>
+    <message>
+        <source>Not notified: it was %1, and resolved at %2</source>
+        <comment>history.suppressedUntilResolved</comment>
+        <translation>未通知：该告警当时%1，并于 %2 恢复</translation>
+    </message>
+    <message>
+        <source>that it is firing</source>
+        <comment>history.thatItFires</comment>
+        <translation>触发通知</translation>
+    </message>
+    <message>
+        <source>that it resolved</source>
+        <comment>history.thatItResolved</comment>
+        <translation>恢复通知</translation>
+    </message>
+    <message>
+        <source>%1, and unchanged since</source>
+        <comment>history.unchangedSince</comment>
+        <translation>%1，此后没有变化</translation>
+    </message>
+    <message>
+        <source>Not yet notified: its group is waiting for the next flush (group wait %1, group interval %2)</source>
+        <comment>history.waitingForFlush</comment>
+        <translation>尚未通知：其分组正在等待下次刷新（分组等待 %1，分组间隔 %2）</translation>
+    </message>
+    <message>
+        <source>bad request data</source>
+        <comment>http.badRequestData</comment>
+        <translation>请求数据有误</translation>
+    </message>
+    <message>
+        <source>request body is too large: at most %1 bytes are accepted here</source>
+        <comment>http.bodyTooLarge</comment>
+        <translation>请求体过大：此处最多允许 %1 字节</translation>
+    </message>
+    <message>
+        <source>request bodies must not be compressed</source>
+        <comment>http.compressedBody</comment>
+        <translation>请求体不能压缩</translation>
+    </message>
+    <message>
+        <source>expected application/json, got nothing</source>
+        <comment>http.contentTypeMissing</comment>
+        <translation>应为 application/json，但未提供</translation>
+    </message>
+    <message>
+        <source>the request took too long</source>
+        <comment>http.handlerTimeout</comment>
+        <translation>请求耗时过长</translation>
+    </message>
+    <message>
+        <source>request header is too large</source>
+        <comment>http.headerTooLarge</comment>
+        <translation>请求头过大</translation>
+    </message>
+    <message>
+        <source>Internal Server Error</source>
+        <comment>http.internalServerError</comment>
+        <translation>服务器内部错误</translation>
+    </message>
+    <message>
+        <source>request body: %1</source>
+        <comment>http.invalidBody</comment>
+        <translation>请求体：%1</translation>
+    </message>
+    <message>
+        <source>%1 is invalid</source>
+        <comment>http.invalidParameter</comment>
+        <translation>%1 无效</translation>
+    </message>
+    <message>
+        <source>malformed request body</source>
+        <comment>http.malformedBody</comment>
+        <translation>请求体格式有误</translation>
+    </message>
+    <message>
+        <source>malformed request header</source>
+        <comment>http.malformedHeader</comment>
+        <translation>请求头格式有误</translation>
+    </message>
+    <message>
+        <source>malformed request target</source>
+        <comment>http.malformedTarget</comment>
+        <translation>请求目标格式有误</translation>
+    </message>
+    <message>
+        <source>Not Found</source>
+        <comment>http.notFound</comment>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>origin not allowed</source>
+        <comment>http.originNotAllowed</comment>
+        <translation>不允许该来源</translation>
+    </message>
+    <message>
+        <source>timed out while reading the request</source>
+        <comment>http.readTimeout</comment>
+        <translation>请求未及时到达</translation>
+    </message>
+    <message>
+        <source>request line is too long</source>
+        <comment>http.requestLineTooLong</comment>
+        <translation>请求行过长</translation>
+    </message>
+    <message>
+        <source>the server is starting</source>
+        <comment>http.serverStarting</comment>
+        <translation>服务器正在启动</translation>
+    </message>
+    <message>
+        <source>the server is stopping</source>
+        <comment>http.serverStopping</comment>
+        <translation>服务器正在停止</translation>
+    </message>
+    <message>
+        <source>too many concurrent uploads</source>
+        <comment>http.tooManyBodies</comment>
+        <translation>同时上传的请求体过多</translation>
+    </message>
+    <message>
+        <source>a WebSocket needs HTTP/1.1</source>
+        <comment>http.webSocketNeedsHttp11</comment>
+        <translation>WebSocket 需要 HTTP/1.1</translation>
+    </message>
+    <message>
+        <source>expected WebSocket version 13</source>
+        <comment>http.webSocketVersion</comment>
+        <translation>应为版本 13 的 WebSocket</translation>
+    </message>
+    <message>
+        <source>expected application/json, got %1</source>
+        <comment>http.wrongContentType</comment>
+        <translation>应为 application/json，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected either alert or record, got both</source>
+        <comment>import.alertAndRecord</comment>
+        <translation>应只有 alert 或 record 之一，实际两者都有</translation>
+    </message>
+    <message>
+        <source>someone else changed the contact points or policies during the import: import again</source>
+        <comment>import.concurrentChange</comment>
+        <translation>期间有人修改了联络点或策略：请重新导入</translation>
+    </message>
+    <message>
+        <source>contact point</source>
+        <comment>import.contactPoint</comment>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>to import these rules, you will need to choose the data source that they query</source>
+        <comment>import.dataSourceNeeded</comment>
+        <translation>导入本身需要这些规则所查询的数据源</translation>
+    </message>
+    <message>
+        <source>there is no data source with the uid &quot;%1&quot;: its rules %2</source>
+        <comment>import.dataSourceNotFound</comment>
+        <translation>没有 uid 为“%1”的数据源：其规则%2</translation>
+    </message>
+    <message>
+        <source>alerts that match no policy go to &quot;%1&quot;, not to &quot;%2&quot;</source>
+        <comment>import.defaultReceiverKept</comment>
+        <translation>不匹配任何策略的告警发送到“%1”，而不是“%2”</translation>
+    </message>
+    <message>
+        <source>the file contains no alerting configuration</source>
+        <comment>import.emptyFile</comment>
+        <translation>文件中没有告警配置</translation>
+    </message>
+    <message>
+        <source>the list contains no alerting resources</source>
+        <comment>import.emptyList</comment>
+        <translation>列表中没有告警资源</translation>
+    </message>
+    <message>
+        <source>$externalLabels will be empty: add the prometheus.yml that defines them to the import</source>
+        <comment>import.externalLabelsEmpty</comment>
+        <translation>$externalLabels 保持为空：文件中应包含定义它们的 prometheus.yml</translation>
+    </message>
+    <message>
+        <source>references to files are not supported: put the value itself in %1</source>
+        <comment>import.fileReferenceUnsupported</comment>
+        <translation>不会读取旧机器上的文件：应在 %1 中直接给出值</translation>
+    </message>
+    <message>
+        <source>skipped: %1</source>
+        <comment>import.fileSkipped</comment>
+        <translation>已跳过：%1</translation>
+    </message>
+    <message>
+        <source>the file has %1 bytes: at most 8 MiB are accepted</source>
+        <comment>import.fileTooLarge</comment>
+        <translation>文件有 %1 字节：最多允许 8 MiB</translation>
+    </message>
+    <message>
+        <source>add the files %1 to the import</source>
+        <comment>import.filesMissing</comment>
+        <translation>请将文件 %1 添加到导入中</translation>
+    </message>
+    <message>
+        <source>expected an existing folder, got &quot;%1&quot;</source>
+        <comment>import.folderNotFound</comment>
+        <translation>应为已存在的文件夹，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>raised to 1s, because it would cause a flood of notifications</source>
+        <comment>import.groupIntervalRaised</comment>
+        <translation>已提高到 1s，否则会产生大量通知</translation>
+    </message>
+    <message>
+        <source>expected the name of the group, got none</source>
+        <comment>import.groupNameMissing</comment>
+        <translation>应为规则组的名称，但未提供</translation>
+    </message>
+    <message>
+        <source>evaluated every %1 instead of %2: an interval must be a multiple of 10s and at least min_interval</source>
+        <comment>import.intervalAdjusted</comment>
+        <translation>每 %1 而不是每 %2 评估一次：间隔须为 10s 的倍数，且不小于 min_interval</translation>
+    </message>
+    <message>
+        <source>expected base64, got other characters</source>
+        <comment>import.invalidBase64</comment>
+        <translation>应为 base64，实际含有其他字符</translation>
+    </message>
+    <message>
+        <source>expected the Prometheus data source that the rules query (available: %1), got &quot;%2&quot;</source>
+        <comment>import.invalidDataSource</comment>
+        <translation>应为规则所查询的数据源（类型为 prometheus 的：%1），实际为“%2”</translation>
+    </message>
+    <message>
+        <source>expected a name of 1 to %1 characters that is unique in the files, got &quot;%2&quot;</source>
+        <comment>import.invalidName</comment>
+        <translation>应为 1 到 %1 个字符且在文件中不重复的名称，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>expected separate, merge or replace, got &quot;%1&quot;</source>
+        <comment>import.invalidPolicyMode</comment>
+        <translation>应为 separate、merge 或 replace，实际为 &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>shadow mode is on: this import joins it, and sends nothing until it is promoted</source>
+        <comment>import.joinsShadow</comment>
+        <translation>影子模式已开启：此次导入将加入其中，正式启用前不发送任何通知</translation>
+    </message>
+    <message>
+        <source>it has been edited since it was imported</source>
+        <comment>import.modifiedSinceImport</comment>
+        <translation>导入之后已在此处被修改</translation>
+    </message>
+    <message>
+        <source>expected either alert or record, got neither</source>
+        <comment>import.neitherAlertNorRecord</comment>
+        <translation>应有 alert 或 record 之一，实际两者都没有</translation>
+    </message>
+    <message>
+        <source>expected a mapping, got text with a no-break space (U+00A0)</source>
+        <comment>import.noBreakSpace</comment>
+        <translation>应为映射，实际为含不换行空格 (U+00A0) 的文本</translation>
+    </message>
+    <message>
+        <source>expected the Prometheus data source that the rules query (none exists yet), got &quot;%1&quot;</source>
+        <comment>import.noPrometheusSource</comment>
+        <translation>应为规则所查询的数据源（类型为 prometheus 的：尚无），实际为“%1”</translation>
+    </message>
+    <message>
+        <source>not imported: %1</source>
+        <comment>import.notImported</comment>
+        <translation>未导入：%1</translation>
+    </message>
+    <message>
+        <source>only the first %1 notes are shown</source>
+        <comment>import.notesTruncated</comment>
+        <translation>仅显示前 %1 条说明</translation>
+    </message>
+    <message>
+        <source>the default policy had a placeholder address and now notifies &quot;%1&quot;</source>
+        <comment>import.placeholderReplaced</comment>
+        <translation>默认策略原为占位地址，现在通知“%1”</translation>
+    </message>
+    <message>
+        <source>the policies are managed through the provisioning API: the tool that writes them must keep the route with %1</source>
+        <comment>import.policiesManagedByApi</comment>
+        <translation>有工具通过预配 API 写入策略：它必须保留带有 %1 的路由</translation>
+    </message>
+    <message>
+        <source>would be imported: rules %1, recording rules %2, contact points %3, policies %4, time intervals %5, templates %6, inhibition rules %7</source>
+        <comment>import.previewSummary</comment>
+        <translation>将导入：规则 %1，记录规则 %2，联络点 %3，策略 %4，时间表 %5，模板 %6，抑制规则 %7</translation>
+    </message>
+    <message>
+        <source>the function query returns nothing, because templates cannot query data sources</source>
+        <comment>import.queryFunctionUnsupported</comment>
+        <translation>query 函数在此不返回任何内容：模板无法查询数据源</translation>
+    </message>
+    <message>
+        <source>the files have no receiver &quot;%1&quot;: it sends no notifications until you import or configure it</source>
+        <comment>import.receiverMissing</comment>
+        <translation>文件中没有接收器“%1”：在导入或填写之前，它不会发送通知</translation>
+    </message>
+    <message>
+        <source>recording rules are paused: resume them when the old system has stopped recording</source>
+        <comment>import.recordingRulesPaused</comment>
+        <translation>记录规则已暂停：请在旧系统停止记录后恢复它们</translation>
+    </message>
+    <message>
+        <source>alert relabelling is not supported, so external_labels are skipped too</source>
+        <comment>import.relabellingUnsupported</comment>
+        <translation>此处不会对告警重写标签，因此 external_labels 也已略去</translation>
+    </message>
+    <message>
+        <source>renamed to &quot;%1&quot;, because its name is already in use</source>
+        <comment>import.renamed</comment>
+        <translation>因名称已被占用，此处命名为“%1”</translation>
+    </message>
+    <message>
+        <source>replaces the policy tree of an earlier import</source>
+        <comment>import.replacesEarlierTree</comment>
+        <translation>将替换先前导入的策略树</translation>
+    </message>
+    <message>
+        <source>replaces the current policy tree (policies: %1)</source>
+        <comment>import.replacesTree</comment>
+        <translation>替换现有策略树（策略数：%1）</translation>
+    </message>
+    <message>
+        <source>the root route matches all alerts</source>
+        <comment>import.rootMatchesAll</comment>
+        <translation>根路由匹配所有告警</translation>
+    </message>
+    <message>
+        <source>required for the root route</source>
+        <comment>import.rootReceiverMissing</comment>
+        <translation>根路由必须设置此项</translation>
+    </message>
+    <message>
+        <source>these routes apply only to imported rules and received alerts; to apply them to all rules, import them with &quot;merge&quot;</source>
+        <comment>import.routesAreSeparate</comment>
+        <translation>这些路由仅适用于导入的规则和接收的告警；如需用于其他规则，请使用“merge”导入</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; was created or edited here</source>
+        <comment>import.ruleModified</comment>
+        <translation>规则“%1”是在此处创建或修改的</translation>
+    </message>
+    <message>
+        <source>fail until you create it</source>
+        <comment>import.rulesFailUntilCreated</comment>
+        <translation>在该数据源存在之前会失败</translation>
+    </message>
+    <message>
+        <source>query &quot;%1&quot; instead</source>
+        <comment>import.rulesUseSubstitute</comment>
+        <translation>改为查询“%1”</translation>
+    </message>
+    <message>
+        <source>only one policy tree can be imported, and the one in %1 is used</source>
+        <comment>import.secondPolicyTree</comment>
+        <translation>一次导入只有一棵策略树，即 %1 中的那棵</translation>
+    </message>
+    <message>
+        <source>the secret %1 is redacted in the export: export with decrypt=true, or enter it here</source>
+        <comment>import.secretRedacted</comment>
+        <translation>导出内容隐藏了机密 %1：请使用 decrypt=true 导出，或在此处输入</translation>
+    </message>
+    <message>
+        <source>put the secret values directly in settings</source>
+        <comment>import.secureSettingsUnsupported</comment>
+        <translation>应在 settings 中直接给出值</translation>
+    </message>
+    <message>
+        <source>the current value, %1, is kept</source>
+        <comment>import.settingKept</comment>
+        <translation>保留当前值 %1</translation>
+    </message>
+    <message>
+        <source>shadow mode has already been started: import into it, or end it first</source>
+        <comment>import.shadowAlreadyStarted</comment>
+        <translation>影子模式已启动：请导入其中，或先将其结束</translation>
+    </message>
+    <message>
+        <source>alerts that are posted to the Alertmanager API notify as before: shadow mode gets only those sent to its own URL</source>
+        <comment>import.shadowIgnoresPostedAlerts</comment>
+        <translation>发送到 Alertmanager API 的告警照常通知：影子模式只接收发送到其专用 URL 的告警</translation>
+    </message>
+    <message>
+        <source>shadow mode needs the old system&apos;s routes: expected alertmanager.yml or exported policies. %1</source>
+        <comment>import.shadowNeedsRoutes</comment>
+        <translation>影子模式需要旧系统的路由：应为 alertmanager.yml 或导出的策略。%1</translation>
+    </message>
+    <message>
+        <source>in shadow mode, routes always stay separate from the other policies</source>
+        <comment>import.shadowRoutesSeparate</comment>
+        <translation>影子模式的路由始终与其他策略分开</translation>
+    </message>
+    <message>
+        <source>it affects all contact points: import it again after promotion</source>
+        <comment>import.skippedInShadowMode</comment>
+        <translation>它会更改所有联络点的通知：请在正式启用后重新导入</translation>
+    </message>
+    <message>
+        <source>e-mail is sent with the [smtp] settings of this server</source>
+        <comment>import.smtpIgnored</comment>
+        <translation>邮件按设置中的 [smtp] 部分发送</translation>
+    </message>
+    <message>
+        <source>imported: rules %1, recording rules %2, contact points %3, policies %4, time intervals %5, templates %6, inhibition rules %7</source>
+        <comment>import.summary</comment>
+        <translation>已导入：规则 %1，记录规则 %2，联络点 %3，策略 %4，时间表 %5，模板 %6，抑制规则 %7</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is already defined by the template &quot;%2&quot;</source>
+        <comment>import.templateDefinedTwice</comment>
+        <translation>“%1”已由模板“%2”定义</translation>
+    </message>
+    <message>
+        <source>cannot be parsed and is left unexpanded: %1</source>
+        <comment>import.templateUnexpanded</comment>
+        <translation>无法解析，保持原样：%1</translation>
+    </message>
+    <message>
+        <source>the time interval &quot;%1&quot; is missing or invalid, so this route sends notifications without it</source>
+        <comment>import.timeIntervalMissing</comment>
+        <translation>时间表“%1”不存在或已被拒绝，因此此路由发送通知时不使用它</translation>
+    </message>
+    <message>
+        <source>expected at most %1 integrations</source>
+        <comment>import.tooManyIntegrations</comment>
+        <translation>最多 %1 个集成</translation>
+    </message>
+    <message>
+        <source>expected at most 100, with a total size of at most 16 KiB</source>
+        <comment>import.tooManyLabels</comment>
+        <translation>最多 100 个，合计不超过 16 KiB</translation>
+    </message>
+    <message>
+        <source>expected at most %1 each of receivers, integrations, time intervals, templates and inhibition rules, got %2</source>
+        <comment>import.tooManyResources</comment>
+        <translation>接收方、集成、时间表、模板和抑制规则各自最多 %1 个，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>the policy tree is provisioned, so routes can only be imported with &quot;separate&quot;</source>
+        <comment>import.treeProvisioned</comment>
+        <translation>策略树是预配的，因此只能使用“separate”导入路由</translation>
+    </message>
+    <message>
+        <source>unknown format: expected Prometheus rules (groups), an Alertmanager configuration (route), templates or a Grafana export</source>
+        <comment>import.unknownFormat</comment>
+        <translation>应为 Prometheus 规则（groups）、Alertmanager 配置（route）、模板或 Grafana 的导出文件，但都不是</translation>
+    </message>
+    <message>
+        <source>an entry without a name</source>
+        <comment>import.unnamedEntry</comment>
+        <translation>没有名称的条目</translation>
+    </message>
+    <message>
+        <source>the integration %1 is not supported</source>
+        <comment>import.unsupportedIntegration</comment>
+        <translation>不支持集成 %1</translation>
+    </message>
+    <message>
+        <source>expected Prometheus rules (groups), an Alertmanager configuration (route), templates or a Grafana export, got a resource of kind %1</source>
+        <comment>import.unsupportedKind</comment>
+        <translation>应为 Prometheus 规则（groups）、Alertmanager 配置（route）、模板或 Grafana 的导出文件，实际为 %1 类型的资源</translation>
+    </message>
+    <message>
+        <source>only groups, contactPoints, policies, muteTimes and templates are imported, and nothing is deleted</source>
+        <comment>import.unsupportedSection</comment>
+        <translation>导入只添加 groups、contactPoints、policies、muteTimes 和 templates，不删除任何内容</translation>
+    </message>
+    <message>
+        <source>this setting is not supported</source>
+        <comment>import.unsupportedSetting</comment>
+        <translation>不支持此设置</translation>
+    </message>
+    <message>
+        <source>contains a variable, which is not expanded on import: replace it with its value</source>
+        <comment>import.variableUnsupported</comment>
+        <translation>引用了变量，而导入不会替换变量：应给出其值</translation>
+    </message>
+    <message>
+        <source>expected an api_key and a routing_key that is not a template</source>
+        <comment>import.victorOpsKeys</comment>
+        <translation>应提供 api_key 以及不是模板的 routing_key</translation>
+    </message>
+    <message>
+        <source>InfluxDB rejected the credentials (HTTP status %1)</source>
+        <comment>influxdb.credentialsRejected</comment>
+        <translation>InfluxDB 拒绝了我们的凭据（HTTP 状态 %1）</translation>
+    </message>
+    <message>
+        <source>datasource is working. %1 %2 found</source>
+        <comment>influxdb.healthy</comment>
+        <translation>数据源工作正常。找到 %1 个 %2</translation>
+    </message>
+    <message>
+        <source>InfluxDB returned a partial result because of its max-row-limit.</source>
+        <comment>influxdb.partialResult</comment>
+        <translation>受 max-row-limit 限制，InfluxDB 只返回了部分结果。</translation>
+    </message>
+    <message>
+        <source>Query %1: expected query text, or a measurement and fields to select</source>
+        <comment>influxdb.queryEmpty</comment>
+        <translation>查询 %1：应提供查询文本，或者 measurement 及要选择的内容</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: the query language SQL is not supported: expected InfluxQL or Flux</source>
+        <comment>influxdb.sqlUnsupported</comment>
+        <translation>数据源“%1”：不支持查询语言 SQL：应为 InfluxQL 或 Flux</translation>
+    </message>
+    <message>
+        <source>The table would have more than 20,000,000 cells: select fewer series or columns</source>
+        <comment>influxdb.tableTooLarge</comment>
+        <translation>表格将超过 20,000,000 个单元格：请减少所选的序列或列</translation>
+    </message>
+    <message>
+        <source>InfluxDB rejected the token (HTTP status %1)</source>
+        <comment>influxdb.tokenRejected</comment>
+        <translation>InfluxDB 拒绝了我们的令牌（HTTP 状态 %1）</translation>
+    </message>
+    <message>
+        <source>The data source did not return a valid InfluxDB response (HTTP status %1)</source>
+        <comment>influxdb.unexpectedResponse</comment>
+        <translation>数据源的响应不是 InfluxDB 的响应（HTTP 状态码 %1）</translation>
+    </message>
+    <message>
+        <source>Addresses</source>
+        <comment>integrationOptions.addresses</comment>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Separated by commas, semicolons or line breaks.</source>
+        <comment>integrationOptions.addressesHelp</comment>
+        <translation>用逗号、分号或换行分隔。</translation>
+    </message>
+    <message>
+        <source>For a cluster, separate the URLs with commas.</source>
+        <comment>integrationOptions.alertmanagerUrlHelp</comment>
+        <translation>如果是集群，请用逗号分隔各 URL。</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <comment>integrationOptions.apiKey</comment>
+        <translation>API 密钥</translation>
+    </message>
+    <message>
+        <source>API token</source>
+        <comment>integrationOptions.apiToken</comment>
+        <translation>API 令牌</translation>
+    </message>
+    <message>
+        <source>API URL</source>
+        <comment>integrationOptions.apiUrl</comment>
+        <translation>API URL</translation>
+    </message>
+    <message>
+        <source>Attach the image</source>
+        <comment>integrationOptions.attachImage</comment>
+        <translation>附加图片</translation>
+    </message>
+    <message>
+        <source>Authorization credentials</source>
+        <comment>integrationOptions.authorizationCredentials</comment>
+        <translation>授权凭据</translation>
+    </message>
+    <message>
+        <source>Authorization scheme</source>
+        <comment>integrationOptions.authorizationScheme</comment>
+        <translation>授权方案</translation>
+    </message>
+    <message>
+        <source>Close the alert when it resolves</source>
+        <comment>integrationOptions.autoClose</comment>
+        <translation>告警恢复时将其关闭</translation>
+    </message>
+    <message>
+        <source>Avatar URL</source>
+        <comment>integrationOptions.avatarUrl</comment>
+        <translation>头像 URL</translation>
+    </message>
+    <message>
+        <source>Bot token</source>
+        <comment>integrationOptions.botToken</comment>
+        <translation>机器人令牌</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <comment>integrationOptions.caCertificate</comment>
+        <translation>CA 证书</translation>
+    </message>
+    <message>
+        <source>Chat ID</source>
+        <comment>integrationOptions.chatId</comment>
+        <translation>聊天 ID</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <comment>integrationOptions.class</comment>
+        <translation>类别</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <comment>integrationOptions.client</comment>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <comment>integrationOptions.clientCertificate</comment>
+        <translation>客户端证书</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <comment>integrationOptions.clientKey</comment>
+        <translation>客户端密钥</translation>
+    </message>
+    <message>
+        <source>Client URL</source>
+        <comment>integrationOptions.clientUrl</comment>
+        <translation>客户端 URL</translation>
+    </message>
+    <message>
+        <source>Colour</source>
+        <comment>integrationOptions.colour</comment>
+        <translation>颜色</translation>
+    </message>
+    <message>
+        <source>Separated by commas.</source>
+        <comment>integrationOptions.commaSeparated</comment>
+        <translation>用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <comment>integrationOptions.component</comment>
+        <translation>组件</translation>
+    </message>
+    <message>
+        <source>Custom payload</source>
+        <comment>integrationOptions.customPayload</comment>
+        <translation>自定义消息体</translation>
+    </message>
+    <message>
+        <source>Replaces the whole body.</source>
+        <comment>integrationOptions.customPayloadHelp</comment>
+        <translation>替换整个请求体。</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <comment>integrationOptions.delivery</comment>
+        <translation>投递</translation>
+    </message>
+    <message>
+        <source>Whether a notification is retried when its delivery status is unknown.</source>
+        <comment>integrationOptions.deliveryHelp</comment>
+        <translation>投递状态未知时是否重试通知。</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <comment>integrationOptions.description</comment>
+        <translation>描述</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <comment>integrationOptions.details</comment>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <comment>integrationOptions.devices</comment>
+        <translation>设备</translation>
+    </message>
+    <message>
+        <source>Disable link previews</source>
+        <comment>integrationOptions.disableLinkPreviews</comment>
+        <translation>不显示链接预览</translation>
+    </message>
+    <message>
+        <source>Edit the message when the group changes</source>
+        <comment>integrationOptions.editMessage</comment>
+        <translation>分组变化时编辑原消息</translation>
+    </message>
+    <message>
+        <source>Escape values in HTML templates</source>
+        <comment>integrationOptions.escapeHtml</comment>
+        <translation>转义 HTML 模板中的值</translation>
+    </message>
+    <message>
+        <source>Expire after (seconds)</source>
+        <comment>integrationOptions.expire</comment>
+        <translation>过期时间（秒）</translation>
+    </message>
+    <message>
+        <source>For priority 2. At most 10800.</source>
+        <comment>integrationOptions.expireHelp</comment>
+        <translation>用于优先级 2；最多为 10800。</translation>
+    </message>
+    <message>
+        <source>Extra headers</source>
+        <comment>integrationOptions.extraHeaders</comment>
+        <translation>额外的请求头</translation>
+    </message>
+    <message>
+        <source>Fall back after</source>
+        <comment>integrationOptions.fallbackAfter</comment>
+        <translation>启用备用前等待</translation>
+    </message>
+    <message>
+        <source>For example 5m. The next integration is the fallback, and gets only notifications that are not delivered by then.</source>
+        <comment>integrationOptions.fallbackAfterHelp</comment>
+        <translation>例如 5m。下一个集成作为备用，只接收届时仍未送达的通知。</translation>
+    </message>
+    <message>
+        <source>Fall back to</source>
+        <comment>integrationOptions.fallbackTo</comment>
+        <translation>备用联络点</translation>
+    </message>
+    <message>
+        <source>A contact point that is notified instead of the next integration.</source>
+        <comment>integrationOptions.fallbackToHelp</comment>
+        <translation>代替下一个集成接收通知的联络点。</translation>
+    </message>
+    <message>
+        <source>Priority while firing</source>
+        <comment>integrationOptions.firingPriority</comment>
+        <translation>告警中的优先级</translation>
+    </message>
+    <message>
+        <source>Sound while firing</source>
+        <comment>integrationOptions.firingSound</comment>
+        <translation>告警中的提示音</translation>
+    </message>
+    <message>
+        <source>Follow redirects</source>
+        <comment>integrationOptions.followRedirects</comment>
+        <translation>跟随重定向</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <comment>integrationOptions.group</comment>
+        <translation>用户组</translation>
+    </message>
+    <message>
+        <source>One name: value per line.</source>
+        <comment>integrationOptions.headersHelp</comment>
+        <translation>每行一个“名称: 值”。</translation>
+    </message>
+    <message>
+        <source>Hide the link button</source>
+        <comment>integrationOptions.hideLinkButton</comment>
+        <translation>隐藏链接按钮</translation>
+    </message>
+    <message>
+        <source>Replaces the HTML part. Inserted values are escaped.</source>
+        <comment>integrationOptions.htmlHelp</comment>
+        <translation>替换 HTML 部分。插入的值会被转义。</translation>
+    </message>
+    <message>
+        <source>HTTP method</source>
+        <comment>integrationOptions.httpMethod</comment>
+        <translation>HTTP 方法</translation>
+    </message>
+    <message>
+        <source>Icon emoji</source>
+        <comment>integrationOptions.iconEmoji</comment>
+        <translation>图标表情</translation>
+    </message>
+    <message>
+        <source>Icon URL</source>
+        <comment>integrationOptions.iconUrl</comment>
+        <translation>图标 URL</translation>
+    </message>
+    <message>
+        <source>IDs, separated by commas.</source>
+        <comment>integrationOptions.idsHelp</comment>
+        <translation>ID，用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Integration key</source>
+        <comment>integrationOptions.integrationKey</comment>
+        <translation>集成密钥</translation>
+    </message>
+    <message>
+        <source>Markup</source>
+        <comment>integrationOptions.markup</comment>
+        <translation>标记格式</translation>
+    </message>
+    <message>
+        <source>Matchers from match_re</source>
+        <comment>integrationOptions.matchRe</comment>
+        <translation>来自 match_re 的匹配条件</translation>
+    </message>
+    <message>
+        <source>One label=regex per line. Alertmanager formats these differently in its group keys.</source>
+        <comment>integrationOptions.matchReHelp</comment>
+        <translation>每行一个“标签=正则表达式”。Alertmanager 在分组键中对它们的写法不同。</translation>
+    </message>
+    <message>
+        <source>Max alerts</source>
+        <comment>integrationOptions.maxAlerts</comment>
+        <translation>最大告警数</translation>
+    </message>
+    <message>
+        <source>0 means no limit.</source>
+        <comment>integrationOptions.maxAlertsHelp</comment>
+        <translation>0 表示不限制。</translation>
+    </message>
+    <message>
+        <source>Mention the channel</source>
+        <comment>integrationOptions.mentionChannel</comment>
+        <translation>提及频道</translation>
+    </message>
+    <message>
+        <source>Mention groups</source>
+        <comment>integrationOptions.mentionGroups</comment>
+        <translation>提及用户组</translation>
+    </message>
+    <message>
+        <source>Mention users</source>
+        <comment>integrationOptions.mentionUsers</comment>
+        <translation>提及用户</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <comment>integrationOptions.message</comment>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Show the message as HTML</source>
+        <comment>integrationOptions.messageAsHtml</comment>
+        <translation>以 HTML 显示消息</translation>
+    </message>
+    <message>
+        <source>Put the message in the embed</source>
+        <comment>integrationOptions.messageInEmbed</comment>
+        <translation>将消息放入嵌入内容</translation>
+    </message>
+    <message>
+        <source>Message type</source>
+        <comment>integrationOptions.messageType</comment>
+        <translation>消息类型</translation>
+    </message>
+    <message>
+        <source>CRITICAL, WARNING or INFO.</source>
+        <comment>integrationOptions.messageTypeHelp</comment>
+        <translation>CRITICAL、WARNING 或 INFO。</translation>
+    </message>
+    <message>
+        <source>Requires a token.</source>
+        <comment>integrationOptions.needsToken</comment>
+        <translation>需要令牌。</translation>
+    </message>
+    <message>
+        <source>No proxy for</source>
+        <comment>integrationOptions.noProxy</comment>
+        <translation>不使用代理的主机</translation>
+    </message>
+    <message>
+        <source>OAuth2 CA certificate</source>
+        <comment>integrationOptions.oauthCaCertificate</comment>
+        <translation>OAuth2 CA 证书</translation>
+    </message>
+    <message>
+        <source>OAuth2 client certificate</source>
+        <comment>integrationOptions.oauthClientCertificate</comment>
+        <translation>OAuth2 客户端证书</translation>
+    </message>
+    <message>
+        <source>OAuth2 client ID</source>
+        <comment>integrationOptions.oauthClientId</comment>
+        <translation>OAuth2 客户端 ID</translation>
+    </message>
+    <message>
+        <source>OAuth2 client key</source>
+        <comment>integrationOptions.oauthClientKey</comment>
+        <translation>OAuth2 客户端证书私钥</translation>
+    </message>
+    <message>
+        <source>OAuth2 client secret</source>
+        <comment>integrationOptions.oauthClientSecret</comment>
+        <translation>OAuth2 客户端密钥</translation>
+    </message>
+    <message>
+        <source>OAuth2: no proxy for</source>
+        <comment>integrationOptions.oauthNoProxy</comment>
+        <translation>OAuth2 不使用代理的主机</translation>
+    </message>
+    <message>
+        <source>OAuth2 parameters</source>
+        <comment>integrationOptions.oauthParameters</comment>
+        <translation>OAuth2 参数</translation>
+    </message>
+    <message>
+        <source>OAuth2: use the node&apos;s proxy</source>
+        <comment>integrationOptions.oauthProxyFromEnvironment</comment>
+        <translation>OAuth2：使用节点的代理</translation>
+    </message>
+    <message>
+        <source>OAuth2 proxy headers</source>
+        <comment>integrationOptions.oauthProxyHeaders</comment>
+        <translation>OAuth2 代理请求头</translation>
+    </message>
+    <message>
+        <source>OAuth2 proxy URL</source>
+        <comment>integrationOptions.oauthProxyUrl</comment>
+        <translation>OAuth2 代理 URL</translation>
+    </message>
+    <message>
+        <source>OAuth2 scopes</source>
+        <comment>integrationOptions.oauthScopes</comment>
+        <translation>OAuth2 权限范围</translation>
+    </message>
+    <message>
+        <source>OAuth2: skip TLS verification</source>
+        <comment>integrationOptions.oauthSkipTlsVerify</comment>
+        <translation>OAuth2：跳过 TLS 验证</translation>
+    </message>
+    <message>
+        <source>OAuth2 token URL</source>
+        <comment>integrationOptions.oauthTokenUrl</comment>
+        <translation>OAuth2 令牌 URL</translation>
+    </message>
+    <message>
+        <source>P1 to P5.</source>
+        <comment>integrationOptions.opsgeniePriorityHelp</comment>
+        <translation>P1 到 P5。</translation>
+    </message>
+    <message>
+        <source>Override the priority with the label og_priority</source>
+        <comment>integrationOptions.overridePriority</comment>
+        <translation>从标签 og_priority 获取优先级</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <comment>integrationOptions.password</comment>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Payload format</source>
+        <comment>integrationOptions.payloadFormat</comment>
+        <translation>消息体格式</translation>
+    </message>
+    <message>
+        <source>Payload variables</source>
+        <comment>integrationOptions.payloadVariables</comment>
+        <translation>消息体变量</translation>
+    </message>
+    <message>
+        <source>One name: value per line. Use them in the template as .Vars.name.</source>
+        <comment>integrationOptions.payloadVariablesHelp</comment>
+        <translation>每行一个“名称: 值”；模板通过 .Vars.name 读取。</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <comment>integrationOptions.priority</comment>
+        <translation>优先级</translation>
+    </message>
+    <message>
+        <source>Prevent forwarding and saving</source>
+        <comment>integrationOptions.protectContent</comment>
+        <translation>禁止转发和保存</translation>
+    </message>
+    <message>
+        <source>Proxy headers</source>
+        <comment>integrationOptions.proxyHeaders</comment>
+        <translation>代理请求头</translation>
+    </message>
+    <message>
+        <source>Proxy URL</source>
+        <comment>integrationOptions.proxyUrl</comment>
+        <translation>代理 URL</translation>
+    </message>
+    <message>
+        <source>Only administrators may set a proxy.</source>
+        <comment>integrationOptions.proxyUrlHelp</comment>
+        <translation>只有管理员可以设置代理。</translation>
+    </message>
+    <message>
+        <source>From -2 to 2. Priority 2 repeats until it is acknowledged.</source>
+        <comment>integrationOptions.pushoverPriorityHelp</comment>
+        <translation>从 -2 到 2；为 2 时会重复提醒，直到有人确认。</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <comment>integrationOptions.recipient</comment>
+        <translation>接收者</translation>
+    </message>
+    <message>
+        <source>Priority when resolved</source>
+        <comment>integrationOptions.resolvedPriority</comment>
+        <translation>恢复时的优先级</translation>
+    </message>
+    <message>
+        <source>Sound when resolved</source>
+        <comment>integrationOptions.resolvedSound</comment>
+        <translation>恢复时的提示音</translation>
+    </message>
+    <message>
+        <source>Responders</source>
+        <comment>integrationOptions.responders</comment>
+        <translation>响应人</translation>
+    </message>
+    <message>
+        <source>One per line, such as team: ops. The types are team, user, escalation and schedule.</source>
+        <comment>integrationOptions.respondersHelp</comment>
+        <translation>每行一个，例如 team: ops。类型有 team、user、escalation 和 schedule。</translation>
+    </message>
+    <message>
+        <source>Includes the API key and the routing key.</source>
+        <comment>integrationOptions.restEndpointHelp</comment>
+        <translation>包含其 API 密钥和路由密钥。</translation>
+    </message>
+    <message>
+        <source>REST endpoint URL</source>
+        <comment>integrationOptions.restEndpointUrl</comment>
+        <translation>REST 端点 URL</translation>
+    </message>
+    <message>
+        <source>Retry interval (seconds)</source>
+        <comment>integrationOptions.retry</comment>
+        <translation>重试间隔（秒）</translation>
+    </message>
+    <message>
+        <source>For priority 2. At least 30.</source>
+        <comment>integrationOptions.retryHelp</comment>
+        <translation>用于优先级 2；至少为 30。</translation>
+    </message>
+    <message>
+        <source>Separated by spaces or line breaks.</source>
+        <comment>integrationOptions.scopesHelp</comment>
+        <translation>以空格或换行分隔。</translation>
+    </message>
+    <message>
+        <source>Section title</source>
+        <comment>integrationOptions.sectionTitle</comment>
+        <translation>小节标题</translation>
+    </message>
+    <message>
+        <source>Send labels as</source>
+        <comment>integrationOptions.sendLabelsAs</comment>
+        <translation>标签的发送形式</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <comment>integrationOptions.severity</comment>
+        <translation>严重程度</translation>
+    </message>
+    <message>
+        <source>critical, error, warning or info.</source>
+        <comment>integrationOptions.severityHelp</comment>
+        <translation>critical、error、warning 或 info。</translation>
+    </message>
+    <message>
+        <source>Signature header</source>
+        <comment>integrationOptions.signatureHeader</comment>
+        <translation>签名请求头</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <comment>integrationOptions.signingSecret</comment>
+        <translation>签名密钥</translation>
+    </message>
+    <message>
+        <source>Signs the body with HMAC-SHA256.</source>
+        <comment>integrationOptions.signingSecretHelp</comment>
+        <translation>使用 HMAC-SHA256 对请求体签名。</translation>
+    </message>
+    <message>
+        <source>Send silently</source>
+        <comment>integrationOptions.silent</comment>
+        <translation>无提示音</translation>
+    </message>
+    <message>
+        <source>Send a single e-mail to all addresses</source>
+        <comment>integrationOptions.singleEmail</comment>
+        <translation>所有地址共用一封邮件</translation>
+    </message>
+    <message>
+        <source>Skip TLS verification</source>
+        <comment>integrationOptions.skipTlsVerify</comment>
+        <translation>跳过 TLS 验证</translation>
+    </message>
+    <message>
+        <source>A channel or user, by name or ID.</source>
+        <comment>integrationOptions.slackRecipientHelp</comment>
+        <translation>频道或用户的名称或 ID。</translation>
+    </message>
+    <message>
+        <source>Set either this URL, or a token and a recipient.</source>
+        <comment>integrationOptions.slackUrlHelp</comment>
+        <translation>填写此项，或者填写令牌和接收者。</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <comment>integrationOptions.source</comment>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <comment>integrationOptions.subject</comment>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <comment>integrationOptions.summary</comment>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <comment>integrationOptions.text</comment>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Thread ID</source>
+        <comment>integrationOptions.threadId</comment>
+        <translation>话题 ID</translation>
+    </message>
+    <message>
+        <source>Timestamp header</source>
+        <comment>integrationOptions.timestampHeader</comment>
+        <translation>时间戳请求头</translation>
+    </message>
+    <message>
+        <source>If set, a timestamp is sent in this header and included in the signature.</source>
+        <comment>integrationOptions.timestampHeaderHelp</comment>
+        <translation>如果设置，时间会放在其中发送，并与请求体一起签名。</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <comment>integrationOptions.title</comment>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <comment>integrationOptions.token</comment>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>Use the webhook&apos;s Discord username</source>
+        <comment>integrationOptions.useDiscordUsername</comment>
+        <translation>使用 Webhook 在 Discord 中的名称</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <comment>integrationOptions.user</comment>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>User key</source>
+        <comment>integrationOptions.userKey</comment>
+        <translation>用户密钥</translation>
+    </message>
+    <message>
+        <source>Username</source>
+        <comment>integrationOptions.username</comment>
+        <translation>用户名</translation>
+    </message>
+    <message>
+        <source>Webhook URL</source>
+        <comment>integrationOptions.webhookUrl</comment>
+        <translation>Webhook URL</translation>
+    </message>
+    <message>
+        <source>Forwards alerts to an Alertmanager</source>
+        <comment>integrationTypes.alertmanager</comment>
+        <translation>将告警转交给 Alertmanager</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Discord channel</source>
+        <comment>integrationTypes.discord</comment>
+        <translation>向 Discord 频道发送通知</translation>
+    </message>
+    <message>
+        <source>Sends notifications through the configured SMTP server</source>
+        <comment>integrationTypes.email</comment>
+        <translation>通过节点的 SMTP 服务器发送通知</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Google Chat space</source>
+        <comment>integrationTypes.googleChat</comment>
+        <translation>向 Google Chat 聊天室发送通知</translation>
+    </message>
+    <message>
+        <source>Creates and closes alerts in OpsGenie</source>
+        <comment>integrationTypes.opsgenie</comment>
+        <translation>在 OpsGenie 中创建和关闭告警</translation>
+    </message>
+    <message>
+        <source>Triggers and resolves incidents in PagerDuty</source>
+        <comment>integrationTypes.pagerDuty</comment>
+        <translation>在 PagerDuty 中创建和解决事件</translation>
+    </message>
+    <message>
+        <source>Sends notifications through Pushover</source>
+        <comment>integrationTypes.pushover</comment>
+        <translation>通过 Pushover 发送通知</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Slack channel</source>
+        <comment>integrationTypes.slack</comment>
+        <translation>向 Slack 频道发送通知</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Microsoft Teams channel</source>
+        <comment>integrationTypes.teams</comment>
+        <translation>向 Microsoft Teams 频道发送通知</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a Telegram chat</source>
+        <comment>integrationTypes.telegram</comment>
+        <translation>向 Telegram 聊天发送通知</translation>
+    </message>
+    <message>
+        <source>Can be stored and exported, but sends no notifications</source>
+        <comment>integrationTypes.unsupported</comment>
+        <translation>会被保存和导出，但不发送任何通知</translation>
+    </message>
+    <message>
+        <source>Sends alerts to VictorOps</source>
+        <comment>integrationTypes.victorOps</comment>
+        <translation>向 VictorOps 发送告警</translation>
+    </message>
+    <message>
+        <source>Sends notifications to a URL as JSON</source>
+        <comment>integrationTypes.webhook</comment>
+        <translation>以 JSON 格式向某个 URL 发送通知</translation>
+    </message>
+    <message>
+        <source>expected at least one e-mail address</source>
+        <comment>integrations.addressMissing</comment>
+        <translation>应至少有一个邮箱地址</translation>
+    </message>
+    <message>
+        <source>not supported: add each one as %1</source>
+        <comment>integrations.alertmanagersUnsupported</comment>
+        <translation>此处应为空：请为每一个创建%1</translation>
+    </message>
+    <message>
+        <source>All active alerts</source>
+        <comment>integrations.allActiveAlerts</comment>
+        <translation>所有活动告警</translation>
+    </message>
+    <message>
+        <source>the integration was deleted</source>
+        <comment>integrations.deleted</comment>
+        <translation>该集成已被删除</translation>
+    </message>
+    <message>
+        <source>the message is empty: its template produces no text for the test alert</source>
+        <comment>integrations.emptyTestMessage</comment>
+        <translation>消息为空：其模板对测试告警不生成文本</translation>
+    </message>
+    <message>
+        <source>&quot;external&quot; needs %1</source>
+        <comment>integrations.externalNeedsSource</comment>
+        <translation>“external”需要%1</translation>
+    </message>
+    <message>
+        <source>alerts go to external Alertmanagers only</source>
+        <comment>integrations.externalOnly</comment>
+        <translation>告警只发往外部 Alertmanager</translation>
+    </message>
+    <message>
+        <source>%1 firing</source>
+        <comment>integrations.firingCount</comment>
+        <translation>%1 个告警中</translation>
+    </message>
+    <message>
+        <source>expected POST or PUT, got %1</source>
+        <comment>integrations.invalidMethod</comment>
+        <translation>应为 POST 或 PUT，而不是 %1</translation>
+    </message>
+    <message>
+        <source>the URL template must produce a URL of at most 16 KiB that starts with http:// or https://</source>
+        <comment>integrations.invalidTemplatedUrl</comment>
+        <translation>URL 模板的结果必须以 http:// 或 https:// 开头，且不超过 16 KiB</translation>
+    </message>
+    <message>
+        <source>expected a URL that starts with http:// or https://</source>
+        <comment>integrations.invalidUrl</comment>
+        <translation>应为以 http:// 或 https:// 开头的 URL</translation>
+    </message>
+    <message>
+        <source>the mail server is slow: the remaining addresses will be retried</source>
+        <comment>integrations.mailServerSlow</comment>
+        <translation>邮件服务器响应缓慢：将重试其余地址</translation>
+    </message>
+    <message>
+        <source>%1 more not listed</source>
+        <comment>integrations.moreNotListed</comment>
+        <translation>另有 %1 个未列出</translation>
+    </message>
+    <message>
+        <source>no admin configuration available</source>
+        <comment>integrations.noAdminConfiguration</comment>
+        <translation>没有可用的管理配置</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 integrations, got none</source>
+        <comment>integrations.noneGiven</comment>
+        <translation>应有 1 到 %1 个集成，实际没有</translation>
+    </message>
+    <message>
+        <source>the integration would send no notification</source>
+        <comment>integrations.nothingToSend</comment>
+        <translation>该集成不会发送任何通知</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server returned status %1 without an access token</source>
+        <comment>integrations.oauthNoToken</comment>
+        <translation>OAuth2 服务器返回了状态码 %1，但没有访问令牌</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server returned status %1 without an access token: %2</source>
+        <comment>integrations.oauthNoTokenWithBody</comment>
+        <translation>OAuth2 服务器返回了状态码 %1，但没有访问令牌：%2</translation>
+    </message>
+    <message>
+        <source>the contact point still has its placeholder address: set a real one</source>
+        <comment>integrations.placeholderAddress</comment>
+        <translation>联络点仍在使用占位地址：请设置真实地址</translation>
+    </message>
+    <message>
+        <source>the receiver returned %1</source>
+        <comment>integrations.receiverStatus</comment>
+        <translation>接收方返回 %1</translation>
+    </message>
+    <message>
+        <source>the receiver returned %1: %2</source>
+        <comment>integrations.receiverStatusWithBody</comment>
+        <translation>接收方返回 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 resolved</source>
+        <comment>integrations.resolvedCount</comment>
+        <translation>%1 个已恢复</translation>
+    </message>
+    <message>
+        <source>expected a Slack webhook URL, or a token and a recipient</source>
+        <comment>integrations.slackTargetMissing</comment>
+        <translation>应提供 Slack Webhook 的 url，或者令牌和接收者</translation>
+    </message>
+    <message>
+        <source>no e-mail can be sent: set up [smtp] in the configuration</source>
+        <comment>integrations.smtpNotConfigured</comment>
+        <translation>无法发送邮件：请在配置中设置 [smtp]</translation>
+    </message>
+    <message>
+        <source>The template of &quot;%1&quot; failed, so the built-in text is used (%2).</source>
+        <comment>integrations.templateFailed</comment>
+        <translation>“%1”的模板出错，因此使用内置文本（%2）。</translation>
+    </message>
+    <message>
+        <source>The OAuth2 server</source>
+        <comment>integrations.theOauthServer</comment>
+        <translation>OAuth2 服务器</translation>
+    </message>
+    <message>
+        <source>The receiver</source>
+        <comment>integrations.theReceiver</comment>
+        <translation>接收方</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 integrations, got more</source>
+        <comment>integrations.tooMany</comment>
+        <translation>应有 1 到 %1 个集成，实际更多</translation>
+    </message>
+    <message>
+        <source>no contact point has an integration with uid &quot;%1&quot;</source>
+        <comment>integrations.uidNotFound</comment>
+        <translation>没有任何联络点含有 uid 为“%1”的集成</translation>
+    </message>
+    <message>
+        <source>this version cannot send notifications of type &quot;%1&quot;</source>
+        <comment>integrations.unsupportedType</comment>
+        <translation>此版本无法发送类型为“%1”的通知</translation>
+    </message>
+    <message>
+        <source>the URL template failed: %1</source>
+        <comment>integrations.urlTemplateFailed</comment>
+        <translation>URL 的模板执行失败：%1</translation>
+    </message>
+    <message>
+        <source>View dashboard</source>
+        <comment>integrations.viewDashboard</comment>
+        <translation>查看仪表板</translation>
+    </message>
+    <message>
+        <source>View panel</source>
+        <comment>integrations.viewPanel</comment>
+        <translation>查看面板</translation>
+    </message>
+    <message>
+        <source>View rule</source>
+        <comment>integrations.viewRule</comment>
+        <translation>查看规则</translation>
+    </message>
+    <message>
+        <source>View source</source>
+        <comment>integrations.viewSource</comment>
+        <translation>查看来源</translation>
+    </message>
+    <message>
+        <source>expected a user, or an e-mail address of at most %1 characters</source>
+        <comment>invitations.invalidInvitee</comment>
+        <translation>应为某个用户，或不超过 %1 个字符的邮箱地址</translation>
+    </message>
+    <message>
+        <source>name must have at most %1 characters</source>
+        <comment>invitations.nameTooLong</comment>
+        <translation>名称最多 %1 个字符</translation>
+    </message>
+    <message>
+        <source>Invite not found</source>
+        <comment>invitations.notFound</comment>
+        <translation>未找到邀请</translation>
+    </message>
+    <message>
+        <source>The invitation was created but not sent: %1</source>
+        <comment>invitations.notSent</comment>
+        <translation>邀请已创建，但未发送：%1</translation>
+    </message>
+    <message>
+        <source>SMTP not configured, check [smtp] in the configuration, or share the link yourself</source>
+        <comment>invitations.smtpNotConfigured</comment>
+        <translation>未配置 SMTP，请检查配置中的 [smtp]，或自行转交链接</translation>
+    </message>
+    <message>
+        <source>request body: expected an object, got %1</source>
+        <comment>json.bodyNotObject</comment>
+        <translation>请求体：应为对象，实际为 %1</translation>
+    </message>
+    <message>
+        <source>not valid JSON: %1</source>
+        <comment>json.invalid</comment>
+        <translation>不是有效的 JSON：%1</translation>
+    </message>
+    <message>
+        <source>expected a JSON object</source>
+        <comment>json.notObject</comment>
+        <translation>应为 JSON 对象</translation>
+    </message>
+    <message>
+        <source>line %1, column %2: expected %3</source>
+        <comment>json.syntaxError</comment>
+        <translation>第 %1 行第 %2 列：应为 %3</translation>
+    </message>
+    <message>
+        <source>JSON of %1 bytes: at most %2 are accepted</source>
+        <comment>json.tooLarge</comment>
+        <translation>JSON 有 %1 字节：最多允许 %2 字节</translation>
+    </message>
+    <message>
+        <source>Unexpected response: %1</source>
+        <comment>json.unexpectedResponse</comment>
+        <translation>响应与预期不符：%1</translation>
+    </message>
+    <message>
+        <source>request body: expected %1, got %2</source>
+        <comment>json.wrongBodyType</comment>
+        <translation>请求体：应为 %1，实际为 %2</translation>
+    </message>
+    <message>
+        <source>Access denied to the rules of this dashboard&apos;s folder</source>
+        <comment>legacyAlerts.accessDenied</comment>
+        <translation>无权访问此仪表板所在文件夹的规则</translation>
+    </message>
+    <message>
+        <source>an alert notification or contact point &quot;%1&quot; already exists</source>
+        <comment>legacyAlerts.channelExists</comment>
+        <translation>已存在名为“%1”的告警通知渠道或联络点</translation>
+    </message>
+    <message>
+        <source>Alert notification not found</source>
+        <comment>legacyAlerts.channelNotFound</comment>
+        <translation>未找到告警通知渠道</translation>
+    </message>
+    <message>
+        <source>expected &quot;%1&quot;, which dashboards use to refer to the channel, got &quot;%2&quot;</source>
+        <comment>legacyAlerts.channelUidChanged</comment>
+        <translation>应为仪表板引用该渠道所用的“%1”，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>there is no dashboard &quot;%1&quot;</source>
+        <comment>legacyAlerts.dashboardNotFound</comment>
+        <translation>没有仪表板“%1”</translation>
+    </message>
+    <message>
+        <source>there is no data source &quot;%1&quot;</source>
+        <comment>legacyAlerts.dataSourceNotFound</comment>
+        <translation>没有数据源“%1”</translation>
+    </message>
+    <message>
+        <source>expected a duration such as 5m, got &quot;%1&quot;</source>
+        <comment>legacyAlerts.invalidDuration</comment>
+        <translation>应为形如 5m 的时长，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected a time range that starts before it ends</source>
+        <comment>legacyAlerts.invalidTimeRange</comment>
+        <translation>应为开始早于结束的时间范围</translation>
+    </message>
+    <message>
+        <source>Alert not found</source>
+        <comment>legacyAlerts.notFound</comment>
+        <translation>未找到告警</translation>
+    </message>
+    <message>
+        <source>the dashboard has no panel %1 with an alert</source>
+        <comment>legacyAlerts.panelNotFound</comment>
+        <translation>该仪表板没有带告警的面板 %1</translation>
+    </message>
+    <message>
+        <source>expected at most %1 bytes of queries</source>
+        <comment>legacyAlerts.queriesTooLarge</comment>
+        <translation>查询最多 %1 字节</translation>
+    </message>
+    <message>
+        <source>the panel has no query &quot;%1&quot;</source>
+        <comment>legacyAlerts.queryNotFound</comment>
+        <translation>该面板没有查询“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is a variable, and alerts do not support variables</source>
+        <comment>legacyAlerts.variableUnsupported</comment>
+        <translation>%1 是变量，告警中不能使用变量</translation>
+    </message>
+    <message>
+        <source>dashboards use &quot;%1&quot;</source>
+        <comment>library.elementsInUse</comment>
+        <translation>有仪表板显示“%1”</translation>
+    </message>
+    <message>
+        <source>library element with that name or UID already exists</source>
+        <comment>library.exists</comment>
+        <translation>已存在名称或 UID 相同的库元素</translation>
+    </message>
+    <message>
+        <source>Folder could not be deleted because it contains library elements in use</source>
+        <comment>library.folderInUse</comment>
+        <translation>文件夹包含正在使用的库元素，因此无法删除</translation>
+    </message>
+    <message>
+        <source>failed to get folder</source>
+        <comment>library.folderLookupFailed</comment>
+        <translation>无法获取文件夹</translation>
+    </message>
+    <message>
+        <source>folderUid &quot;%1&quot;</source>
+        <comment>library.folderUid</comment>
+        <translation>folderUid“%1”</translation>
+    </message>
+    <message>
+        <source>the library element has connections</source>
+        <comment>library.hasConnections</comment>
+        <translation>库元素正在被使用</translation>
+    </message>
+    <message>
+        <source>no such folder</source>
+        <comment>library.noSuchFolder</comment>
+        <translation>没有这个文件夹</translation>
+    </message>
+    <message>
+        <source>library element could not be found</source>
+        <comment>library.notFound</comment>
+        <translation>未找到库元素</translation>
+    </message>
+    <message>
+        <source>used by dashboards: %1</source>
+        <comment>library.usedByDashboards</comment>
+        <translation>显示它的仪表板：%1</translation>
+    </message>
+    <message>
+        <source>the library element has been changed by someone else</source>
+        <comment>library.versionConflict</comment>
+        <translation>库元素已被他人修改</translation>
+    </message>
+    <message>
+        <source>The licence is missing a required field: its id, its URL or one of its dates.</source>
+        <comment>licence.claimsMissing</comment>
+        <translation>许可证缺少此版本所需的内容：id、URL 或某个时间。</translation>
+    </message>
+    <message>
+        <source>The database clock was set back by more than a day. Until it is corrected, the licence is checked against the latest time seen.</source>
+        <comment>licence.clockSetBack</comment>
+        <translation>数据库时钟被回拨超过一天。在恢复正确之前，许可证按它显示过的最晚时间判定。</translation>
+    </message>
+    <message>
+        <source>The licence in [enterprise] %1 is ignored: %2</source>
+        <comment>licence.configuredIgnored</comment>
+        <translation>未使用 [enterprise] %1 中的许可证：%2</translation>
+    </message>
+    <message>
+        <source>Set it to the licence that the vendor issued for this URL, or remove the setting. The installed licence is not affected.</source>
+        <comment>licence.configuredIgnoredAdvice</comment>
+        <translation>请将其设为供应商为此 URL 签发的许可证，或删除该设置。已安装的许可证不受影响。</translation>
+    </message>
+    <message>
+        <source>The licence expired on %1.</source>
+        <comment>licence.expired</comment>
+        <translation>许可证已于 %1 到期。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be read: %2</source>
+        <comment>licence.fileUnreadable</comment>
+        <translation>无法读取“%1”：%2</translation>
+    </message>
+    <message>
+        <source>The history of active users requires a valid licence.</source>
+        <comment>licence.historyNeedsLicence</comment>
+        <translation>活跃用户历史需要有效的许可证。</translation>
+    </message>
+    <message>
+        <source>The URL of this installation changed from %1 to %2. Its licence remains valid until %3.</source>
+        <comment>licence.installationRenamed</comment>
+        <translation>此安装的 URL 已从 %1 改为 %2。其许可证在 %3 之前仍然有效。</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid public key: expected 43 characters, as printed by &quot;metrics-dashboard-licence public-key&quot;</source>
+        <comment>licence.invalidPublicKey</comment>
+        <translation>%1 不是有效的公钥：应为“metrics-dashboard-licence public-key”输出的 43 个字符</translation>
+    </message>
+    <message>
+        <source>Not a valid request file: expected the file saved by the console or returned by GET /api/licensing/request.</source>
+        <comment>licence.invalidRequestFile</comment>
+        <translation>这不是申请文件：应为控制台保存的文件，或 GET /api/licensing/request 的结果。</translation>
+    </message>
+    <message>
+        <source>&quot;for&quot; in the request is &quot;%1&quot;: expected a URL such as https://metrics.example.org/</source>
+        <comment>licence.invalidRequestUrl</comment>
+        <translation>申请中的“for”为“%1”：应为形如 https://metrics.example.org/ 的 URL</translation>
+    </message>
+    <message>
+        <source>The licence was modified after it was signed, or is incomplete.</source>
+        <comment>licence.invalidSignature</comment>
+        <translation>该许可证在签名后被修改过，或不完整。</translation>
+    </message>
+    <message>
+        <source>Not a valid licence: expected the text from the vendor, which has three parts separated by dots.</source>
+        <comment>licence.malformed</comment>
+        <translation>这不是许可证：应为供应商发来的文本，由点号分隔的三部分组成。</translation>
+    </message>
+    <message>
+        <source>No issuer key is trusted, so no licence can be used. Add the issuer&apos;s public key to [enterprise] license_public_keys on every node and restart it.</source>
+        <comment>licence.noTrustedKey</comment>
+        <translation>没有受信任的签发者密钥，因此无法使用任何许可证。请在每个节点的 [enterprise] license_public_keys 中添加签发者的公钥并重启。</translation>
+    </message>
+    <message>
+        <source>The licence status differs between nodes.</source>
+        <comment>licence.nodesDisagree</comment>
+        <translation>各节点的许可证状态不一致。</translation>
+    </message>
+    <message>
+        <source>The console&apos;s Licence page shows the status of each node. Give all nodes the same root_url and [enterprise] license_public_keys.</source>
+        <comment>licence.nodesDisagreeAdvice</comment>
+        <translation>控制台的“许可证”页面显示每个节点的状态。请为所有节点设置相同的 root_url 和 [enterprise] license_public_keys。</translation>
+    </message>
+    <message>
+        <source>No licence is installed</source>
+        <comment>licence.noneInstalled</comment>
+        <translation>未安装许可证</translation>
     </message>
     <message>
         <source>No licence is installed. Dashboards and alerts work without one.</source>
+        <comment>licence.noneInstalledNotice</comment>
         <translation>未安装许可证。仪表板和告警无需许可证即可使用。</translation>
     </message>
     <message>
+        <source>The licence is not valid before %1.</source>
+        <comment>licence.notYetValid</comment>
+        <translation>许可证于 %1 生效。</translation>
+    </message>
+    <message>
+        <source>The installed licence was issued later than this one. To go back to this one, remove the installed licence first.</source>
+        <comment>licence.olderThanInstalled</comment>
+        <translation>现行许可证的签发时间晚于此许可证。要换回此许可证，请先移除现行的。</translation>
+    </message>
+    <message>
+        <source>expected a public key, as printed by &quot;metrics-dashboard-licence public-key&quot;, got a private key</source>
+        <comment>licence.privateKeyGiven</comment>
+        <translation>应为“metrics-dashboard-licence public-key”输出的公钥，而不是私钥</translation>
+    </message>
+    <message>
+        <source>Send a request file to the vendor, and install the licence that you receive. Dashboards and alerts are not affected.</source>
+        <comment>licence.renewAdvice</comment>
+        <translation>请将申请文件发给供应商，并安装其答复。无论如何，仪表板和告警都会继续运行。</translation>
+    </message>
+    <message>
+        <source>Install another licence, or remove this one. Dashboards and alerts are not affected.</source>
+        <comment>licence.replaceAdvice</comment>
+        <translation>请安装其他许可证或移除此许可证。无论如何，仪表板和告警都会继续运行。</translation>
+    </message>
+    <message>
+        <source>The request was modified, or the licence that it refers to was not signed with this key.</source>
+        <comment>licence.requestModified</comment>
+        <translation>申请已被改动，或其中所指的许可证不是用此密钥签名的。</translation>
+    </message>
+    <message>
+        <source>The licence cannot be read: it was modified or is incomplete.</source>
+        <comment>licence.unreadable</comment>
+        <translation>无法读取许可证：它已被改动或不完整。</translation>
+    </message>
+    <message>
+        <source>The licence is not signed with a trusted key. Add the issuer&apos;s public key to [enterprise] license_public_keys.</source>
+        <comment>licence.untrustedKey</comment>
+        <translation>该许可证不是由本程序信任的密钥签名的。请将签发者的公钥添加到 [enterprise] license_public_keys。</translation>
+    </message>
+    <message>
+        <source>The licence is valid until %1.</source>
+        <comment>licence.validUntil</comment>
+        <translation>许可证有效期至 %1。</translation>
+    </message>
+    <message>
+        <source>The licence is for %1, but this installation is %2 ([server] root_url).</source>
+        <comment>licence.wrongInstallation</comment>
+        <translation>该许可证属于 %1，而此安装是 %2（[server] root_url）。</translation>
+    </message>
+    <message>
+        <source>instance is &quot;%1&quot;: expected the URL of this installation, %2</source>
+        <comment>licence.wrongInstance</comment>
+        <translation>instance 为“%1”：应为此安装的 URL %2</translation>
+    </message>
+    <message>
+        <source>This licence is not for this product.</source>
+        <comment>licence.wrongProduct</comment>
+        <translation>这不是本产品的许可证。</translation>
+    </message>
+    <message>
+        <source>already subscribed</source>
+        <comment>live.alreadySubscribed</comment>
+        <translation>已订阅</translation>
+    </message>
+    <message>
+        <source>member of the channel&apos;s organisation</source>
+        <comment>live.channelOrgMember</comment>
+        <translation>频道所属组织的成员</translation>
+    </message>
+    <message>
+        <source>expected a dashboard channel</source>
+        <comment>live.dashboardChannelRequired</comment>
+        <translation>应为仪表板的频道</translation>
+    </message>
+    <message>
+        <source>the dashboard was deleted and created again</source>
+        <comment>live.dashboardRecreated</comment>
+        <translation>仪表板已被重新创建</translation>
+    </message>
+    <message>
+        <source>Live is disabled: [live] max_connections is 0</source>
+        <comment>live.disabled</comment>
+        <translation>实时消息已关闭：[live] max_connections 为 0</translation>
+    </message>
+    <message>
+        <source>Info is not supported for this channel</source>
+        <comment>live.infoUnsupported</comment>
+        <translation>此频道不支持查看信息</translation>
+    </message>
+    <message>
+        <source>invalid channel ID</source>
+        <comment>live.invalidChannel</comment>
+        <translation>频道 ID 无效</translation>
+    </message>
+    <message>
+        <source>gf_live_frame_format is &quot;%1&quot;: expected labels_column or wide</source>
+        <comment>live.invalidFrameFormat</comment>
+        <translation>gf_live_frame_format 为“%1”：应为 labels_column 或 wide</translation>
+    </message>
+    <message>
+        <source>the server is too busy</source>
+        <comment>live.serverBusy</comment>
+        <translation>服务器太忙</translation>
+    </message>
+    <message>
+        <source>too many subscriptions</source>
+        <comment>live.tooManySubscriptions</comment>
+        <translation>订阅过多</translation>
+    </message>
+    <message>
+        <source>expected a channel grafana/dashboard/uid/…, grafana/broadcast/… or stream/…</source>
+        <comment>live.unknownChannel</comment>
+        <translation>应为频道 grafana/dashboard/uid/…、grafana/broadcast/… 或 stream/…</translation>
+    </message>
+    <message>
+        <source>Query %1: expr is empty: expected a LogQL expression</source>
+        <comment>loki.exprEmpty</comment>
+        <translation>查询 %1：expr 为空：应为 LogQL 表达式</translation>
+    </message>
+    <message>
+        <source>Data source successfully connected.</source>
+        <comment>loki.healthy</comment>
+        <translation>已成功连接数据源。</translation>
+    </message>
+    <message>
+        <source>Variable query: expected label_names(), label_values(label) or label_values({…}, label)</source>
+        <comment>loki.invalidVariableQuery</comment>
+        <translation>变量的查询：应为 label_names()、label_values(label) 或 label_values({…}, label)</translation>
+    </message>
+    <message>
+        <source>Variable query: expected type 0 (label names), or type 1 with a label</source>
+        <comment>loki.invalidVariableType</comment>
+        <translation>变量的查询：应为 type 0（标签名称），或带有标签的 type 1</translation>
+    </message>
+    <message>
+        <source>Only the first 5,000 lines are shown.</source>
+        <comment>loki.linesTruncated</comment>
+        <translation>仅显示前 5,000 行。</translation>
+    </message>
+    <message>
+        <source>The node has reached its memory limit ([memory] node_limit_mb): try again later</source>
+        <comment>memory.nodeLimit</comment>
+        <translation>节点目前没有可用于此操作的内存（[memory] node_limit_mb）：请重试</translation>
+    </message>
+    <message>
+        <source>The request needs more than %1 MiB of memory ([memory] request_limit_mb): query less data</source>
+        <comment>memory.requestLimit</comment>
+        <translation>所需内存超过 %1 MiB（[memory] request_limit_mb）：请减少数据量</translation>
+    </message>
+    <message>
+        <source>%1 closed the connection or returned an invalid HTTP response</source>
+        <comment>net.connectionClosed</comment>
+        <translation>%1中断了连接，或其响应不是有效的 HTTP</translation>
+    </message>
+    <message>
+        <source>header &quot;%1&quot;: expected a name without &apos;:&apos; and a single-line value</source>
+        <comment>net.invalidHeader</comment>
+        <translation>请求头“%1”：应为不含“:”的名称和单行的值</translation>
+    </message>
+    <message>
+        <source>expected a URL that starts with http://, https:// or socks5://</source>
+        <comment>net.invalidProxyUrl</comment>
+        <translation>应为以 http://、https:// 或 socks5:// 开头的 URL</translation>
+    </message>
+    <message>
+        <source>%1 returned an invalid HTTP response</source>
+        <comment>net.invalidResponse</comment>
+        <translation>%1的响应不是有效的 HTTP</translation>
+    </message>
+    <message>
+        <source>The node is stopping</source>
+        <comment>net.nodeStopping</comment>
+        <translation>节点正在停止</translation>
+    </message>
+    <message>
+        <source>Out of memory</source>
+        <comment>net.outOfMemory</comment>
+        <translation>内存不足</translation>
+    </message>
+    <message>
+        <source>The request was cancelled</source>
+        <comment>net.requestCancelled</comment>
+        <translation>请求已取消</translation>
+    </message>
+    <message>
+        <source>The request could not be started</source>
+        <comment>net.requestNotStarted</comment>
+        <translation>无法发起请求</translation>
+    </message>
+    <message>
+        <source>The server</source>
+        <comment>net.theServer</comment>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>%1 did not respond within %2 s</source>
+        <comment>net.timeout</comment>
+        <translation>%1未在 %2 秒内响应</translation>
+    </message>
+    <message>
+        <source>TLS certificate error: check the CA certificate, server name, client certificate and key</source>
+        <comment>net.tlsFailed</comment>
+        <translation>TLS 证书不匹配：请检查 CA 证书、服务器名称、客户端证书和密钥</translation>
+    </message>
+    <message>
+        <source>unknown host</source>
+        <comment>net.unknownHost</comment>
+        <translation>未知主机</translation>
+    </message>
+    <message>
+        <source>unknown proxy host</source>
+        <comment>net.unknownProxyHost</comment>
+        <translation>代理的主机未知</translation>
+    </message>
+    <message>
+        <source>%1 could not be reached</source>
+        <comment>net.unreachable</comment>
+        <translation>无法连接%1</translation>
+    </message>
+    <message>
+        <source>%1 via proxy %2:%3</source>
+        <comment>net.viaProxy</comment>
+        <translation>%1（经代理 %2:%3）</translation>
+    </message>
+    <message>
+        <source>%1 stopped unexpectedly.</source>
+        <comment>nodes.crashed</comment>
+        <translation>%1 意外停止。</translation>
+    </message>
+    <message>
+        <source>The database was unavailable for %1.</source>
+        <comment>nodes.databaseOutage</comment>
+        <translation>数据库曾不可用 %1。</translation>
+    </message>
+    <message>
+        <source>%1 drained %2.</source>
+        <comment>nodes.drained</comment>
+        <translation>%1 排空了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has sent no heartbeat for 15 s.</source>
+        <comment>nodes.heartbeatLost</comment>
+        <translation>%1 已有 15 秒未发送心跳。</translation>
+    </message>
+    <message>
+        <source>%1 is sending heartbeats again.</source>
+        <comment>nodes.heartbeatResumed</comment>
+        <translation>%1 已恢复发送心跳。</translation>
+    </message>
+    <message>
+        <source>%1 had the identity of another running node and was given a new one.</source>
+        <comment>nodes.identityReplaced</comment>
+        <translation>%1 与另一个运行中的节点身份相同，已获得新身份。</translation>
+    </message>
+    <message>
+        <source>level is &quot;%1&quot;, expected debug, info, warn or error</source>
+        <comment>nodes.invalidLogLevel</comment>
+        <translation>level 为“%1”，应为 debug、info、warn 或 error</translation>
+    </message>
+    <message>
+        <source>names has %1 entries, expected 1 to %2 metric names such as md_up, separated by commas</source>
+        <comment>nodes.invalidMetricCount</comment>
+        <translation>names 有 %1 个名称，应为 1 到 %2 个以逗号分隔的指标，例如 md_up</translation>
+    </message>
+    <message>
+        <source>step is &quot;%1&quot;, expected a duration of at least 1s that results in at most %2 points</source>
+        <comment>nodes.invalidStep</comment>
+        <translation>step 为“%1”，应为至少 1s 且产生的点数不超过 %2 的时长</translation>
+    </message>
+    <message>
+        <source>Job &quot;%1&quot; not found</source>
+        <comment>nodes.jobNotFound</comment>
+        <translation>未找到任务“%1”</translation>
+    </message>
+    <message>
+        <source>Job &quot;%1&quot; is running on %2</source>
+        <comment>nodes.jobRunning</comment>
+        <translation>任务“%1”正在 %2 上运行</translation>
+    </message>
+    <message>
+        <source>%1 took over %2.</source>
+        <comment>nodes.leaseTakenOver</comment>
+        <translation>%1 接管了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 installed a licence for %2.</source>
+        <comment>nodes.licenceInstalled</comment>
+        <translation>%1 安装了授予 %2 的许可证。</translation>
+    </message>
+    <message>
+        <source>%1 removed the licence.</source>
+        <comment>nodes.licenceRemoved</comment>
+        <translation>%1 移除了许可证。</translation>
+    </message>
+    <message>
+        <source>%1 did not respond: it is busy, disconnected, or runs an older release.</source>
+        <comment>nodes.namedNoResponse</comment>
+        <translation>%1 没有响应：它繁忙、失联或版本较旧。</translation>
+    </message>
+    <message>
+        <source>The node did not respond: it is busy, disconnected, or runs an older release.</source>
+        <comment>nodes.noResponse</comment>
+        <translation>节点没有响应：它正忙、已断开或版本较旧。</translation>
+    </message>
+    <message>
+        <source>Node &quot;%1&quot; not found</source>
+        <comment>nodes.notFound</comment>
+        <translation>未找到节点“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a number from %3 to %4</source>
+        <comment>nodes.parameterOutOfRange</comment>
+        <translation>%1 为“%2”，应为 %3 到 %4 之间的数字</translation>
+    </message>
+    <message>
+        <source>query is &quot;%1&quot;, expected the id of a query that is running on this node</source>
+        <comment>nodes.queryNotRunning</comment>
+        <translation>query 为“%1”，应为仍在此节点上运行的查询的 id</translation>
+    </message>
+    <message>
+        <source>%1 restarted (%2) after it stopped unexpectedly.</source>
+        <comment>nodes.restartedAfterCrash</comment>
+        <translation>%1 在意外停止后已重启（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 resumed %2.</source>
+        <comment>nodes.resumed</comment>
+        <translation>%1 恢复了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is removing the parts of the schema that only releases before %2 need.</source>
+        <comment>nodes.schemaCleanup</comment>
+        <translation>%1 正在移除仅 %2 之前的版本需要的架构部分。</translation>
+    </message>
+    <message>
+        <source>%1 created schema version %2.</source>
+        <comment>nodes.schemaCreated</comment>
+        <translation>%1 创建了架构版本 %2。</translation>
+    </message>
+    <message>
+        <source>%1 migrated the schema from version %2 to %3.</source>
+        <comment>nodes.schemaMigrated</comment>
+        <translation>%1 已将架构从版本 %2 迁移到 %3。</translation>
+    </message>
+    <message>
+        <source>A session of %1 was revoked: an outdated session token was used from %2, so the cookie may have been stolen.</source>
+        <comment>nodes.sessionTokenReused</comment>
+        <translation>%1 的一个会话已被终止：收到了来自 %2 的该会话的旧令牌，Cookie 可能已被他人复制。</translation>
+    </message>
+    <message>
+        <source>%1 was shut down.</source>
+        <comment>nodes.shutDown</comment>
+        <translation>%1 已关闭。</translation>
+    </message>
+    <message>
+        <source>%1 started (%2).</source>
+        <comment>nodes.started</comment>
+        <translation>%1 已启动（%2）。</translation>
+    </message>
+    <message>
+        <source>names contains &quot;%1&quot;, expected node metrics such as md_up</source>
+        <comment>nodes.unknownMetric</comment>
+        <translation>names 含有“%1”，应为节点的关键指标，例如 md_up</translation>
+    </message>
+    <message>
+        <source>%1 is %2; expected a node that is ready or draining</source>
+        <comment>nodes.wrongState</comment>
+        <translation>%1 的状态为 %2；应为已就绪或正在排空的节点</translation>
+    </message>
+    <message>
+        <source>it had already been delivered</source>
+        <comment>notifications.alreadyDelivered</comment>
+        <translation>此前已送达</translation>
+    </message>
+    <message>
+        <source>the notification has already been retried or delivered</source>
+        <comment>notifications.alreadyRetried</comment>
+        <translation>该通知已重试或已送达</translation>
+    </message>
+    <message>
+        <source>Attempt %1 failed, and it will be retried: %2.</source>
+        <comment>notifications.attemptFailed</comment>
+        <translation>第 %1 次尝试失败，将会重试：%2。</translation>
+    </message>
+    <message>
+        <source>Node %1 created it as the fallback for %2.</source>
+        <comment>notifications.createdAsFallback</comment>
+        <translation>节点 %1 将其创建为 %2 的备用通知。</translation>
+    </message>
+    <message>
+        <source>Node %1 created it because the alert group had changed: %2 firing, %3 resolved.</source>
+        <comment>notifications.createdForChange</comment>
+        <translation>节点 %1 创建了它，因为告警分组发生了变化：%2 个触发，%3 个恢复。</translation>
+    </message>
+    <message>
+        <source>Node %1 created it because an alert was firing that had not been notified yet.</source>
+        <comment>notifications.createdForFiring</comment>
+        <translation>节点 %1 创建了它，因为有尚未通知的告警正在触发。</translation>
+    </message>
+    <message>
+        <source>Node %1 created it because alerts were still firing after the repeat interval.</source>
+        <comment>notifications.createdForRepeat</comment>
+        <translation>节点 %1 创建了它，因为重复间隔过后告警仍在触发。</translation>
+    </message>
+    <message>
+        <source>Node %1 created it because its alerts had resolved.</source>
+        <comment>notifications.createdForResolved</comment>
+        <translation>节点 %1 创建了它，因为其告警已恢复。</translation>
+    </message>
+    <message>
+        <source>Node %1 created it to test the contact point.</source>
+        <comment>notifications.createdForTest</comment>
+        <translation>节点 %1 为测试联络点而创建了它。</translation>
+    </message>
+    <message>
+        <source>the database is unavailable</source>
+        <comment>notifications.databaseUnavailable</comment>
+        <translation>数据库不可用</translation>
+    </message>
+    <message>
+        <source>the database cannot be reached</source>
+        <comment>notifications.databaseUnreachable</comment>
+        <translation>无法连接数据库</translation>
+    </message>
+    <message>
+        <source>delivered after another node had taken over</source>
+        <comment>notifications.deliveredAfterTakeover</comment>
+        <translation>在另一个节点接管之后送达</translation>
+    </message>
+    <message>
+        <source>Node %1 delivered it on attempt %2.</source>
+        <comment>notifications.deliveredOnAttempt</comment>
+        <translation>节点 %1 在第 %2 次尝试时将其送达。</translation>
+    </message>
+    <message>
+        <source>only a failed notification can be dismissed, and this one is in state &quot;%1&quot;</source>
+        <comment>notifications.dismissNeedsFailure</comment>
+        <translation>只有失败的通知可以忽略，而此通知的状态为“%1”</translation>
+    </message>
+    <message>
+        <source>It was dropped before delivery, because the alert group had changed.</source>
+        <comment>notifications.dropped</comment>
+        <translation>它在送达前被丢弃，因为告警分组发生了变化。</translation>
+    </message>
+    <message>
+        <source>It failed permanently: %1.</source>
+        <comment>notifications.failedPermanently</comment>
+        <translation>它已永久失败：%1。</translation>
+    </message>
+    <message>
+        <source>%1 dismissed the failure.</source>
+        <comment>notifications.failureDismissed</comment>
+        <translation>%1 忽略了该失败。</translation>
+    </message>
+    <message>
+        <source>an alert that this notification reports as resolved is firing again</source>
+        <comment>notifications.firingAgain</comment>
+        <translation>此通知报告为已恢复的某个告警再次触发</translation>
+    </message>
+    <message>
+        <source>the alert group has changed since this notification was created</source>
+        <comment>notifications.groupChanged</comment>
+        <translation>此通知创建后告警分组已发生变化</translation>
+    </message>
+    <message>
+        <source>this node is too busy to render images</source>
+        <comment>notifications.imageNodeBusy</comment>
+        <translation>此节点太忙，无法生成图片</translation>
+    </message>
+    <message>
+        <source>image not found: alert images are kept for 7 days</source>
+        <comment>notifications.imageNotFound</comment>
+        <translation>没有这张图片：告警图片只保留 7 天</translation>
+    </message>
+    <message>
+        <source>the integration was removed from its contact point</source>
+        <comment>notifications.integrationRemoved</comment>
+        <translation>该集成已从其联络点中移除</translation>
+    </message>
+    <message>
+        <source>cursor is &quot;%1&quot;, expected the value of &quot;next&quot; from the previous page</source>
+        <comment>notifications.invalidCursor</comment>
+        <translation>cursor 为“%1”，应为前一页中“next”的值</translation>
+    </message>
+    <message>
+        <source>%1 marked it as delivered</source>
+        <comment>notifications.markedDelivered</comment>
+        <translation>%1 将其标记为已送达</translation>
+    </message>
+    <message>
+        <source>a newer notification of this alert group has been delivered</source>
+        <comment>notifications.newerDelivered</comment>
+        <translation>此告警分组已有更新的通知送达</translation>
+    </message>
+    <message>
+        <source>A newer notification of this alert group has been delivered since.</source>
+        <comment>notifications.newerDeliveredSince</comment>
+        <translation>此后该告警分组已有更新的通知送达。</translation>
+    </message>
+    <message>
+        <source>an alert in this notification is no longer firing</source>
+        <comment>notifications.noLongerFiring</comment>
+        <translation>此通知中的某个告警已不再触发</translation>
+    </message>
+    <message>
+        <source>the node stopped, hung or lost its database connection before delivery</source>
+        <comment>notifications.nodeLostBeforeDelivery</comment>
+        <translation>节点在投递之前停止、挂起或断开了数据库连接</translation>
+    </message>
+    <message>
+        <source>the node stopped, hung or lost its database connection during delivery</source>
+        <comment>notifications.nodeLostDuringDelivery</comment>
+        <translation>节点在投递期间停止、挂起或断开了数据库连接</translation>
+    </message>
+    <message>
+        <source>notification not found</source>
+        <comment>notifications.notFound</comment>
+        <translation>未找到通知</translation>
+    </message>
+    <message>
+        <source>delivery status unknown; not retried (at_most_once)</source>
+        <comment>notifications.notRetriedAtMostOnce</comment>
+        <translation>投递状态未知；不重试（at_most_once）</translation>
+    </message>
+    <message>
+        <source>only notifications about alerts can be retried</source>
+        <comment>notifications.notRetryable</comment>
+        <translation>只有告警通知可以重试</translation>
+    </message>
+    <message>
+        <source>It was not sent, because %1.</source>
+        <comment>notifications.notSent</comment>
+        <translation>它未被发送，因为%1。</translation>
+    </message>
+    <message>
+        <source>It was not sent, because the contact point was in shadow mode.</source>
+        <comment>notifications.notSentInShadowMode</comment>
+        <translation>它未被发送，因为联络点处于影子模式。</translation>
+    </message>
+    <message>
+        <source>nothing to send with the integration&apos;s settings</source>
+        <comment>notifications.nothingToSend</comment>
+        <translation>按其设置，没有需要发送的内容</translation>
+    </message>
+    <message>
+        <source>The receiver may get a duplicate with the same key, because attempt %1 by node %2 may have arrived: %3.</source>
+        <comment>notifications.possibleDuplicate</comment>
+        <translation>接收方可能收到键相同的重复通知，因为节点 %2 的第 %1 次尝试可能已送达：%3。</translation>
+    </message>
+    <message>
+        <source>It is queued for its first attempt.</source>
+        <comment>notifications.queued</comment>
+        <translation>它正在排队等待首次尝试。</translation>
+    </message>
+    <message>
+        <source>The receiver got it %1 times, with the same key.</source>
+        <comment>notifications.receivedRepeatedly</comment>
+        <translation>接收方以相同的键收到了 %1 次。</translation>
+    </message>
+    <message>
+        <source>It was recorded as delivered afterwards.</source>
+        <comment>notifications.recordedDelivered</comment>
+        <translation>它事后被记录为已送达。</translation>
+    </message>
+    <message>
+        <source>only a failed notification can be retried, and this one is in state &quot;%1&quot;</source>
+        <comment>notifications.retryNeedsFailure</comment>
+        <translation>只有失败的通知可以重试，而此通知的状态为“%1”</translation>
+    </message>
+    <message>
+        <source>%1 requested a retry</source>
+        <comment>notifications.retryRequested</comment>
+        <translation>%1 请求了重试</translation>
+    </message>
+    <message>
+        <source>Node %1 is sending it.</source>
+        <comment>notifications.sending</comment>
+        <translation>节点 %1 正在发送它。</translation>
+    </message>
+    <message>
+        <source>the notification is in state &quot;%1&quot;, expected &quot;unknown&quot;</source>
+        <comment>notifications.stateNotUnknown</comment>
+        <translation>通知的状态为“%1”，应为“unknown”</translation>
+    </message>
+    <message>
+        <source>Its delivery status is unknown. It is not retried automatically, because the integration delivers at most once.</source>
+        <comment>notifications.statusUnknown</comment>
+        <translation>其投递状态未知。由于该集成最多投递一次，不会自动重试。</translation>
+    </message>
+    <message>
+        <source>a newer notification of this alert group has replaced this one</source>
+        <comment>notifications.superseded</comment>
+        <translation>此告警分组中更新的通知已取代此通知</translation>
+    </message>
+    <message>
+        <source>Node %1 took over, because node %2 did not finish in time.</source>
+        <comment>notifications.takenOver</comment>
+        <translation>节点 %1 已接管，因为节点 %2 未能按时完成。</translation>
+    </message>
+    <message>
+        <source>User is already member of this organization</source>
+        <comment>orgs.alreadyMember</comment>
+        <translation>用户已是此组织的成员</translation>
+    </message>
+    <message>
+        <source>Can not delete org for current user</source>
+        <comment>orgs.deleteCurrent</comment>
+        <translation>无法删除您当前所在的组织</translation>
+    </message>
+    <message>
+        <source>Failed to delete organization. ID not found</source>
+        <comment>orgs.deleteNotFound</comment>
+        <translation>无法删除组织：未找到该 ID</translation>
+    </message>
+    <message>
+        <source>%1 must have at most %2 characters</source>
+        <comment>orgs.fieldTooLong</comment>
+        <translation>%1 最多 %2 个字符</translation>
+    </message>
+    <message>
+        <source>name must have 1 to %1 characters</source>
+        <comment>orgs.invalidNameLength</comment>
+        <translation>名称必须为 1 到 %1 个字符</translation>
+    </message>
+    <message>
+        <source>Cannot remove last organization admin</source>
+        <comment>orgs.lastAdminRemoval</comment>
+        <translation>不能移除组织的最后一名管理员</translation>
+    </message>
+    <message>
+        <source>Cannot change role so that there is no organization admin left</source>
+        <comment>orgs.lastAdminRole</comment>
+        <translation>无法更改角色：组织必须至少保留一名管理员</translation>
+    </message>
+    <message>
+        <source>Organization name taken</source>
+        <comment>orgs.nameTaken</comment>
+        <translation>组织名称已被占用</translation>
+    </message>
+    <message>
+        <source>Organization not found</source>
+        <comment>orgs.notFound</comment>
+        <translation>未找到组织</translation>
+    </message>
+    <message>
+        <source>Cannot assign a role higher than user&apos;s role</source>
+        <comment>orgs.roleTooHigh</comment>
+        <translation>不能分配高于自身角色的角色</translation>
+    </message>
+    <message>
+        <source>The annotations &quot;%1&quot; could not be loaded: %2</source>
+        <comment>panels.annotationQueryFailed</comment>
+        <translation>无法加载标注“%1”：%2</translation>
+    </message>
+    <message>
+        <source>Some annotations could not be loaded.</source>
+        <comment>panels.annotationsFailed</comment>
+        <translation>部分标注无法加载。</translation>
+    </message>
+    <message>
+        <source>A bar chart needs a numeric field and a string or time field</source>
+        <comment>panels.barChartFields</comment>
+        <translation>柱状图需要数值，以及用作类别轴的文本或时间</translation>
+    </message>
+    <message>
+        <source>The values cannot be sorted into buckets: %1</source>
+        <comment>panels.bucketingFailed</comment>
+        <translation>无法统计这些值：%1</translation>
+    </message>
+    <message>
+        <source>Each candle represents %1 rows.</source>
+        <comment>panels.candlesAggregated</comment>
+        <translation>每根 K 线代表 %1 行数据。</translation>
+    </message>
+    <message>
+        <source>A candlestick chart needs a time field and a price field</source>
+        <comment>panels.candlestickFields</comment>
+        <translation>K 线图需要时间和价格</translation>
+    </message>
+    <message>
+        <source>The canvas has no elements</source>
+        <comment>panels.canvasEmpty</comment>
+        <translation>画布中没有元素</translation>
+    </message>
+    <message>
+        <source>Icons and figures are drawn as plain shapes, images are not loaded, and buttons are inactive.</source>
+        <comment>panels.canvasSimplified</comment>
+        <translation>图标和图形以简单形状绘制，图片不会加载，按钮不会发起调用。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 categories are shown.</source>
+        <comment>panels.categoriesLimited</comment>
+        <translation>仅显示 %2 个类别中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 columns are shown.</source>
+        <comment>panels.columnsLimited</comment>
+        <translation>仅显示 %2 列中的前 %1 列。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 connections are shown.</source>
+        <comment>panels.connectionsLimited</comment>
+        <translation>仅显示 %2 条连线中的前 %1 条。</translation>
+    </message>
+    <message>
+        <source>dashboard is missing: expected the JSON of a dashboard</source>
+        <comment>panels.dashboardMissing</comment>
+        <translation>缺少 dashboard：应为仪表板的 JSON</translation>
+    </message>
+    <message>
+        <source>The data of this panel may be incomplete.</source>
+        <comment>panels.dataIncomplete</comment>
+        <translation>此面板的数据可能不完整。</translation>
+    </message>
+    <message>
+        <source>Some of this panel&apos;s data could not be read.</source>
+        <comment>panels.dataPartlyUnreadable</comment>
+        <translation>无法读取此面板的部分数据。</translation>
+    </message>
+    <message>
+        <source>Data source not found: %1</source>
+        <comment>panels.dataSourceNotFound</comment>
+        <translation>未找到数据源：%1</translation>
+    </message>
+    <message>
+        <source>The query is for data sources of type %1, but its data source is of type %2.</source>
+        <comment>panels.dataSourceTypeMismatch</comment>
+        <translation>此查询适用于 %1 类型的数据源，但其数据源的类型是 %2。</translation>
+    </message>
+    <message>
+        <source>This version cannot query data sources of type %1.</source>
+        <comment>panels.dataSourceUnsupported</comment>
+        <translation>当前版本无法查询 %1 类型的数据源。</translation>
+    </message>
+    <message>
+        <source>The data of this panel could not be read.</source>
+        <comment>panels.dataUnreadable</comment>
+        <translation>无法读取此面板的数据。</translation>
+    </message>
+    <message>
+        <source>Downsampled from %1 points per series to the minimum and maximum for each pixel.</source>
+        <comment>panels.downsampled</comment>
+        <translation>每个序列有 %1 个数据点，仅显示每个像素内的最小值和最大值。</translation>
+    </message>
+    <message>
+        <source>The series have too many distinct timestamps to show every point. The minimum and maximum of short intervals are shown.</source>
+        <comment>panels.downsampledByInterval</comment>
+        <translation>各序列的时间点过多，无法逐点显示：仅显示每一小段内的最小值和最大值。</translation>
+    </message>
+    <message>
+        <source>For rows with the same x value, only the last is shown. An XY chart shows them all.</source>
+        <comment>panels.duplicateX</comment>
+        <translation>x 相同的行仅显示最后一行。XY 图可显示全部。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 edges are shown.</source>
+        <comment>panels.edgesLimited</comment>
+        <translation>仅显示 %2 条边中的前 %1 条。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 elements are shown.</source>
+        <comment>panels.elementsLimited</comment>
+        <translation>仅显示 %2 个元素中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>no field is named &quot;%1&quot;</source>
+        <comment>panels.fieldNotFound</comment>
+        <translation>没有名为“%1”的字段</translation>
+    </message>
+    <message>
+        <source>Ad hoc filters are not applied to data sources of type %1.</source>
+        <comment>panels.filtersUnsupported</comment>
+        <translation>筛选条件不会应用于 %1 类型的数据源。</translation>
+    </message>
+    <message>
+        <source>The first %1 rows are shown.</source>
+        <comment>panels.firstRowsShown</comment>
+        <translation>仅显示前 %1 行。</translation>
+    </message>
+    <message>
+        <source>The first %1 series are shown.</source>
+        <comment>panels.firstSeriesShown</comment>
+        <translation>仅显示前 %1 个序列。</translation>
+    </message>
+    <message>
+        <source>This visualization shows %1 of %2 frames. Use a table to see the others, or combine them with a transformation.</source>
+        <comment>panels.framesLimited</comment>
+        <translation>此可视化显示 %2 个数据帧中的 %1 个。请用表格查看其余数据帧，或用转换将它们合并。</translation>
+    </message>
+    <message>
+        <source>A histogram needs a numeric field</source>
+        <comment>panels.histogramFields</comment>
+        <translation>直方图需要数值</translation>
+    </message>
+    <message>
+        <source>Filter: expected %1, got &quot;%2&quot;</source>
+        <comment>panels.invalidFilter</comment>
+        <translation>筛选条件：应为 %1，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s relative time (timeFrom) &quot;%1&quot; is ignored: expected a value such as 6h, now/d or now-2y/y.</source>
+        <comment>panels.invalidRelativeTime</comment>
+        <translation>未应用面板的相对时间（timeFrom）“%1”：应形如 6h、now/d 或 now-2y/y。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; for &quot;%2&quot; of type &quot;%3&quot;: expected a data source of that type as the substitute for a missing one</source>
+        <comment>panels.invalidSubstitute</comment>
+        <translation>用“%1”代替类型为“%3”的“%2”：应以同类型的数据源代替仪表板所缺的数据源</translation>
+    </message>
+    <message>
+        <source>The panel&apos;s time shift (timeShift) &quot;%1&quot; is ignored: expected a value such as 1d or 1M/M.</source>
+        <comment>panels.invalidTimeShift</comment>
+        <translation>未应用面板的时间偏移（timeShift）“%1”：应形如 1d 或 1M/M。</translation>
+    </message>
+    <message>
+        <source>timezone is %1: expected a name such as Europe/Berlin</source>
+        <comment>panels.invalidTimeZone</comment>
+        <translation>timezone 为 %1：应为形如 Europe/Berlin 的名称</translation>
+    </message>
+    <message>
+        <source>The series cannot be joined: %1</source>
+        <comment>panels.joinFailed</comment>
+        <translation>无法连接这些序列：%1</translation>
+    </message>
+    <message>
+        <source>Layers of type %1 are drawn as markers only.</source>
+        <comment>panels.layerSimplified</comment>
+        <translation>%1 类型的图层仅绘制了地点。</translation>
+    </message>
+    <message>
+        <source>Layers of type %1 are not supported.</source>
+        <comment>panels.layerUnsupported</comment>
+        <translation>不支持 %1 类型的图层。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 layers are shown.</source>
+        <comment>panels.layersLimited</comment>
+        <translation>仅显示 %2 个图层中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lines are shown.</source>
+        <comment>panels.linesLimited</comment>
+        <translation>仅显示 %2 行中的 %1 行。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 places are shown.</source>
+        <comment>panels.locationsLimited</comment>
+        <translation>仅显示 %2 个地点中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>Some of the data is not on the map: %1.</source>
+        <comment>panels.locationsMissing</comment>
+        <translation>部分数据不在地图上：%1。</translation>
+    </message>
+    <message>
+        <source>No row has a location</source>
+        <comment>panels.noLocations</comment>
+        <translation>没有任何一行能在地图上定位</translation>
+    </message>
+    <message>
+        <source>No row has a location: %1</source>
+        <comment>panels.noLocationsWithReason</comment>
+        <translation>没有任何行在地图上有位置：%1</translation>
+    </message>
+    <message>
+        <source>A node graph needs edges with the fields source and target, or nodes with the field id</source>
+        <comment>panels.nodeGraphFields</comment>
+        <translation>节点图需要带 source 和 target 字段的边，或带 id 字段的节点</translation>
+    </message>
+    <message>
+        <source>This node is shutting down: send the request again.</source>
+        <comment>panels.nodeShuttingDown</comment>
+        <translation>此节点正在关闭：请重新发送请求。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 nodes are shown.</source>
+        <comment>panels.nodesLimited</comment>
+        <translation>仅显示 %2 个节点中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>%1 value is not a finite number and is not shown.</source>
+        <comment>panels.nonFiniteValue</comment>
+        <translation>有 %1 个值不是有限数，已略去。</translation>
+    </message>
+    <message>
+        <source>%1 values are not finite numbers and are not shown.</source>
+        <comment>panels.nonFiniteValues</comment>
+        <translation>有 %1 个值不是有限数，已略去。</translation>
+    </message>
+    <message>
+        <source>An option is ignored: %1.</source>
+        <comment>panels.optionIgnored</comment>
+        <translation>已忽略一个选项：%1。</translation>
+    </message>
+    <message>
+        <source>An override is ignored: %1</source>
+        <comment>panels.overrideIgnored</comment>
+        <translation>已略过一项覆盖：%1</translation>
+    </message>
+    <message>
+        <source>Panel &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <comment>panels.panelRepeatLimited</comment>
+        <translation>面板“%1”按 %2 个值重复；仅显示前 %3 个</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 points are shown.</source>
+        <comment>panels.pointsLimited</comment>
+        <translation>仅显示 %2 个点中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>Only the first 2,000,000 points are shown: choose a shorter time range or fewer series.</source>
+        <comment>panels.pointsTruncated</comment>
+        <translation>仅显示前 2,000,000 个数据点：请缩短时间范围或减少序列。</translation>
+    </message>
+    <message>
+        <source>The query results for this dashboard are larger than 256 MiB: choose a shorter time range.</source>
+        <comment>panels.responsesTooLarge</comment>
+        <translation>此仪表板的查询结果超过 256 MiB：请缩短时间范围。</translation>
+    </message>
+    <message>
+        <source>Row &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <comment>panels.rowRepeatLimited</comment>
+        <translation>行“%1”按 %2 个值重复；仅显示前 %3 个</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 rows are shown.</source>
+        <comment>panels.rowsLimited</comment>
+        <translation>仅显示 %2 行中的前 %1 行。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 series are shown.</source>
+        <comment>panels.seriesLimited</comment>
+        <translation>仅显示 %2 个序列中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>The series have no names, so their values are shown.</source>
+        <comment>panels.seriesUnnamed</comment>
+        <translation>序列没有可显示的名称，改为显示其值。</translation>
+    </message>
+    <message>
+        <source>%1; the data is shown as a table.</source>
+        <comment>panels.shownAsTable</comment>
+        <translation>%1；数据以表格形式显示。</translation>
+    </message>
+    <message>
+        <source>The panel whose results this panel uses was not found</source>
+        <comment>panels.sourcePanelNotFound</comment>
+        <translation>此处所用结果的来源面板不存在</translation>
+    </message>
+    <message>
+        <source>Tab &quot;%1&quot; repeats for %2 values; the first %3 are shown</source>
+        <comment>panels.tabRepeatLimited</comment>
+        <translation>选项卡“%1”按 %2 个值重复；仅显示前 %3 个</translation>
+    </message>
+    <message>
+        <source>The data has no time field or no numeric field. Try a table.</source>
+        <comment>panels.timeSeriesFields</comment>
+        <translation>数据中没有可绘制的时间和数值。可尝试用表格显示。</translation>
+    </message>
+    <message>
+        <source>The dashboard has more than %1 panels, including repeats; the rest are not shown</source>
+        <comment>panels.tooMany</comment>
+        <translation>仪表板的面板（含重复生成的）超过 %1 个，其余已略去</translation>
+    </message>
+    <message>
+        <source>panels has %1 entries: at most %2 are accepted</source>
+        <comment>panels.tooManyRequested</comment>
+        <translation>panels 有 %1 项：最多允许 %2 项</translation>
+    </message>
+    <message>
+        <source>Only %1 panels can be shown at once: collapse some rows or select fewer variable values.</source>
+        <comment>panels.tooManyVisible</comment>
+        <translation>一次最多绘制 %1 个面板：请少展开一些行，或少选一些值。</translation>
+    </message>
+    <message>
+        <source>The queries returned data, but none is left after the transformations.</source>
+        <comment>panels.transformedToNothing</comment>
+        <translation>查询返回了数据，但经过转换后没有剩余数据。</translation>
+    </message>
+    <message>
+        <source>A trend needs one numeric field for x and another for y</source>
+        <comment>panels.trendFields</comment>
+        <translation>趋势图需要一个数值字段作为 x，另一个作为 y</translation>
+    </message>
+    <message>
+        <source>A trend needs numeric values in the field %1 for x, and another numeric field for y</source>
+        <comment>panels.trendNamedField</comment>
+        <translation>趋势图需要字段 %1 中的数值作为 x，另一个数值字段作为 y</translation>
+    </message>
+    <message>
+        <source>The panel has no type. For a library panel, the dashboard must include its model.</source>
+        <comment>panels.typeMissing</comment>
+        <translation>面板没有类型。对于库面板，仪表板必须包含其模型。</translation>
+    </message>
+    <message>
+        <source>Panels of type %1 are not supported</source>
+        <comment>panels.typeUnsupported</comment>
+        <translation>不支持 %1 类型的面板</translation>
+    </message>
+    <message>
+        <source>Panels of type %1 are not supported.</source>
+        <comment>panels.typeUnsupportedSentence</comment>
+        <translation>不支持 %1 类型的面板。</translation>
+    </message>
+    <message>
+        <source>Rows with an unknown location are not shown: %1.</source>
+        <comment>panels.unknownLocations</comment>
+        <translation>已略去地点未知的行：%1。</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2 values are shown.</source>
+        <comment>panels.valuesLimited</comment>
+        <translation>仅显示 %2 个值中的前 %1 个。</translation>
+    </message>
+    <message>
+        <source>An XY chart needs numeric x and y values in the same row</source>
+        <comment>panels.xyChartFields</comment>
+        <translation>XY 图需要同一行中有分别作为 x 和 y 的数值</translation>
+    </message>
+    <message>
+        <source>Invalid or expired reset password code</source>
+        <comment>passwordReset.invalidCode</comment>
+        <translation>重置密码的验证码无效或已过期</translation>
+    </message>
+    <message>
+        <source>New password is too short</source>
+        <comment>passwordReset.passwordTooShort</comment>
+        <translation>新密码太短</translation>
+    </message>
+    <message>
+        <source>Too many e-mails were requested, try again in a few minutes</source>
+        <comment>passwordReset.rateLimited</comment>
+        <translation>请求的邮件过多，请几分钟后再试</translation>
+    </message>
+    <message>
+        <source>SMTP not configured, check [smtp] in the configuration</source>
+        <comment>passwordReset.smtpNotConfigured</comment>
+        <translation>未配置 SMTP，请检查配置中的 [smtp]</translation>
+    </message>
+    <message>
+        <source>the role Admin always has the permission Admin</source>
+        <comment>permissions.adminRoleFixed</comment>
+        <translation>管理员角色始终拥有管理权限</translation>
+    </message>
+    <message>
+        <source>a permission needs exactly one of userId, teamId and role</source>
+        <comment>permissions.ambiguousSubject</comment>
+        <translation>权限必须恰好指定 userId、teamId 和 role 中的一项</translation>
+    </message>
+    <message>
+        <source>permission already exists</source>
+        <comment>permissions.exists</comment>
+        <translation>该权限已存在</translation>
+    </message>
+    <message>
+        <source>team %1 does not exist</source>
+        <comment>permissions.teamNotFound</comment>
+        <translation>团队 %1 不存在</translation>
+    </message>
+    <message>
+        <source>user %1 is not a member of this organization</source>
+        <comment>permissions.userNotMember</comment>
+        <translation>用户 %1 不是此组织的成员</translation>
+    </message>
+    <message>
+        <source>expected a duration of at least 1s, such as 5m, got &quot;%1&quot;</source>
+        <comment>playlists.invalidInterval</comment>
+        <translation>应为不小于 1s 的时长（如 5m），实际为“%1”</translation>
+    </message>
+    <message>
+        <source>Playlist not found</source>
+        <comment>playlists.notFound</comment>
+        <translation>未找到播放列表</translation>
+    </message>
+    <message>
+        <source>A playlist with the uid %1 already exists</source>
+        <comment>playlists.uidExists</comment>
+        <translation>已存在 uid 为 %1 的播放列表</translation>
+    </message>
+    <message>
+        <source>The playlist has been changed by someone else</source>
+        <comment>playlists.versionConflict</comment>
+        <translation>播放列表已被他人修改</translation>
+    </message>
+    <message>
+        <source>Plugin not found, no installed plugin with that id</source>
+        <comment>plugins.notFound</comment>
+        <translation>未找到插件，没有安装该 id 的插件</translation>
+    </message>
+    <message>
+        <source>Invalid theme</source>
+        <comment>preferences.invalidTheme</comment>
+        <translation>主题无效</translation>
+    </message>
+    <message>
+        <source>Invalid timezone &quot;%1&quot;: expected utc, browser or a name such as Europe/Berlin</source>
+        <comment>preferences.invalidTimeZone</comment>
+        <translation>时区“%1”无效：应为 utc、browser 或形如 Europe/Berlin 的名称</translation>
+    </message>
+    <message>
+        <source>The data source rejected the credentials (HTTP status %1)</source>
+        <comment>prometheus.credentialsRejected</comment>
+        <translation>数据源拒绝了所提供的凭据（HTTP 状态码 %1）</translation>
+    </message>
+    <message>
+        <source>The data source returned HTTP status %1</source>
+        <comment>prometheus.errorStatus</comment>
+        <translation>数据源返回了 HTTP 状态码 %1</translation>
+    </message>
+    <message>
+        <source>Query %1: expr is empty: expected a PromQL expression</source>
+        <comment>prometheus.exprEmpty</comment>
+        <translation>查询 %1：expr 为空：应为 PromQL 表达式</translation>
+    </message>
+    <message>
+        <source>Successfully queried the Prometheus API.</source>
+        <comment>prometheus.healthy</comment>
+        <translation>已成功查询 Prometheus API。</translation>
+    </message>
+    <message>
+        <source>expected a label, or a selector and a label, got &quot;%1&quot;</source>
+        <comment>prometheus.invalidLabelValues</comment>
+        <translation>应为标签，或者选择器加标签，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>Min step (interval) &quot;%1&quot; is ignored: expected a duration such as 1m.</source>
+        <comment>prometheus.invalidMinStep</comment>
+        <translation>未应用最小步长 (interval)“%1”：应为形如 1m 的时长。</translation>
+    </message>
+    <message>
+        <source>Partial response: some of the data source&apos;s storage nodes did not respond.</source>
+        <comment>prometheus.partialResponse</comment>
+        <translation>结果不完整：数据源的部分存储节点未响应。</translation>
+    </message>
+    <message>
+        <source>The data source redirects to another URL (HTTP status %1): configure the final URL</source>
+        <comment>prometheus.redirected</comment>
+        <translation>数据源重定向到了另一个 URL （HTTP 状态码 %1）：应使用能直接响应的 URL</translation>
+    </message>
+    <message>
+        <source>Only the first %1 rows are shown: choose a shorter time range or fewer series.</source>
+        <comment>prometheus.rowsTruncated</comment>
+        <translation>仅显示前 %1 行：请选择更短的时间范围或更少的序列。</translation>
+    </message>
+    <message>
+        <source>The response exceeds the limit of %1 points</source>
+        <comment>prometheus.tooManyPoints</comment>
+        <translation>响应中的点数超过了允许的 %1 个</translation>
+    </message>
+    <message>
+        <source>The data source did not return a valid Prometheus API response</source>
+        <comment>prometheus.unexpectedResponse</comment>
+        <translation>数据源的响应不是 Prometheus API 的响应</translation>
+    </message>
+    <message>
+        <source>The variable query is empty: expected label_values(…), label_names(), metrics(…), query_result(…) or a selector</source>
+        <comment>prometheus.variableQueryEmpty</comment>
+        <translation>变量的查询为空：应为 label_values(…)、label_names()、metrics(…)、query_result(…) 或选择器</translation>
+    </message>
+    <message>
+        <source>contact point %1</source>
+        <comment>provisioning.contactPoint</comment>
+        <translation>联络点 %1</translation>
+    </message>
+    <message>
+        <source>contact points</source>
+        <comment>provisioning.contactPoints</comment>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>Correct the files. The log lists every item.</source>
+        <comment>provisioning.correctFilesAdvice</comment>
+        <translation>请更正这些文件。日志中列出了每个条目。</translation>
+    </message>
+    <message>
+        <source>%1 was not set as the default data source: %2 is already the default</source>
+        <comment>provisioning.defaultAlreadySet</comment>
+        <translation>未将 %1 设为默认数据源：%2 已是默认数据源</translation>
+    </message>
+    <message>
+        <source>another provider has the same name, expected a unique name</source>
+        <comment>provisioning.duplicateProviderName</comment>
+        <translation>另一个提供程序也使用此名称，应使用不同的名称</translation>
+    </message>
+    <message>
+        <source>%1 was not applied: an earlier rule already has the uid %2</source>
+        <comment>provisioning.duplicateRuleUid</comment>
+        <translation>未应用 %1：前面已有规则使用其 uid %2</translation>
+    </message>
+    <message>
+        <source>%1 has the same title, and neither has a uid: give each a unique uid</source>
+        <comment>provisioning.duplicateTitle</comment>
+        <translation>%1 的标题与之相同，且两者都没有 uid：应各不相同</translation>
+    </message>
+    <message>
+        <source>%1 has the same uid: give each a unique uid</source>
+        <comment>provisioning.duplicateUid</comment>
+        <translation>%1 的 uid 与之相同：应各不相同</translation>
+    </message>
+    <message>
+        <source>skipped a file: %1</source>
+        <comment>provisioning.fileSkipped</comment>
+        <translation>已略过一个文件：%1</translation>
+    </message>
+    <message>
+        <source>it cannot be read or is larger than 16 MiB</source>
+        <comment>provisioning.fileUnreadable</comment>
+        <translation>文件无法读取或大于 16 MiB</translation>
+    </message>
+    <message>
+        <source>The provisioning files of this node differ from those of most nodes</source>
+        <comment>provisioning.filesInMinority</comment>
+        <translation>多数节点的预配文件与此节点的不同</translation>
+    </message>
+    <message>
+        <source>there is no folder %1</source>
+        <comment>provisioning.folderNotFound</comment>
+        <translation>没有文件夹 %1</translation>
+    </message>
+    <message>
+        <source>Provisioned from a file</source>
+        <comment>provisioning.fromFile</comment>
+        <translation>由文件预配</translation>
+    </message>
+    <message>
+        <source>%1 (contact point %2)</source>
+        <comment>provisioning.inContactPoint</comment>
+        <translation>%1（联络点 %2）</translation>
+    </message>
+    <message>
+        <source>Another node is applying the provisioning files</source>
+        <comment>provisioning.inProgress</comment>
+        <translation>另一个节点正在应用预配文件</translation>
+    </message>
+    <message>
+        <source>expected json, yaml or hcl, got &quot;%1&quot;</source>
+        <comment>provisioning.invalidExportFormat</comment>
+        <translation>应为 json、yaml 或 hcl，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>Some items in the provisioning files were not applied (%1): %2</source>
+        <comment>provisioning.itemsNotApplied</comment>
+        <translation>预配文件中有条目未应用（%1）：%2</translation>
+    </message>
+    <message>
+        <source>expected the key %1, got only %2</source>
+        <comment>provisioning.keyMissing</comment>
+        <translation>应有键 %1，实际只有 %2</translation>
+    </message>
+    <message>
+        <source>mute timing %1</source>
+        <comment>provisioning.muteTiming</comment>
+        <translation>时间表 %1</translation>
+    </message>
+    <message>
+        <source>there is no mute timing &quot;%1&quot;</source>
+        <comment>provisioning.muteTimingNotFound</comment>
+        <translation>没有时间表“%1”</translation>
+    </message>
+    <message>
+        <source>%1 was not applied: %2</source>
+        <comment>provisioning.notApplied</comment>
+        <translation>未应用 %1：%2</translation>
+    </message>
+    <message>
+        <source>there is no organisation %1</source>
+        <comment>provisioning.orgNotFound</comment>
+        <translation>没有组织 %1</translation>
+    </message>
+    <message>
+        <source>its path has %1 characters: at most %2 are accepted</source>
+        <comment>provisioning.pathTooLong</comment>
+        <translation>其路径有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>dashboard provider %1</source>
+        <comment>provisioning.provider</comment>
+        <translation>仪表板提供程序 %1</translation>
+    </message>
+    <message>
+        <source>dashboard provider %1: file %2</source>
+        <comment>provisioning.providerFile</comment>
+        <translation>仪表板提供程序 %1：文件 %2</translation>
+    </message>
+    <message>
+        <source>the cleanup of resources that are no longer in any file</source>
+        <comment>provisioning.resourceCleanup</comment>
+        <translation>清理已不在任何文件中的资源</translation>
+    </message>
+    <message>
+        <source>the matchers of the default policy are ignored, because it matches all alerts</source>
+        <comment>provisioning.rootMatchersIgnored</comment>
+        <translation>默认策略匹配所有告警，因此忽略其匹配条件</translation>
+    </message>
+    <message>
+        <source>the cleanup of rules that are no longer in any file</source>
+        <comment>provisioning.ruleCleanup</comment>
+        <translation>清理已不在任何文件中的规则</translation>
+    </message>
+    <message>
+        <source>rule group %1</source>
+        <comment>provisioning.ruleGroup</comment>
+        <translation>规则组 %1</translation>
+    </message>
+    <message>
+        <source>alert rule not found</source>
+        <comment>provisioning.ruleNotFound</comment>
+        <translation>没有这条告警规则</translation>
+    </message>
+    <message>
+        <source>template %1</source>
+        <comment>provisioning.template</comment>
+        <translation>模板 %1</translation>
+    </message>
+    <message>
+        <source>Dashboard is already public</source>
+        <comment>publicDashboards.alreadyPublic</comment>
+        <translation>该仪表板已公开</translation>
+    </message>
+    <message>
+        <source>Public dashboards are disabled: see [public_dashboards] enabled</source>
+        <comment>publicDashboards.disabled</comment>
+        <translation>公开仪表板已通过 [public_dashboards] enabled 关闭</translation>
+    </message>
+    <message>
+        <source>Invalid access token: expected 32 hexadecimal digits</source>
+        <comment>publicDashboards.invalidAccessToken</comment>
+        <translation>访问令牌无效：应为 32 位十六进制数字</translation>
+    </message>
+    <message>
+        <source>Invalid panel id</source>
+        <comment>publicDashboards.invalidPanelId</comment>
+        <translation>面板 id 无效</translation>
+    </message>
+    <message>
+        <source>share is &quot;%1&quot;: expected public</source>
+        <comment>publicDashboards.invalidShare</comment>
+        <translation>share 为“%1”：应为 public</translation>
+    </message>
+    <message>
+        <source>Public dashboard not found</source>
+        <comment>publicDashboards.notFound</comment>
+        <translation>未找到公开仪表板</translation>
+    </message>
+    <message>
+        <source>Public dashboard panel not found</source>
+        <comment>publicDashboards.panelNotFound</comment>
+        <translation>未找到公开仪表板的面板</translation>
+    </message>
+    <message>
+        <source>Public dashboard paused</source>
+        <comment>publicDashboards.paused</comment>
+        <translation>公开仪表板已暂停</translation>
+    </message>
+    <message>
+        <source>Another public dashboard has this uid or accessToken</source>
+        <comment>publicDashboards.uidExists</comment>
+        <translation>另一个公开仪表板已使用此 uid 或 accessToken</translation>
+    </message>
+    <message>
+        <source>The built-in data source does not support variable queries</source>
+        <comment>queries.builtinHasNoVariables</comment>
+        <translation>内置数据源不提供变量的值</translation>
+    </message>
+    <message>
+        <source>The built-in data source is working</source>
+        <comment>queries.builtinHealthy</comment>
+        <translation>内置数据源工作正常</translation>
+    </message>
+    <message>
+        <source>The query was cancelled</source>
+        <comment>queries.cancelled</comment>
+        <translation>查询已取消</translation>
+    </message>
+    <message>
+        <source>An administrator cancelled the query</source>
+        <comment>queries.cancelledByAdmin</comment>
+        <translation>管理员取消了该查询</translation>
+    </message>
+    <message>
+        <source>%1 rejected the credentials (HTTP status %2)</source>
+        <comment>queries.credentialsRejected</comment>
+        <translation>%1 拒绝了我们的凭据（HTTP 状态 %2）</translation>
+    </message>
+    <message>
+        <source>Query does not contain a valid data source identifier</source>
+        <comment>queries.dataSourceMissing</comment>
+        <translation>查询中没有有效的数据源标识</translation>
+    </message>
+    <message>
+        <source>Unable to find datasource</source>
+        <comment>queries.dataSourceNotFound</comment>
+        <translation>找不到数据源</translation>
+    </message>
+    <message>
+        <source>The data source returned HTTP status %1: %2</source>
+        <comment>queries.errorStatusWithBody</comment>
+        <translation>数据源返回 HTTP 状态 %1：%2</translation>
+    </message>
+    <message>
+        <source>Query %1: %2: expected %3, got %4</source>
+        <comment>queries.invalidField</comment>
+        <translation>查询 %1：%2：应为 %3，实际为 %4</translation>
+    </message>
+    <message>
+        <source>expected a path without . and .. segments</source>
+        <comment>queries.invalidProxyPath</comment>
+        <translation>应为不含 . 和 .. 的路径</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;</source>
+        <comment>queries.namedDataSource</comment>
+        <translation>数据源“%1”</translation>
+    </message>
+    <message>
+        <source>No queries found</source>
+        <comment>queries.noneGiven</comment>
+        <translation>未找到查询</translation>
+    </message>
+    <message>
+        <source>non allow-listed %1s not allowed on proxied %2 datasource</source>
+        <comment>queries.proxyMethodNotAllowed</comment>
+        <translation>不在允许列表中的 %1 请求不能代理到 %2 数据源</translation>
+    </message>
+    <message>
+        <source>Requests that modify a data source require the Editor role</source>
+        <comment>queries.proxyWriteNeedsEditor</comment>
+        <translation>会修改数据源的调用需要编辑者角色</translation>
+    </message>
+    <message>
+        <source>The response exceeds the limit of 64 MiB</source>
+        <comment>queries.responseOver64MiB</comment>
+        <translation>响应超过了允许的 64 MiB</translation>
+    </message>
+    <message>
+        <source>The response exceeds the limit of %1 MiB</source>
+        <comment>queries.responseTooLarge</comment>
+        <translation>响应超过了允许的 %1 MiB</translation>
+    </message>
+    <message>
+        <source>The response is larger than 64 MiB and was truncated: choose a shorter time range or fewer series.</source>
+        <comment>queries.responseTruncated</comment>
+        <translation>响应超过 64 MiB，因此只显示开头部分：请选择更短的时间范围或更少的序列。</translation>
+    </message>
+    <message>
+        <source>%1 failed with HTTP status %2: check its log</source>
+        <comment>queries.serverError</comment>
+        <translation>%1 失败，HTTP 状态为 %2：其日志中可能有原因</translation>
+    </message>
+    <message>
+        <source>Only the first 1,000 columns and 2,000,000 cells are shown.</source>
+        <comment>queries.tableTruncated</comment>
+        <translation>仅显示前 1,000 列和 2,000,000 个单元格。</translation>
+    </message>
+    <message>
+        <source>%1 queries: at most %2 are accepted</source>
+        <comment>queries.tooMany</comment>
+        <translation>%1 个查询：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 queries in one request: at most %2 are accepted</source>
+        <comment>queries.tooManyInRequest</comment>
+        <translation>一个请求中有 %1 个查询：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>The response exceeds the limit of %1 series</source>
+        <comment>queries.tooManySeries</comment>
+        <translation>响应中的序列超过了允许的 %1 个</translation>
+    </message>
+    <message>
+        <source>The data source did not return a valid %1 response (HTTP status %2)</source>
+        <comment>queries.unexpectedResponse</comment>
+        <translation>数据源的响应不是 %1 的响应（HTTP 状态码 %2）</translation>
+    </message>
+    <message>
+        <source>unknown query type &quot;%1&quot;: expected randomWalk or snapshot</source>
+        <comment>queries.unknownBuiltinType</comment>
+        <translation>未知的查询类型“%1”：应为 randomWalk 或 snapshot</translation>
+    </message>
+    <message>
+        <source>Data sources of type &quot;%1&quot; cannot be queried by this server</source>
+        <comment>queries.unsupportedType</comment>
+        <translation>此服务器无法查询类型为“%1”的数据源</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; has no URL: expected a URL such as http://localhost:9090</source>
+        <comment>queries.urlMissing</comment>
+        <translation>数据源“%1”没有 URL：应形如 http://localhost:9090</translation>
+    </message>
+    <message>
+        <source>Variable query: the result has no column &quot;%1&quot;</source>
+        <comment>queries.variableColumnMissing</comment>
+        <translation>变量的查询：结果中没有列“%1”</translation>
+    </message>
+    <message>
+        <source>expected a data source of type prometheus or loki, got one of type %1</source>
+        <comment>queries.wrongDataSourceType</comment>
+        <translation>应为类型为 prometheus 或 loki 的数据源，实际类型为 %1</translation>
+    </message>
+    <message>
+        <source>Query in query history not found</source>
+        <comment>queryHistory.notFound</comment>
+        <translation>查询历史中未找到该查询</translation>
+    </message>
+    <message>
+        <source>Quotas not enabled</source>
+        <comment>quotas.disabled</comment>
+        <translation>未启用配额</translation>
+    </message>
+    <message>
+        <source>%1 Quota reached</source>
+        <comment>quotas.reached</comment>
+        <translation>%1 配额已用完</translation>
+    </message>
+    <message>
+        <source>unknown quota target &quot;%1&quot;: expected one of %2</source>
+        <comment>quotas.unknownTarget</comment>
+        <translation>未知的配额对象“%1”：应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>user not found</source>
+        <comment>quotas.userNotFound</comment>
+        <translation>未找到用户</translation>
+    </message>
+    <message>
+        <source>regular expression: %1</source>
+        <comment>regex.invalid</comment>
+        <translation>正则表达式：%1</translation>
+    </message>
+    <message>
+        <source>the regular expression &quot;%1&quot; exceeds the matching limit: simplify it</source>
+        <comment>regex.matchLimit</comment>
+        <translation>正则表达式“%1”超出匹配上限：请将其简化</translation>
+    </message>
+    <message>
+        <source>regular expression, at character %1: %2</source>
+        <comment>regex.syntaxError</comment>
+        <translation>正则表达式第 %1 个字符处：%2</translation>
+    </message>
+    <message>
+        <source>regular expression: at most %1 bytes are accepted</source>
+        <comment>regex.tooLong</comment>
+        <translation>正则表达式：最多允许 %1 字节</translation>
+    </message>
+    <message>
+        <source>this node is already rendering %1 images: try again in a moment</source>
+        <comment>rendering.busy</comment>
+        <translation>此节点已在绘制 %1 张图片：请稍后再试</translation>
+    </message>
+    <message>
+        <source>rendering was cancelled</source>
+        <comment>rendering.cancelled</comment>
+        <translation>渲染已取消</translation>
+    </message>
+    <message>
+        <source>the data sources did not respond</source>
+        <comment>rendering.dataSourcesPending</comment>
+        <translation>数据源没有响应</translation>
+    </message>
+    <message>
+        <source>the panels contain more than %1 MiB of data: render fewer panels</source>
+        <comment>rendering.dataTooLarge</comment>
+        <translation>面板数据超过 %1 MiB：请减少要绘制的面板</translation>
+    </message>
+    <message>
+        <source>width, height and scale result in %1 × %2 pixels: the limit is %3 million pixels, and %4 per side</source>
+        <comment>rendering.imageTooLarge</comment>
+        <translation>width、height 和 scale 得出 %1 × %2 像素：最多 %3 百万像素，且每边不超过 %4</translation>
+    </message>
+    <message>
+        <source>rendering did not finish</source>
+        <comment>rendering.notFinished</comment>
+        <translation>渲染未完成</translation>
+    </message>
+    <message>
+        <source>the renderer is out of memory</source>
+        <comment>rendering.outOfMemory</comment>
+        <translation>渲染器内存不足</translation>
+    </message>
+    <message>
+        <source>panelId is %1: expected a panel that this dashboard shows</source>
+        <comment>rendering.panelNotFound</comment>
+        <translation>panelId 为 %1：应为此仪表板所显示的面板</translation>
+    </message>
+    <message>
+        <source>the renderer exited without producing an image: see the node&apos;s standard error output</source>
+        <comment>rendering.rendererExited</comment>
+        <translation>渲染器未生成图片就已退出：请查看节点的标准错误输出</translation>
+    </message>
+    <message>
+        <source>this node cannot render images: install metrics-dashboard-renderer in the same directory as the server</source>
+        <comment>rendering.rendererMissing</comment>
+        <translation>此节点不能绘制图片：其程序旁应有 metrics-dashboard-renderer</translation>
+    </message>
+    <message>
+        <source>the renderer could not be started: %1</source>
+        <comment>rendering.startFailed</comment>
+        <translation>无法启动渲染器：%1</translation>
+    </message>
+    <message>
+        <source>%1 within the timeout of %2 s</source>
+        <comment>rendering.timeout</comment>
+        <translation>%1（时限为 %2 秒）</translation>
+    </message>
+    <message>
+        <source>width %1 results in too many pages: the limit is %2</source>
+        <comment>rendering.tooManyPages</comment>
+        <translation>width 为 %1 时页数过多：最多 %2 页</translation>
+    </message>
+    <message>
+        <source>Branding of reports (/api/reports/settings) is not supported.</source>
+        <comment>reports.brandingUnsupported</comment>
+        <translation>不支持报告品牌设置（/api/reports/settings）。</translation>
+    </message>
+    <message>
+        <source>The dashboard %1 does not exist. Restore it, or choose another dashboard.</source>
+        <comment>reports.dashboardNotFound</comment>
+        <translation>仪表板 %1 不存在。请恢复它或选择其他仪表板。</translation>
+    </message>
+    <message>
+        <source>No node could send the report within 24 hours.</source>
+        <comment>reports.expired</comment>
+        <translation>24 小时内没有节点能够发送该报告。</translation>
+    </message>
+    <message>
+        <source>dashboards has %1 entries: expected exactly one</source>
+        <comment>reports.invalidDashboardCount</comment>
+        <translation>dashboards 有 %1 项：应恰好为一项</translation>
+    </message>
+    <message>
+        <source>Scheduled reports need a valid licence. %1</source>
+        <comment>reports.licenceRequired</comment>
+        <translation>定时报告需要有效的许可证。%1</translation>
+    </message>
+    <message>
+        <source>An organisation can have at most %1 reports. Delete one first.</source>
+        <comment>reports.limitReached</comment>
+        <translation>一个组织最多可有 %1 个报告。请先删除一个。</translation>
+    </message>
+    <message>
+        <source>The node was too busy to render the report.</source>
+        <comment>reports.nodeBusy</comment>
+        <translation>节点过于繁忙，无法渲染报告。</translation>
+    </message>
+    <message>
+        <source>The node stopped or lost its database connection while preparing the report.</source>
+        <comment>reports.nodeLost</comment>
+        <translation>节点在准备报告时停止或失去了数据库连接。</translation>
+    </message>
+    <message>
+        <source>Report not found</source>
+        <comment>reports.notFound</comment>
+        <translation>未找到报告</translation>
+    </message>
+    <message>
+        <source>Not sent to %1: %2</source>
+        <comment>reports.notSentTo</comment>
+        <translation>未发送给 %1：%2</translation>
+    </message>
+    <message>
         <source>A server administrator owns this report. To send it to other addresses, save it first.</source>
+        <comment>reports.ownedByServerAdmin</comment>
         <translation>此报告归服务器管理员所有。要发送到其他地址，请先保存它。</translation>
+    </message>
+    <message>
+        <source>The owner was deleted. Save the report to become its owner.</source>
+        <comment>reports.ownerDeleted</comment>
+        <translation>所有者已被删除。保存报告即可成为其所有者。</translation>
+    </message>
+    <message>
+        <source>The owner, %1, is disabled. Save the report to become its owner.</source>
+        <comment>reports.ownerDisabled</comment>
+        <translation>所有者 %1 已被禁用。保存报告即可成为其所有者。</translation>
+    </message>
+    <message>
+        <source>The owner, %1, has no access to the dashboard. Grant it, or save the report to become its owner.</source>
+        <comment>reports.ownerHasNoAccess</comment>
+        <translation>所有者 %1 无权访问该仪表板。请授予权限，或保存报告以成为其所有者。</translation>
+    </message>
+    <message>
+        <source>The owner, %1, has left the organisation. Save the report to become its owner.</source>
+        <comment>reports.ownerLeftOrg</comment>
+        <translation>所有者 %1 已离开该组织。保存报告即可成为其所有者。</translation>
+    </message>
+    <message>
+        <source>A report needs an owner: save it as a user or with a service account token.</source>
+        <comment>reports.ownerRequired</comment>
+        <translation>报告需要所有者：请以用户身份或使用服务账户令牌保存。</translation>
+    </message>
+    <message>
+        <source>expected emails, or useEmailsFromReport set to true</source>
+        <comment>reports.recipientsMissing</comment>
+        <translation>应提供 emails，或将 useEmailsFromReport 设为 true</translation>
+    </message>
+    <message>
+        <source>No PDF can be rendered. Install metrics-dashboard-renderer in the same directory as the server.</source>
+        <comment>reports.rendererMissing</comment>
+        <translation>无法渲染 PDF。请在服务器程序旁安装 metrics-dashboard-renderer。</translation>
+    </message>
+    <message>
+        <source>No e-mail can be sent. Set up [smtp] in the configuration.</source>
+        <comment>reports.smtpNotConfigured</comment>
+        <translation>无法发送电子邮件。请在配置中设置 [smtp]。</translation>
+    </message>
+    <message>
+        <source>/api/reports/test-email is not supported. Save the report, then use /api/reports/email.</source>
+        <comment>reports.testEmailUnsupported</comment>
+        <translation>不支持 /api/reports/test-email。请先保存报告，再使用 /api/reports/email。</translation>
+    </message>
+    <message>
+        <source>%1 runs of this report are already queued. See its history.</source>
+        <comment>reports.tooManyQueued</comment>
+        <translation>此报告已有 %1 次运行在等待。请查看其历史记录。</translation>
+    </message>
+    <message>
+        <source>%1 is not supported: a report is one PDF of dashboards[0], scheduled by schedule.startDate</source>
+        <comment>reports.unsupportedField</comment>
+        <translation>不支持 %1：报告是 dashboards[0] 的一个 PDF，时间由 schedule.startDate 决定</translation>
+    </message>
+    <message>
+        <source>The dashboard has no variable &quot;%1&quot;. Remove it from the report.</source>
+        <comment>reports.variableNotFound</comment>
+        <translation>仪表板没有变量“%1”。请将其从报告中移除。</translation>
+    </message>
+    <message>
+        <source>Someone else has changed the report. Reload it and try again.</source>
+        <comment>reports.versionConflict</comment>
+        <translation>其他人已更改该报告。请重新加载后再试。</translation>
+    </message>
+    <message>
+        <source>bad matcher &quot;%1&quot;: expected a label, one of = != =~ !~ and a value, such as severity=&quot;high&quot;</source>
+        <comment>routing.badMatcher</comment>
+        <translation>匹配条件“%1”有误：应由标签、= != =~ !~ 之一和值组成，例如 severity=&quot;high&quot;</translation>
+    </message>
+    <message>
+        <source>the configuration was changed by someone else: your edit is based on version %1, and the current version is %2</source>
+        <comment>routing.configurationConflict</comment>
+        <translation>配置已被他人修改：本次编辑基于版本 %1，而当前为版本 %2</translation>
+    </message>
+    <message>
+        <source>contact point %1: %2</source>
+        <comment>routing.contactPointError</comment>
+        <translation>联络点 %1：%2</translation>
+    </message>
+    <message>
+        <source>there is no contact point &quot;%1&quot;</source>
+        <comment>routing.contactPointNotFound</comment>
+        <translation>没有联络点“%1”</translation>
+    </message>
+    <message>
+        <source>a contact point with uid &quot;%1&quot; already exists</source>
+        <comment>routing.contactPointUidExists</comment>
+        <translation>已存在 uid 为“%1”的联络点</translation>
+    </message>
+    <message>
+        <source>object not found: contact point with uid &apos;%1&apos; not found</source>
+        <comment>routing.contactPointUidNotFound</comment>
+        <translation>未找到 uid 为“%1”的联络点</translation>
+    </message>
+    <message>
+        <source>the default policy matches all alerts and cannot have matchers</source>
+        <comment>routing.defaultPolicyHasMatchers</comment>
+        <translation>默认策略匹配所有告警，不能设置匹配条件</translation>
+    </message>
+    <message>
+        <source>the default policy needs a contact point</source>
+        <comment>routing.defaultPolicyNeedsContactPoint</comment>
+        <translation>默认策略需要一个联络点</translation>
+    </message>
+    <message>
+        <source>the label &quot;%1&quot; is empty or listed twice</source>
+        <comment>routing.duplicateGroupLabel</comment>
+        <translation>每个标签只应出现一次，而“%1”重复或为空</translation>
+    </message>
+    <message>
+        <source>expected a token, because a webhook cannot edit its messages</source>
+        <comment>routing.editNeedsToken</comment>
+        <translation>应提供令牌，因为 Webhook 无法编辑其消息</translation>
+    </message>
+    <message>
+        <source>&quot;...&quot; means all labels and cannot be combined with others</source>
+        <comment>routing.groupByAllNotAlone</comment>
+        <translation>“...”表示所有标签，必须单独使用</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1group_interval is %2, which would cause a flood of notifications: expected at least 1s, typically 5m</source>
+        <comment>routing.groupIntervalTooShort</comment>
+        <translation>内容无效：%1group_interval 为 %2，会造成通知风暴：应至少为 1s，通常为 5m</translation>
+    </message>
+    <message>
+        <source>integrations of type %1 are stored, but send no notifications</source>
+        <comment>routing.integrationSendsNothing</comment>
+        <translation>类型为 %1 的集成会被保存，但不发送任何通知</translation>
+    </message>
+    <message>
+        <source>invalid configuration: %1</source>
+        <comment>routing.invalidConfiguration</comment>
+        <translation>配置无效：%1</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot; has fallbackTo &quot;%2&quot;: expected another existing contact point</source>
+        <comment>routing.invalidFallback</comment>
+        <translation>联络点“%1”的 fallbackTo 为“%2”：应为另一个已存在的联络点</translation>
+    </message>
+    <message>
+        <source>expected a header name such as X-Team and a single-line value</source>
+        <comment>routing.invalidHeader</comment>
+        <translation>应为形如 X-Team 的名称和单行的值</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1 integration: %2</source>
+        <comment>routing.invalidIntegration</comment>
+        <translation>内容无效：%1 集成：%2</translation>
+    </message>
+    <message>
+        <source>matcher for &quot;%1&quot;: %2</source>
+        <comment>routing.invalidMatcher</comment>
+        <translation>“%1”的匹配条件：%2</translation>
+    </message>
+    <message>
+        <source>matcher for %1: &quot;%2&quot; is not a valid regular expression: %3</source>
+        <comment>routing.invalidMatcherRegex</comment>
+        <translation>%1 的匹配条件：“%2”不是正则表达式：%3</translation>
+    </message>
+    <message>
+        <source>name of a %1: expected 1 to %2 characters, got %3</source>
+        <comment>routing.invalidNameLength</comment>
+        <translation>%1的名称：应为 1 到 %2 个字符，实际为 %3 个</translation>
+    </message>
+    <message>
+        <source>invalid object specification: %1</source>
+        <comment>routing.invalidObject</comment>
+        <translation>内容无效：%1</translation>
+    </message>
+    <message>
+        <source>expected [label, operator, value] with one of = != =~ !~, got %1</source>
+        <comment>routing.invalidObjectMatcher</comment>
+        <translation>应为 [标签, 运算符, 值]，运算符为 = != =~ !~ 之一，实际为 %1</translation>
+    </message>
+    <message>
+        <source>invalid object specification: time_intervals[%1]: %2</source>
+        <comment>routing.invalidTimeInterval</comment>
+        <translation>内容无效：time_intervals[%1]：%2</translation>
+    </message>
+    <message>
+        <source>%1 is managed by a panel alert: change it in the dashboard, or import it as a separate rule</source>
+        <comment>routing.managedByPanel</comment>
+        <translation>%1跟随某个面板的告警：请在仪表板中修改，或将其导入为独立的规则</translation>
+    </message>
+    <message>
+        <source>A matcher or mute timing could not be applied to an alert: %1</source>
+        <comment>routing.matcherFailed</comment>
+        <translation>无法将匹配条件或时间表应用于告警：%1</translation>
+    </message>
+    <message>
+        <source>Correct it. Until then, it does not suppress notifications.</source>
+        <comment>routing.matcherFailedAdvice</comment>
+        <translation>请更正。在此之前，它不会抑制任何通知。</translation>
+    </message>
+    <message>
+        <source>a matcher has no label: expected a label name such as severity</source>
+        <comment>routing.matcherLabelMissing</comment>
+        <translation>有匹配条件缺少标签：应给出其名称，例如 severity</translation>
+    </message>
+    <message>
+        <source>mute timing</source>
+        <comment>routing.muteTiming</comment>
+        <translation>时间表</translation>
+    </message>
+    <message>
+        <source>invalid object specification: a mute timing with this name already exists: &quot;%1&quot;</source>
+        <comment>routing.muteTimingExists</comment>
+        <translation>内容无效：已存在同名的时间表：“%1”</translation>
+    </message>
+    <message>
+        <source>mute timing &quot;%1&quot; is used by a notification policy: change the policy first</source>
+        <comment>routing.muteTimingInUse</comment>
+        <translation>时间表“%1”正被通知策略使用：请先修改该策略</translation>
+    </message>
+    <message>
+        <source>%1there is no mute timing &quot;%2&quot;</source>
+        <comment>routing.muteTimingNotFound</comment>
+        <translation>%1没有时间表“%2”</translation>
+    </message>
+    <message>
+        <source>a %1 with this name already exists: &quot;%2&quot;</source>
+        <comment>routing.nameExists</comment>
+        <translation>已存在同名的%1：“%2”</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; was not found</source>
+        <comment>routing.nameNotFound</comment>
+        <translation>没有名为“%1”的对象</translation>
+    </message>
+    <message>
+        <source>contact point &quot;%1&quot;</source>
+        <comment>routing.namedContactPoint</comment>
+        <translation>联络点“%1”</translation>
+    </message>
+    <message>
+        <source>mute timing &quot;%1&quot;</source>
+        <comment>routing.namedMuteTiming</comment>
+        <translation>时间表“%1”</translation>
+    </message>
+    <message>
+        <source>template &quot;%1&quot;</source>
+        <comment>routing.namedTemplate</comment>
+        <translation>模板“%1”</translation>
+    </message>
+    <message>
+        <source>the configuration is nested too deeply: at most 55 levels of policies and 110 levels of settings are accepted</source>
+        <comment>routing.nestedTooDeeply</comment>
+        <translation>配置嵌套过深：最多允许 55 层策略和 110 层设置</translation>
+    </message>
+    <message>
+        <source>the regular expression &quot;%1&quot; is not valid in Grafana or Alertmanager; it runs on PCRE2, with a matching limit</source>
+        <comment>routing.nonPortableRegex</comment>
+        <translation>正则表达式“%1”在 Grafana 和 Alertmanager 中无效；它将由 PCRE2 执行，并受匹配上限限制</translation>
+    </message>
+    <message>
+        <source>the notification policy tree</source>
+        <comment>routing.policyTree</comment>
+        <translation>通知策略树</translation>
+    </message>
+    <message>
+        <source>%1 was provisioned through the API and can only be changed there</source>
+        <comment>routing.provisionedByApi</comment>
+        <translation>%1是通过 API 预配的，只能通过 API 修改</translation>
+    </message>
+    <message>
+        <source>%1 was provisioned from a file and can only be changed there</source>
+        <comment>routing.provisionedByFile</comment>
+        <translation>%1是通过文件预配的，只能在文件中修改</translation>
+    </message>
+    <message>
+        <source>only administrators may set a proxy</source>
+        <comment>routing.proxyNeedsAdmin</comment>
+        <translation>只有管理员可以设置代理</translation>
+    </message>
+    <message>
+        <source>replace [REDACTED] with the credentials</source>
+        <comment>routing.redactedCredentials</comment>
+        <translation>应填写凭据，而不是 [REDACTED]</translation>
+    </message>
+    <message>
+        <source>re-enter the secret, because the URL changed</source>
+        <comment>routing.secretRequired</comment>
+        <translation>URL 已更改，请重新输入密钥</translation>
+    </message>
+    <message>
+        <source>the stored matchers cannot be parsed</source>
+        <comment>routing.storedMatchersInvalid</comment>
+        <translation>无法读取已存储的匹配条件</translation>
+    </message>
+    <message>
+        <source>the template &quot;%1&quot; is empty</source>
+        <comment>routing.templateEmpty</comment>
+        <translation>模板“%1”为空</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is a template group and produces no text: call a template that it defines (%2)</source>
+        <comment>routing.templateIsGroup</comment>
+        <translation>“%1”是模板组，不生成文本：请调用其中定义的模板（%2）</translation>
+    </message>
+    <message>
+        <source>the template &quot;%1&quot; is not defined, so the built-in text is sent</source>
+        <comment>routing.templateUndefined</comment>
+        <translation>模板“%1”未定义，因此发送内置文本</translation>
+    </message>
+    <message>
+        <source>expected a fixed host and a / before the first template, because the integration has secrets</source>
+        <comment>routing.templatedHost</comment>
+        <translation>该集成含有机密，因此第一个模板之前应为固定的主机和 /</translation>
+    </message>
+    <message>
+        <source>there are %1 integrations: at most %2 are accepted</source>
+        <comment>routing.tooManyIntegrations</comment>
+        <translation>共有 %1 个集成：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 integration: the setting &quot;%2&quot; is unknown and has no effect</source>
+        <comment>routing.unknownIntegrationSetting</comment>
+        <translation>%1 集成：设置“%2”未知，不起作用</translation>
+    </message>
+    <message>
+        <source>invalid object specification: type: expected one of %1, got &quot;%2&quot;</source>
+        <comment>routing.unknownIntegrationType</comment>
+        <translation>内容无效：type：应为 %1 之一，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>unknown field, expected times, weekdays, days_of_month, months, years or location</source>
+        <comment>routing.unknownTimeIntervalField</comment>
+        <translation>未知字段，应为 times、weekdays、days_of_month、months、years 或 location</translation>
+    </message>
+    <message>
+        <source>%1 is used by a notification policy: change the policy first</source>
+        <comment>routing.usedByPolicy</comment>
+        <translation>%1正被通知策略使用：请先修改该策略</translation>
+    </message>
+    <message>
+        <source>expected %1, got &quot;%2&quot;: someone else has changed &quot;%3&quot;</source>
+        <comment>routing.versionConflict</comment>
+        <translation>应为 %1，实际为“%2”：期间有人修改了“%3”</translation>
+    </message>
+    <message>
+        <source>the configuration has no version %1</source>
+        <comment>routing.versionNotFound</comment>
+        <translation>该配置没有版本 %1</translation>
+    </message>
+    <message>
+        <source>Access denied: %1 of the rules are in folders that you cannot edit</source>
+        <comment>rules.bulkAccessDenied</comment>
+        <translation>无权访问：其中 %1 条规则位于您无权编辑的位置</translation>
+    </message>
+    <message>
+        <source>condition %1 does not exist, expected one of %2</source>
+        <comment>rules.conditionNotFound</comment>
+        <translation>条件 %1 不存在，应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>expected the name of a contact point, got none</source>
+        <comment>rules.contactPointMissing</comment>
+        <translation>应为联络点的名称，但未提供</translation>
+    </message>
+    <message>
+        <source>__dashboardUid__ has %1 characters: at most %2 are accepted</source>
+        <comment>rules.dashboardUidTooLong</comment>
+        <translation>__dashboardUid__ 有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>two queries have the refId %1, expected a unique refId for each</source>
+        <comment>rules.duplicateRefId</comment>
+        <translation>有两个查询都名为 %1，每个查询应有各自的 refId</translation>
+    </message>
+    <message>
+        <source>uid %1 occurs twice in the group</source>
+        <comment>rules.duplicateUid</comment>
+        <translation>uid %1 在该组中出现了两次</translation>
+    </message>
+    <message>
+        <source>there is no folder &quot;%1&quot;</source>
+        <comment>rules.folderNotFound</comment>
+        <translation>没有文件夹“%1”</translation>
+    </message>
+    <message>
+        <source>the interval applies to the whole group, and its %1</source>
+        <comment>rules.groupIntervalLocked</comment>
+        <translation>间隔属于整个规则组，而其中的%1</translation>
+    </message>
+    <message>
+        <source>rule group name</source>
+        <comment>rules.groupName</comment>
+        <translation>规则组的名称</translation>
+    </message>
+    <message>
+        <source>rulegroup not found</source>
+        <comment>rules.groupNotFound</comment>
+        <translation>未找到规则组</translation>
+    </message>
+    <message>
+        <source>the group has %1 rules: at most %2 are accepted</source>
+        <comment>rules.groupTooLarge</comment>
+        <translation>该组有 %1 条规则：最多允许 %2 条</translation>
+    </message>
+    <message>
+        <source>failed to update rule group: %1</source>
+        <comment>rules.groupUpdateFailed</comment>
+        <translation>无法更新规则组：%1</translation>
+    </message>
+    <message>
+        <source>expected at most %1 seconds, got %2</source>
+        <comment>rules.intervalTooLong</comment>
+        <translation>最多 %1 秒，实际为 %2</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: %1</source>
+        <comment>rules.invalid</comment>
+        <translation>告警规则无效：%1</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: folderUID: %1</source>
+        <comment>rules.invalidFolder</comment>
+        <translation>告警规则无效：folderUID：%1</translation>
+    </message>
+    <message>
+        <source>expected a positive multiple of %1 seconds, got %2</source>
+        <comment>rules.invalidInterval</comment>
+        <translation>应为 %1 秒的正整数倍，实际为 %2</translation>
+    </message>
+    <message>
+        <source>expected a name of letters, digits, _ and : that does not start with a digit, got &quot;%1&quot;</source>
+        <comment>rules.invalidMetricName</comment>
+        <translation>应为由字母、数字、_ 和 : 组成且不以数字开头的名称，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>invalid alert rule: &quot;%1&quot;: notification_settings.%2</source>
+        <comment>rules.invalidNotificationSettings</comment>
+        <translation>告警规则无效：“%1”：notification_settings.%2</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 queries and expressions, got %2</source>
+        <comment>rules.invalidQueryCount</comment>
+        <translation>应有 1 到 %1 个查询和表达式，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>expected seconds before the evaluation with from ≥ to ≥ 0, got %1</source>
+        <comment>rules.invalidRelativeTimeRange</comment>
+        <translation>应为评估之前的秒数，且 from ≥ to ≥ 0，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1 rule uids, got %2</source>
+        <comment>rules.invalidUidCount</comment>
+        <translation>应有 1 到 %1 个规则 uid，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>alert rule &quot;%1&quot;</source>
+        <comment>rules.named</comment>
+        <translation>告警规则“%1”</translation>
+    </message>
+    <message>
+        <source>no recently deleted rule has the uid &quot;%1&quot;</source>
+        <comment>rules.notInTrash</comment>
+        <translation>回收站中没有 uid 为“%1”的规则</translation>
+    </message>
+    <message>
+        <source>alert rule &quot;%1&quot; was not restored: %2</source>
+        <comment>rules.notRestored</comment>
+        <translation>告警规则“%1”未还原：%2</translation>
+    </message>
+    <message>
+        <source>it has %1 bytes: at most %2 are accepted</source>
+        <comment>rules.tooLarge</comment>
+        <translation>大小为 %1 字节：最多允许 %2 字节</translation>
+    </message>
+    <message>
+        <source>a rule with uid &quot;%1&quot; already exists</source>
+        <comment>rules.uidExists</comment>
+        <translation>已存在 uid 为“%1”的规则</translation>
+    </message>
+    <message>
+        <source>alert rule with uid &quot;%1&quot; not found</source>
+        <comment>rules.uidNotFound</comment>
+        <translation>未找到 uid 为“%1”的告警规则</translation>
+    </message>
+    <message>
+        <source>expected the refId of one of the rule&apos;s queries, got &quot;%1&quot;</source>
+        <comment>rules.unknownRefId</comment>
+        <translation>应为该规则中某个查询的 refId，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is used by alert rules (%2): change them first</source>
+        <comment>rules.usedByRules</comment>
+        <translation>%1正被告警规则使用（%2）：请先修改这些规则</translation>
+    </message>
+    <message>
+        <source>%1 was changed by someone else: your edit is based on version %2, and the current version is %3</source>
+        <comment>rules.versionConflict</comment>
+        <translation>%1已被他人修改：本次编辑基于版本 %2，而当前为版本 %3</translation>
+    </message>
+    <message>
+        <source>the rule has no version %1</source>
+        <comment>rules.versionNotFound</comment>
+        <translation>该规则没有版本 %1</translation>
+    </message>
+    <message>
+        <source>Auto grids become custom grids.</source>
+        <comment>schemaV2.autoGridsFixed</comment>
+        <translation>自动网格将变为固定网格。</translation>
+    </message>
+    <message>
+        <source>Show/hide rules are omitted.</source>
+        <comment>schemaV2.conditionsDropped</comment>
+        <translation>显示或隐藏规则已略去。</translation>
+    </message>
+    <message>
+        <source>The element &quot;%1&quot; is referenced by the layout, but does not exist.</source>
+        <comment>schemaV2.elementMissing</comment>
+        <translation>元素“%1”在布局中有位置，但并不存在。</translation>
+    </message>
+    <message>
+        <source>The element &quot;%1&quot; is referenced too many times.</source>
+        <comment>schemaV2.elementRepeated</comment>
+        <translation>元素“%1”被放置的次数过多。</translation>
+    </message>
+    <message>
+        <source>The dashboard is stored in schema v2, so its rows and tabs cannot be rearranged in the classic format: get it with ?apiVersion=v2, edit that and save it</source>
+        <comment>schemaV2.layoutNotEditable</comment>
+        <translation>该仪表板以 v2 结构存储，其行和选项卡无法在经典视图中重新排列：请使用 ?apiVersion=v2 读取，修改后再保存</translation>
+    </message>
+    <message>
+        <source>The legacy alert of panel &quot;%1&quot; is omitted.</source>
+        <comment>schemaV2.legacyAlertDropped</comment>
+        <translation>面板“%1”的旧版告警已略去。</translation>
+    </message>
+    <message>
+        <source>Nested rows and tabs are flattened.</source>
+        <comment>schemaV2.nestingFlattened</comment>
+        <translation>嵌套的行和选项卡将依次排列。</translation>
+    </message>
+    <message>
+        <source>Rows with a hidden header get a visible one.</source>
+        <comment>schemaV2.rowHeadersAdded</comment>
+        <translation>没有标题的行将获得标题。</translation>
+    </message>
+    <message>
+        <source>Tabs become rows.</source>
+        <comment>schemaV2.tabsBecomeRows</comment>
+        <translation>选项卡将变为行。</translation>
+    </message>
+    <message>
+        <source>The layout &quot;%1&quot; is unknown; its panels are not shown.</source>
+        <comment>schemaV2.unknownLayout</comment>
+        <translation>未知的布局“%1”；其面板已略去。</translation>
+    </message>
+    <message>
+        <source>Panels that are not in the layout are omitted.</source>
+        <comment>schemaV2.unplacedPanelsDropped</comment>
+        <translation>布局中未放置的面板已略去。</translation>
+    </message>
+    <message>
+        <source>The variable &quot;%1&quot; has a type that schema v2 does not support.</source>
+        <comment>schemaV2.unsupportedVariable</comment>
+        <translation>变量“%1”的类型在 v2 结构中不存在。</translation>
+    </message>
+    <message>
+        <source>Variables of rows and tabs become dashboard variables. If names are the same, the first is used.</source>
+        <comment>schemaV2.variablesMerged</comment>
+        <translation>行和选项卡的变量将成为仪表板的变量；同名时以第一个为准。</translation>
+    </message>
+    <message>
+        <source>Limit is above maximum allowed (5000), use page parameter to access hits beyond limit</source>
+        <comment>search.limitTooHigh</comment>
+        <translation>limit 超过了最大值（5000），请使用 page 参数获取更多结果</translation>
+    </message>
+    <message>
+        <source>search supports UIDs or IDs, not both</source>
+        <comment>search.uidsAndIds</comment>
+        <translation>搜索支持 UID 或 ID，但不能同时使用</translation>
+    </message>
+    <message>
+        <source>%1 needs series, not a number</source>
+        <comment>selfMetrics.needsSeries</comment>
+        <translation>%1 需要序列，而不是数字</translation>
+    </message>
+    <message>
+        <source>Query %1, %2</source>
+        <comment>selfMetrics.queryError</comment>
+        <translation>查询 %1，%2</translation>
+    </message>
+    <message>
+        <source>the query has %1 characters: at most %2 are accepted</source>
+        <comment>selfMetrics.queryTooLong</comment>
+        <translation>查询有 %1 个字符：最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>a range vector selector must be wrapped in a function such as rate</source>
+        <comment>selfMetrics.rangeNeedsFunction</comment>
+        <translation>区间向量选择器必须放在 rate 等函数中</translation>
+    </message>
+    <message>
+        <source>Nodes record their metrics every 15 s.</source>
+        <comment>selfMetrics.sampleInterval</comment>
+        <translation>节点每 15 秒写入一次关键指标。</translation>
+    </message>
+    <message>
+        <source>expected a selector such as md_up</source>
+        <comment>selfMetrics.selectorMissing</comment>
+        <translation>应为选择器，例如 md_up</translation>
+    </message>
+    <message>
+        <source>%1 series with %2 steps each: the limit is %3 points</source>
+        <comment>selfMetrics.tooManyPoints</comment>
+        <translation>%1 个序列、%2 个时间点：最多计算 %3 个点</translation>
+    </message>
+    <message>
+        <source>The time range contains more than %1 node samples</source>
+        <comment>selfMetrics.tooManySamples</comment>
+        <translation>该时间范围内的节点样本超过 %1 个</translation>
+    </message>
+    <message>
+        <source>Failed to create service account: service account already exists</source>
+        <comment>serviceAccounts.exists</comment>
+        <translation>无法创建服务账号：该服务账号已存在</translation>
+    </message>
+    <message>
+        <source>Number of seconds before expiration should be set</source>
+        <comment>serviceAccounts.expiryRequired</comment>
+        <translation>必须设置有效期的秒数</translation>
+    </message>
+    <message>
+        <source>Number of seconds before expiration is greater than the global limit</source>
+        <comment>serviceAccounts.expiryTooLong</comment>
+        <translation>有效期的秒数超过了全局上限</translation>
+    </message>
+    <message>
+        <source>invalid role specified</source>
+        <comment>serviceAccounts.invalidRole</comment>
+        <translation>指定的角色无效</translation>
+    </message>
+    <message>
+        <source>invalid SecondsToLive value</source>
+        <comment>serviceAccounts.invalidSecondsToLive</comment>
+        <translation>SecondsToLive 的值无效</translation>
+    </message>
+    <message>
+        <source>Failed to retrieve service account</source>
+        <comment>serviceAccounts.retrieveFailed</comment>
+        <translation>无法获取服务账号</translation>
+    </message>
+    <message>
+        <source>Failed to delete service account token</source>
+        <comment>serviceAccounts.tokenDeleteFailed</comment>
+        <translation>无法删除服务账号令牌</translation>
+    </message>
+    <message>
+        <source>service account token with given name already exists in the organization</source>
+        <comment>serviceAccounts.tokenNameExists</comment>
+        <translation>该组织中已存在同名的服务账号令牌</translation>
+    </message>
+    <message>
+        <source>someone else has just changed shadow mode</source>
+        <comment>shadow.changedConcurrently</comment>
+        <translation>其他人已在此期间更改了影子模式</translation>
+    </message>
+    <message>
+        <source>shadow mode has ended</source>
+        <comment>shadow.ended</comment>
+        <translation>影子模式已结束</translation>
+    </message>
+    <message>
+        <source>shadow mode has not been started</source>
+        <comment>shadow.notStarted</comment>
+        <translation>影子模式尚未启动</translation>
+    </message>
+    <message>
+        <source>someone else has just started shadow mode</source>
+        <comment>shadow.startedConcurrently</comment>
+        <translation>其他人已在此期间启动了影子模式</translation>
+    </message>
+    <message>
+        <source>this URL does not belong to an active shadow mode</source>
+        <comment>shadow.unknownUrl</comment>
+        <translation>此 URL 不属于任何启用中的影子模式</translation>
+    </message>
+    <message>
+        <source>Invalid short URL path</source>
+        <comment>shortUrls.invalidPath</comment>
+        <translation>短链接的路径无效</translation>
+    </message>
+    <message>
+        <source>Path should be relative</source>
+        <comment>shortUrls.pathNotRelative</comment>
+        <translation>路径应为相对路径</translation>
+    </message>
+    <message>
+        <source>expected a time after startsAt</source>
+        <comment>silences.endBeforeStart</comment>
+        <translation>应为晚于 startsAt 的时间</translation>
+    </message>
+    <message>
+        <source>expected a time in the future</source>
+        <comment>silences.endInPast</comment>
+        <translation>应为将来的时间</translation>
+    </message>
+    <message>
+        <source>silence failed validation: %1</source>
+        <comment>silences.invalid</comment>
+        <translation>静默无效：%1</translation>
+    </message>
+    <message>
+        <source>expected at least one matcher that does not match the empty string, otherwise all alerts would be silenced</source>
+        <comment>silences.matchesEverything</comment>
+        <translation>应有一个不匹配无标签告警的条件，否则所有告警都会被静默</translation>
+    </message>
+    <message>
+        <source>silence not found</source>
+        <comment>silences.notFound</comment>
+        <translation>未找到静默</translation>
+    </message>
+    <message>
+        <source>the mail server requires [smtp] user and password, or encryption</source>
+        <comment>smtp.authenticationRequired</comment>
+        <translation>邮件服务器要求提供 [smtp] 的 user 和 password，或使用加密</translation>
+    </message>
+    <message>
+        <source>the mail server rejected [smtp] user and password</source>
+        <comment>smtp.credentialsRejected</comment>
+        <translation>邮件服务器不接受 [smtp] 的 user 和 password</translation>
+    </message>
+    <message>
+        <source>the mail server did not confirm that it accepted the message</source>
+        <comment>smtp.deliveryUnconfirmed</comment>
+        <translation>邮件服务器未确认已接收邮件</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;: expected an e-mail address such as ada@example.org</source>
+        <comment>smtp.invalidAddress</comment>
+        <translation>“%1”：应为形如 ada@example.org 的邮箱地址</translation>
+    </message>
+    <message>
+        <source>the mail server temporarily rejected the message</source>
+        <comment>smtp.messageDeferred</comment>
+        <translation>邮件服务器暂时不接收该邮件</translation>
+    </message>
+    <message>
+        <source>the mail server rejected the message</source>
+        <comment>smtp.messageRejected</comment>
+        <translation>邮件服务器拒绝了该邮件</translation>
+    </message>
+    <message>
+        <source>no supported authentication mechanism</source>
+        <comment>smtp.noAuthMechanism</comment>
+        <translation>没有受支持的身份验证机制</translation>
+    </message>
+    <message>
+        <source>the node is stopping</source>
+        <comment>smtp.nodeStopping</comment>
+        <translation>节点正在停止</translation>
+    </message>
+    <message>
+        <source>out of memory</source>
+        <comment>smtp.outOfMemory</comment>
+        <translation>内存不足</translation>
+    </message>
+    <message>
+        <source>too many e-mails are queued for the mail server</source>
+        <comment>smtp.queueFull</comment>
+        <translation>等待邮件服务器的邮件过多</translation>
+    </message>
+    <message>
+        <source>the mail server is not responding</source>
+        <comment>smtp.timeout</comment>
+        <translation>邮件服务器没有响应</translation>
+    </message>
+    <message>
+        <source>TLS connection to the mail server failed</source>
+        <comment>smtp.tlsFailed</comment>
+        <translation>与邮件服务器的 TLS 连接失败</translation>
+    </message>
+    <message>
+        <source>the mail server does not support STARTTLS, which is required by [smtp] startTLS_policy or for sending a password</source>
+        <comment>smtp.tlsUnsupported</comment>
+        <translation>邮件服务器不提供加密，而 [smtp] startTLS_policy 或使用密码都要求加密</translation>
+    </message>
+    <message>
+        <source>the mail server cannot be reached</source>
+        <comment>smtp.unreachable</comment>
+        <translation>无法连接邮件服务器</translation>
+    </message>
+    <message>
+        <source>Access denied to this snapshot</source>
+        <comment>snapshots.accessDenied</comment>
+        <translation>无权访问此快照</translation>
+    </message>
+    <message>
+        <source>Dashboard Snapshots are disabled</source>
+        <comment>snapshots.disabled</comment>
+        <translation>仪表板快照已禁用</translation>
+    </message>
+    <message>
+        <source>External dashboard creation is disabled</source>
+        <comment>snapshots.externalDisabled</comment>
+        <translation>已禁用创建外部快照</translation>
+    </message>
+    <message>
+        <source>expected at most %1 letters, digits, hyphens or underscores</source>
+        <comment>snapshots.invalidKey</comment>
+        <translation>最多 %1 个字母、数字、连字符或下划线</translation>
+    </message>
+    <message>
+        <source>A snapshot with this key or deleteKey already exists</source>
+        <comment>snapshots.keyExists</comment>
+        <translation>已存在使用此 key 或 deleteKey 的快照</translation>
+    </message>
+    <message>
+        <source>Snapshot not found</source>
+        <comment>snapshots.notFound</comment>
+        <translation>未找到快照</translation>
+    </message>
+    <message>
+        <source>The snapshot would be larger than %1 MiB: take a snapshot of one panel, or choose fewer series.</source>
+        <comment>snapshots.tooLarge</comment>
+        <translation>快照将超过 %1 MiB：请只为一个面板创建快照，或选择更少的序列。</translation>
+    </message>
+    <message>
+        <source>failed to initialise the client library</source>
+        <comment>sql.clientInitFailed</comment>
+        <translation>客户端库无法启动</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: failed to connect: %2</source>
+        <comment>sql.connectFailed</comment>
+        <translation>数据源“%1”：连接失败：%2</translation>
+    </message>
+    <message>
+        <source>the connection was lost</source>
+        <comment>sql.connectionLost</comment>
+        <translation>连接已断开</translation>
+    </message>
+    <message>
+        <source>connection refused</source>
+        <comment>sql.connectionRefused</comment>
+        <translation>连接被拒绝</translation>
+    </message>
+    <message>
+        <source>COPY from or to the client is not supported</source>
+        <comment>sql.copyUnsupported</comment>
+        <translation>不支持与客户端之间的 COPY</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot;: %2</source>
+        <comment>sql.dataSourceError</comment>
+        <translation>数据源“%1”：%2</translation>
+    </message>
+    <message>
+        <source>%1 refers to a file on the server: put its content in secureJsonData.%2 instead</source>
+        <comment>sql.fileReferenceUnsupported</comment>
+        <translation>%1 指向服务器上的文件：应在 secureJsonData.%2 中提供其内容</translation>
+    </message>
+    <message>
+        <source>Gaps are not filled, because that would result in more than 2,000,000 points: choose a longer interval.</source>
+        <comment>sql.gapsNotFilled</comment>
+        <translation>未填补空缺，因为那会产生超过 2,000,000 个点：请选择更长的间隔。</translation>
+    </message>
+    <message>
+        <source>Database Connection OK</source>
+        <comment>sql.healthy</comment>
+        <translation>数据库连接正常</translation>
+    </message>
+    <message>
+        <source>url has no host: expected host:port (Unix sockets are not allowed)</source>
+        <comment>sql.hostMissing</comment>
+        <translation>url 中没有主机：应为 host:port，且不能是服务器上的套接字</translation>
+    </message>
+    <message>
+        <source>connection refused, or no route to host</source>
+        <comment>sql.hostUnreachable</comment>
+        <translation>连接被拒绝，或没有到主机的路由</translation>
+    </message>
+    <message>
+        <source>interpolation failed: %1</source>
+        <comment>sql.interpolationFailed</comment>
+        <translation>替换失败：%1</translation>
+    </message>
+    <message>
+        <source>error parsing fill value %1: expected NULL, previous or a number</source>
+        <comment>sql.invalidFillValue</comment>
+        <translation>无法解析填充值 %1：应为 NULL、previous 或数字</translation>
+    </message>
+    <message>
+        <source>error parsing interval %1: expected a duration such as 5m</source>
+        <comment>sql.invalidInterval</comment>
+        <translation>无法解析间隔 %1：应形如 5m</translation>
+    </message>
+    <message>
+        <source>sslmode is &quot;%1&quot;: expected one of %2</source>
+        <comment>sql.invalidSslMode</comment>
+        <translation>sslmode 为“%1”：应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>macro __%1 needs time column and interval and optional fill value</source>
+        <comment>sql.macroNeedsInterval</comment>
+        <translation>宏 __%1 需要时间列、间隔以及可选的填充值</translation>
+    </message>
+    <message>
+        <source>missing time column argument for macro __%1</source>
+        <comment>sql.macroNeedsTimeColumn</comment>
+        <translation>宏 __%1 缺少时间列参数</translation>
+    </message>
+    <message>
+        <source>macro __%1 is nested inside three other macros</source>
+        <comment>sql.macroNestedTooDeeply</comment>
+        <translation>宏 __%1 嵌套在另外三个宏之中</translation>
+    </message>
+    <message>
+        <source>macro __%1 is missing its closing parenthesis</source>
+        <comment>sql.macroUnclosed</comment>
+        <translation>宏 __%1 缺少右括号</translation>
+    </message>
+    <message>
+        <source>rawSql must not contain the character U+0000</source>
+        <comment>sql.nulCharacter</comment>
+        <translation>rawSql 含有字符 U+0000：应为文本</translation>
+    </message>
+    <message>
+        <source>db query error: %1</source>
+        <comment>sql.queryError</comment>
+        <translation>数据库查询错误：%1</translation>
+    </message>
+    <message>
+        <source>%1 queries are already waiting for data source &quot;%2&quot;</source>
+        <comment>sql.queueFull</comment>
+        <translation>已有 %1 个查询在等待数据源“%2”</translation>
+    </message>
+    <message>
+        <source>Results have been limited to %1 rows because %2 was reached.</source>
+        <comment>sql.resultsLimited</comment>
+        <translation>由于达到 %2，结果已限制为 %1 行。</translation>
+    </message>
+    <message>
+        <source>%1 The transaction was rolled back.</source>
+        <comment>sql.rolledBack</comment>
+        <translation>%1事务已回滚。</translation>
+    </message>
+    <message>
+        <source>the SQL row limit</source>
+        <comment>sql.rowLimit</comment>
+        <translation>SQL 行数上限</translation>
+    </message>
+    <message>
+        <source>Only the first 10,000 series are shown. Each combination of values in the string columns is one series.</source>
+        <comment>sql.seriesTruncated</comment>
+        <translation>仅显示前 10,000 个序列：文本列的每种组合都是一个序列。</translation>
+    </message>
+    <message>
+        <source>the limit of 64 MiB</source>
+        <comment>sql.sizeLimit</comment>
+        <translation>64 MiB 的上限</translation>
+    </message>
+    <message>
+        <source>db has no time column: no time column found; add a column named time, or use the table format</source>
+        <comment>sql.timeColumnMissing</comment>
+        <translation>未找到时间列；应在名为 time 的列中提供时间，或使用表格格式</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; did not respond within %2 s</source>
+        <comment>sql.timeout</comment>
+        <translation>数据源“%1”未在 %2 秒内响应</translation>
+    </message>
+    <message>
+        <source>the server does not support TLS</source>
+        <comment>sql.tlsUnsupported</comment>
+        <translation>TLS：服务器不提供</translation>
+    </message>
+    <message>
+        <source>unknown host: %1</source>
+        <comment>sql.unknownHost</comment>
+        <translation>未知主机：%1</translation>
+    </message>
+    <message>
+        <source>unknown macro &quot;__%1&quot;</source>
+        <comment>sql.unknownMacro</comment>
+        <translation>未知的宏“__%1”</translation>
+    </message>
+    <message>
+        <source>Data source &quot;%1&quot; could not be reached</source>
+        <comment>sql.unreachable</comment>
+        <translation>无法连接数据源“%1”</translation>
+    </message>
+    <message>
+        <source>user is empty: expected a database username</source>
+        <comment>sql.userMissing</comment>
+        <translation>user 为空：应为数据库账号的名称</translation>
+    </message>
+    <message>
+        <source>Invalid dashboard ID</source>
+        <comment>stars.invalidDashboardId</comment>
+        <translation>仪表板 ID 无效</translation>
+    </message>
+    <message>
+        <source>User is already added to this team</source>
+        <comment>teams.alreadyMember</comment>
+        <translation>用户已在此团队中</translation>
+    </message>
+    <message>
+        <source>Failed to delete Team. ID not found</source>
+        <comment>teams.deleteNotFound</comment>
+        <translation>无法删除团队：未找到该 ID</translation>
+    </message>
+    <message>
+        <source>email must have at most %1 characters</source>
+        <comment>teams.emailTooLong</comment>
+        <translation>邮箱地址最多 %1 个字符</translation>
+    </message>
+    <message>
+        <source>Team member not found.</source>
+        <comment>teams.memberNotFound</comment>
+        <translation>未找到团队成员。</translation>
+    </message>
+    <message>
+        <source>Team name taken</source>
+        <comment>teams.nameTaken</comment>
+        <translation>团队名称已被占用</translation>
+    </message>
+    <message>
+        <source>Team not found</source>
+        <comment>teams.notFound</comment>
+        <translation>未找到团队</translation>
+    </message>
+    <message>
+        <source>failed to set user permission: user %1 is not a member of this organization</source>
+        <comment>teams.permissionUserNotInOrg</comment>
+        <translation>无法设置用户权限：用户 %1 不是此组织的成员</translation>
+    </message>
+    <message>
+        <source>%1 is not a member of this organization</source>
+        <comment>teams.userNotInOrg</comment>
+        <translation>%1 不是此组织的成员</translation>
+    </message>
+    <message>
+        <source>template calls are nested more than %1 levels deep</source>
+        <comment>templates.callsTooDeep</comment>
+        <translation>模板相互调用超过 %1 层</translation>
+    </message>
+    <message>
+        <source>%1line %2: %3</source>
+        <comment>templates.errorAtLine</comment>
+        <translation>%1第 %2 行：%3</translation>
+    </message>
+    <message>
+        <source>%1, line %2: %3</source>
+        <comment>templates.errorInTemplate</comment>
+        <translation>%1，第 %2 行：%3</translation>
+    </message>
+    <message>
+        <source>expected a function after |</source>
+        <comment>templates.functionMissing</comment>
+        <translation>| 之后应为函数</translation>
+    </message>
+    <message>
+        <source>expected one character in single quotes: use double quotes for strings</source>
+        <comment>templates.invalidCharacterConstant</comment>
+        <translation>&apos; 和 &apos; 之间应只有一个字符：文本应写在 &quot; 和 &quot; 之间</translation>
+    </message>
+    <message>
+        <source>\%1 is not a valid escape sequence: write \\ for a backslash</source>
+        <comment>templates.invalidEscape</comment>
+        <translation>\%1 不是转义序列：反斜杠请写作 \\</translation>
+    </message>
+    <message>
+        <source>expected Unix time in seconds, before the year 2262, got %1</source>
+        <comment>templates.invalidUnixTime</comment>
+        <translation>应为自 1970 年起的秒数（早于 2262 年），实际为 %1</translation>
+    </message>
+    <message>
+        <source>nested more than %1 levels deep</source>
+        <comment>templates.nestedTooDeeply</comment>
+        <translation>嵌套超过 %1 层</translation>
+    </message>
+    <message>
+        <source>expected a list, a map or a whole number, got %1</source>
+        <comment>templates.notIterable</comment>
+        <translation>应为列表、映射或整数，实际为%1</translation>
+    </message>
+    <message>
+        <source>the output is larger than %1 bytes</source>
+        <comment>templates.outputTooLarge</comment>
+        <translation>输出超过 %1 字节</translation>
+    </message>
+    <message>
+        <source>%1 is outside a range</source>
+        <comment>templates.outsideRange</comment>
+        <translation>%1 位于 range 之外</translation>
+    </message>
+    <message>
+        <source>the result is larger than 4 MiB</source>
+        <comment>templates.stringTooLarge</comment>
+        <translation>结果超过 4 MiB</translation>
+    </message>
+    <message>
+        <source>execution takes too long</source>
+        <comment>templates.timeout</comment>
+        <translation>执行时间过长</translation>
+    </message>
+    <message>
+        <source>expected at least %1 arguments, got %2</source>
+        <comment>templates.tooFewArguments</comment>
+        <translation>应至少有 %1 个参数，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>expected at most 1 MiB, got %1 bytes</source>
+        <comment>templates.tooLarge</comment>
+        <translation>最多 1 MiB，实际为 %1 字节</translation>
+    </message>
+    <message>
+        <source>execution takes more than %1 steps</source>
+        <comment>templates.tooManySteps</comment>
+        <translation>执行超过 %1 步</translation>
+    </message>
+    <message>
+        <source>there are more than %1 variables</source>
+        <comment>templates.tooManyVariables</comment>
+        <translation>变量超过 %1 个</translation>
+    </message>
+    <message>
+        <source>{{ is not closed: expected }}</source>
+        <comment>templates.unclosedAction</comment>
+        <translation>{{ 未闭合：应有 }}</translation>
+    </message>
+    <message>
+        <source>%1 is not closed: expected {{ end }}</source>
+        <comment>templates.unclosedBlock</comment>
+        <translation>%1 未闭合：应有 {{ end }}</translation>
+    </message>
+    <message>
+        <source>expected */}} at the end of the comment</source>
+        <comment>templates.unclosedComment</comment>
+        <translation>注释末尾应为 */}}</translation>
+    </message>
+    <message>
+        <source>unterminated string: expected %1</source>
+        <comment>templates.unclosedString</comment>
+        <translation>文本未闭合：应有 %1</translation>
+    </message>
+    <message>
+        <source>function &quot;%1&quot; is not defined</source>
+        <comment>templates.undefinedFunction</comment>
+        <translation>没有函数“%1”</translation>
+    </message>
+    <message>
+        <source>template &quot;%1&quot; is not defined</source>
+        <comment>templates.undefinedTemplate</comment>
+        <translation>没有模板“%1”</translation>
+    </message>
+    <message>
+        <source>undefined variable %1</source>
+        <comment>templates.undefinedVariable</comment>
+        <translation>没有变量 %1</translation>
+    </message>
+    <message>
+        <source>unexpected %1 outside if, with, range or define</source>
+        <comment>templates.unexpectedKeyword</comment>
+        <translation>%1 不属于任何 if、with、range 或 define</translation>
+    </message>
+    <message>
+        <source>cannot evaluate the field .%1 in %2</source>
+        <comment>templates.unknownField</comment>
+        <translation>此处的%2中没有 .%1</translation>
+    </message>
+    <message>
+        <source>%1 produces a value larger than 4 MiB or deeper than 32 levels</source>
+        <comment>templates.valueTooLarge</comment>
+        <translation>%1 生成的值超过 4 MiB 或 32 层</translation>
+    </message>
+    <message>
+        <source>expected %1 arguments, got %2</source>
+        <comment>templates.wrongArgumentCount</comment>
+        <translation>应有 %1 个参数，实际为 %2 个</translation>
+    </message>
+    <message>
+        <source>CSV column &quot;%1&quot; is read as text, because its dates are ambiguous: expected dates such as 2024-05-31</source>
+        <comment>testData.ambiguousDates</comment>
+        <translation>CSV 列“%1”的日期有歧义，因此按文本读取：应为形如 2024-05-31 的日期</translation>
+    </message>
+    <message>
+        <source>the first CSV row looks like a title: expected column names</source>
+        <comment>testData.headerMissing</comment>
+        <translation>CSV 的第一行像是标题：应为各列的名称</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number: expected numbers and null, separated by commas</source>
+        <comment>testData.invalidNumber</comment>
+        <translation>“%1”不是数字：应为以逗号分隔的数字和 null</translation>
+    </message>
+    <message>
+        <source>timeStep and the number of values must be above 0</source>
+        <comment>testData.invalidTimeStep</comment>
+        <translation>timeStep 和值的个数必须大于 0</translation>
+    </message>
+    <message>
+        <source>CSV row %1 has %2 cells: expected at most %3, as in the first row</source>
+        <comment>testData.tooManyCells</comment>
+        <translation>CSV 第 %1 行有 %2 个单元格：最多应与第一行一样有 %3 个</translation>
+    </message>
+    <message>
+        <source>The CSV text has more than %1 rows</source>
+        <comment>testData.tooManyRows</comment>
+        <translation>CSV 文本超过 %1 行</translation>
+    </message>
+    <message>
+        <source>the CSV text has a double quote that is never closed</source>
+        <comment>testData.unclosedQuote</comment>
+        <translation>CSV 文本中有未闭合的双引号</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>text.and</comment>
+        <translation>%1和%2</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <comment>text.or</comment>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>text.withReason</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is ambiguous, because day and month could be swapped: expected %2</source>
+        <comment>timeRange.ambiguousDate</comment>
+        <translation>“%1”无法区分日和月：应为 %2</translation>
+    </message>
+    <message>
+        <source>The time range ends (%1) before it starts (%2)</source>
+        <comment>timeRange.endBeforeStart</comment>
+        <translation>时间范围的结束（%1）早于开始（%2）</translation>
+    </message>
+    <message>
+        <source>Expected a time such as now-6h, got &quot;%1&quot;</source>
+        <comment>timeRange.invalidTime</comment>
+        <translation>应为形如 now-6h 的时间，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected a time zone such as Europe/Berlin or UTC, got &quot;%1&quot;</source>
+        <comment>timeRange.invalidTimeZone</comment>
+        <translation>应为形如 Europe/Berlin 或 UTC 的时区，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>last day</source>
+        <comment>timeRange.lastDay</comment>
+        <translation>最近 1 天</translation>
+    </message>
+    <message>
+        <source>last %1 days</source>
+        <comment>timeRange.lastDays</comment>
+        <translation>最近 %1 天</translation>
+    </message>
+    <message>
+        <source>last hour</source>
+        <comment>timeRange.lastHour</comment>
+        <translation>最近 1 小时</translation>
+    </message>
+    <message>
+        <source>last %1 hours</source>
+        <comment>timeRange.lastHours</comment>
+        <translation>最近 %1 小时</translation>
+    </message>
+    <message>
+        <source>last minute</source>
+        <comment>timeRange.lastMinute</comment>
+        <translation>最近 1 分钟</translation>
+    </message>
+    <message>
+        <source>last %1 minutes</source>
+        <comment>timeRange.lastMinutes</comment>
+        <translation>最近 %1 分钟</translation>
+    </message>
+    <message>
+        <source>last month</source>
+        <comment>timeRange.lastMonth</comment>
+        <translation>最近 1 个月</translation>
+    </message>
+    <message>
+        <source>last %1 months</source>
+        <comment>timeRange.lastMonths</comment>
+        <translation>最近 %1 个月</translation>
+    </message>
+    <message>
+        <source>last second</source>
+        <comment>timeRange.lastSecond</comment>
+        <translation>最近 1 秒</translation>
+    </message>
+    <message>
+        <source>last %1 seconds</source>
+        <comment>timeRange.lastSeconds</comment>
+        <translation>最近 %1 秒</translation>
+    </message>
+    <message>
+        <source>last week</source>
+        <comment>timeRange.lastWeek</comment>
+        <translation>最近 1 周</translation>
+    </message>
+    <message>
+        <source>last %1 weeks</source>
+        <comment>timeRange.lastWeeks</comment>
+        <translation>最近 %1 周</translation>
+    </message>
+    <message>
+        <source>last year</source>
+        <comment>timeRange.lastYear</comment>
+        <translation>最近 1 年</translation>
+    </message>
+    <message>
+        <source>last %1 years</source>
+        <comment>timeRange.lastYears</comment>
+        <translation>最近 %1 年</translation>
+    </message>
+    <message>
+        <source>this month so far</source>
+        <comment>timeRange.monthSoFar</comment>
+        <translation>本月至今</translation>
+    </message>
+    <message>
+        <source>%1, shifted by %2</source>
+        <comment>timeRange.rangeShifted</comment>
+        <translation>%1，偏移 %2</translation>
+    </message>
+    <message>
+        <source>shifted by %1</source>
+        <comment>timeRange.shifted</comment>
+        <translation>偏移 %1</translation>
+    </message>
+    <message>
+        <source>since now%1</source>
+        <comment>timeRange.since</comment>
+        <translation>自 now%1 起</translation>
+    </message>
+    <message>
+        <source>today so far</source>
+        <comment>timeRange.todaySoFar</comment>
+        <translation>今天至今</translation>
+    </message>
+    <message>
+        <source>until now%1</source>
+        <comment>timeRange.until</comment>
+        <translation>至 now%1</translation>
+    </message>
+    <message>
+        <source>this week so far</source>
+        <comment>timeRange.weekSoFar</comment>
+        <translation>本周至今</translation>
+    </message>
+    <message>
+        <source>this year so far</source>
+        <comment>timeRange.yearSoFar</comment>
+        <translation>今年至今</translation>
+    </message>
+    <message>
+        <source>no frame has both xFieldName &quot;%1&quot; and yFieldName &quot;%2&quot;</source>
+        <comment>transformations.fieldsNotFound</comment>
+        <translation>没有数据帧同时包含 xFieldName“%1”和 yFieldName“%2”</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected one of %3</source>
+        <comment>transformations.invalidOption</comment>
+        <translation>%1 为“%2”，应为 %3 之一</translation>
+    </message>
+    <message>
+        <source>window.windowSize is %1, expected a number above 0</source>
+        <comment>transformations.invalidWindowSize</comment>
+        <translation>window.windowSize 为 %1，应为大于 0 的数字</translation>
+    </message>
+    <message>
+        <source>the joined strings would be longer than 64 MiB</source>
+        <comment>transformations.joinedStringsTooLarge</comment>
+        <translation>连接后的字符串将超过 64 MiB</translation>
+    </message>
+    <message>
+        <source>it needs the name of the label whose values become columns</source>
+        <comment>transformations.labelMissing</comment>
+        <translation>需要指定将其值转为列的标签名称</translation>
+    </message>
+    <message>
+        <source>no series has the label %1</source>
+        <comment>transformations.labelNotFound</comment>
+        <translation>没有序列带有标签 %1</translation>
+    </message>
+    <message>
+        <source>no fields contain latitude and longitude, a geohash or a location to look up</source>
+        <comment>transformations.noLocationFields</comment>
+        <translation>没有字段包含经纬度、geohash 或可查找的地点</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a number</source>
+        <comment>transformations.optionNotNumber</comment>
+        <translation>%1 为“%2”，应为数字</translation>
+    </message>
+    <message>
+        <source>the result would have %1 rows of %2 columns; the limit is %3 cells</source>
+        <comment>transformations.resultTooLarge</comment>
+        <translation>它会产生 %1 行 %2 列；最多只能有 %3 个单元格</translation>
+    </message>
+    <message>
+        <source>Transformation %1 was skipped: %2.</source>
+        <comment>transformations.skipped</comment>
+        <translation>已略过转换 %1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 needs values for at least two different x values</source>
+        <comment>transformations.tooFewPoints</comment>
+        <translation>%1 至少需要两个不同 x 处的数值</translation>
+    </message>
+    <message>
+        <source>Only the first %1 transformations are applied.</source>
+        <comment>transformations.tooMany</comment>
+        <translation>仅执行前 %1 个转换。</translation>
+    </message>
+    <message>
+        <source>the result would have more than %1 cells</source>
+        <comment>transformations.tooManyCells</comment>
+        <translation>它会产生超过 %1 个单元格</translation>
+    </message>
+    <message>
+        <source>too many rows have equal values in the fields that all frames share</source>
+        <comment>transformations.tooManyDuplicates</comment>
+        <translation>在所有数据帧共有的字段上，相同的行过多</translation>
+    </message>
+    <message>
+        <source>Transformation %1 is unknown and was skipped.</source>
+        <comment>transformations.unknown</comment>
+        <translation>未知的转换 %1 已被略过。</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;, expected a calculation such as last, mean or max</source>
+        <comment>transformations.unknownCalculation</comment>
+        <translation>%1 为“%2”，应为 last、mean 或 max 之类的计算</translation>
+    </message>
+    <message>
+        <source>the gazetteer %1 is not built in, only countries.json and usa-states.json are</source>
+        <comment>transformations.unknownGazetteer</comment>
+        <translation>未内置地名库 %1，只内置了 countries.json 和 usa-states.json</translation>
+    </message>
+    <message>
+        <source>%1 is not supported, only prepare, heading and distance are</source>
+        <comment>transformations.unsupportedSpatialOperation</comment>
+        <translation>不支持 %1，只支持 prepare、heading 和 distance</translation>
+    </message>
+    <message>
+        <source>a public link or library panel of &quot;%1&quot; was not restored: its uid or token is in use</source>
+        <comment>trash.partlyRestored</comment>
+        <translation>“%1”的某个公开链接或库面板未还原：其 uid 或令牌已被使用</translation>
+    </message>
+    <message>
+        <source>folder &quot;%1&quot; would give more users access to &quot;%2&quot;: restore it to the top level, then move it</source>
+        <comment>trash.restoreWidensAccess</comment>
+        <translation>文件夹“%1”会让更多人能够访问“%2”：请先将其还原到顶层，再移动</translation>
+    </message>
+    <message>
+        <source>User with email &apos;%1&apos; or username &apos;%2&apos; already exists</source>
+        <comment>users.exists</comment>
+        <translation>邮箱为“%1”或用户名为“%2”的用户已存在</translation>
+    </message>
+    <message>
+        <source>Invalid old password</source>
+        <comment>users.invalidOldPassword</comment>
+        <translation>旧密码错误</translation>
+    </message>
+    <message>
+        <source>Not a valid organization</source>
+        <comment>users.invalidOrg</comment>
+        <translation>不是有效的组织</translation>
+    </message>
+    <message>
+        <source>cannot delete last server administrator</source>
+        <comment>users.lastAdminDelete</comment>
+        <translation>不能删除最后一名服务器管理员</translation>
+    </message>
+    <message>
+        <source>cannot remove last grafana admin</source>
+        <comment>users.lastAdminDemotion</comment>
+        <translation>无法移除最后一位服务器管理员</translation>
+    </message>
+    <message>
+        <source>cannot disable last server administrator</source>
+        <comment>users.lastAdminDisable</comment>
+        <translation>不能禁用最后一名服务器管理员</translation>
+    </message>
+    <message>
+        <source>Update would result in user login conflict</source>
+        <comment>users.loginConflict</comment>
+        <translation>该用户名或邮箱地址已被他人使用</translation>
+    </message>
+    <message>
+        <source>Validation error, need to specify either username or email</source>
+        <comment>users.loginOrEmailRequired</comment>
+        <translation>必须提供用户名或邮箱地址</translation>
+    </message>
+    <message>
+        <source>New password too short</source>
+        <comment>users.newPasswordTooShort</comment>
+        <translation>新密码太短</translation>
+    </message>
+    <message>
+        <source>User not found</source>
+        <comment>users.notFound</comment>
+        <translation>未找到用户</translation>
+    </message>
+    <message>
+        <source>organization not found</source>
+        <comment>users.orgNotFound</comment>
+        <translation>未找到组织</translation>
+    </message>
+    <message>
+        <source>Passwords do not match</source>
+        <comment>users.passwordMismatch</comment>
+        <translation>两次输入的密码不一致</translation>
+    </message>
+    <message>
+        <source>Password is missing or too short</source>
+        <comment>users.passwordMissing</comment>
+        <translation>密码缺失或太短</translation>
+    </message>
+    <message>
+        <source>the password has %1 bytes: at most %2 are accepted</source>
+        <comment>users.passwordTooLong</comment>
+        <translation>密码有 %1 字节：最多允许 %2 字节</translation>
+    </message>
+    <message>
+        <source>an organization named &quot;%1&quot; already exists, so one cannot be created for the user</source>
+        <comment>users.personalOrgExists</comment>
+        <translation>已存在组织“%1”，因此无法为该用户创建同名组织</translation>
+    </message>
+    <message>
+        <source>expected at least one</source>
+        <comment>validation.atLeastOne</comment>
+        <translation>应至少有一项</translation>
+    </message>
+    <message>
+        <source>expected a non-empty string</source>
+        <comment>validation.emptyString</comment>
+        <translation>应为非空文本</translation>
+    </message>
+    <message>
+        <source>expected %1, got %2</source>
+        <comment>validation.expectedGot</comment>
+        <translation>应为 %1，实际为 %2</translation>
+    </message>
+    <message>
+        <source>expected %1, got &quot;%2&quot;</source>
+        <comment>validation.expectedGotValue</comment>
+        <translation>应为 %1，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>expected %1, got %2</source>
+        <comment>validation.expectedNot</comment>
+        <translation>应为 %1，而不是 %2</translation>
+    </message>
+    <message>
+        <source>%1 is %2: expected %3</source>
+        <comment>validation.fieldExpected</comment>
+        <translation>%1 为 %2：应为 %3</translation>
+    </message>
+    <message>
+        <source>%1 has %2 characters: at most %3 are accepted</source>
+        <comment>validation.fieldTooLong</comment>
+        <translation>%1 有 %2 个字符：最多允许 %3 个</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid duration: expected a number with a unit, such as 30s, 5m or 1h30m</source>
+        <comment>validation.invalidDuration</comment>
+        <translation>“%1”不是时长：应为带单位的数字，例如 30s、5m 或 1h30m</translation>
+    </message>
+    <message>
+        <source>id is invalid</source>
+        <comment>validation.invalidId</comment>
+        <translation>id 无效</translation>
+    </message>
+    <message>
+        <source>must not start with a control character</source>
+        <comment>validation.leadingControlCharacter</comment>
+        <translation>应为不以控制字符开头的文本</translation>
+    </message>
+    <message>
+        <source>expected at most 16 KiB</source>
+        <comment>validation.max16KiB</comment>
+        <translation>最多 16 KiB</translation>
+    </message>
+    <message>
+        <source>expected at most 1 KiB</source>
+        <comment>validation.max1KiB</comment>
+        <translation>最多 1 KiB</translation>
+    </message>
+    <message>
+        <source>expected 0 or more, got %1</source>
+        <comment>validation.negative</comment>
+        <translation>应不小于 0，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected an object of names and values</source>
+        <comment>validation.notKeyValueObject</comment>
+        <translation>应为由名称和值组成的对象</translation>
+    </message>
+    <message>
+        <source>expected a list, got %1</source>
+        <comment>validation.notList</comment>
+        <translation>应为列表，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected a mapping</source>
+        <comment>validation.notMapping</comment>
+        <translation>应为映射</translation>
+    </message>
+    <message>
+        <source>expected a number, got %1</source>
+        <comment>validation.notNumber</comment>
+        <translation>应为数字，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected an object, got %1</source>
+        <comment>validation.notObject</comment>
+        <translation>应为对象，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected one of %1, got &quot;%2&quot;</source>
+        <comment>validation.notOneOf</comment>
+        <translation>应为 %1 之一，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>expected a single value, got an object or a list</source>
+        <comment>validation.notScalar</comment>
+        <translation>应为单个值，实际为对象或列表</translation>
+    </message>
+    <message>
+        <source>expected a string, got %1</source>
+        <comment>validation.notString</comment>
+        <translation>应为文本，实际为 %1</translation>
+    </message>
+    <message>
+        <source>expected an object</source>
+        <comment>validation.objectRequired</comment>
+        <translation>应为对象</translation>
+    </message>
+    <message>
+        <source>expected 1 to %1, got %2</source>
+        <comment>validation.outOfRangeFromOne</comment>
+        <translation>应为 1 到 %1，实际为 %2</translation>
+    </message>
+    <message>
+        <source>expected 0 to %1, got %2</source>
+        <comment>validation.outOfRangeFromZero</comment>
+        <translation>应为 0 到 %1，实际为 %2</translation>
+    </message>
+    <message>
+        <source>%1 is &quot;%2&quot;: expected %3</source>
+        <comment>validation.parameterExpected</comment>
+        <translation>%1 为“%2”：应为 %3</translation>
+    </message>
+    <message>
+        <source>expected a string</source>
+        <comment>validation.stringRequired</comment>
+        <translation>应为文本</translation>
+    </message>
+    <message>
+        <source>expected at most %1, got %2</source>
+        <comment>validation.tooMany</comment>
+        <translation>最多 %1，实际为 %2</translation>
+    </message>
+    <message>
+        <source>expected at most %1 bytes, got %2</source>
+        <comment>validation.tooManyBytes</comment>
+        <translation>最多 %1 字节，实际为 %2</translation>
+    </message>
+    <message>
+        <source>expected at least %1 characters</source>
+        <comment>validation.tooShort</comment>
+        <translation>应至少有 %1 个字符</translation>
+    </message>
+    <message>
+        <source>expected a value, got none</source>
+        <comment>validation.valueMissing</comment>
+        <translation>应提供一个值，但未提供</translation>
+    </message>
+    <message>
+        <source>The variable has a circular dependency</source>
+        <comment>variables.circularReference</comment>
+        <translation>变量存在循环依赖</translation>
+    </message>
+    <message>
+        <source>label is &quot;%1&quot;: expected a label name</source>
+        <comment>variables.invalidLabel</comment>
+        <translation>label 为“%1”：应为标签名称</translation>
+    </message>
+    <message>
+        <source>Variable not found</source>
+        <comment>variables.notFound</comment>
+        <translation>未找到变量</translation>
+    </message>
+    <message>
+        <source>The query is longer than 4 MiB after its variables are expanded: select fewer values.</source>
+        <comment>variables.queryTooLong</comment>
+        <translation>代入变量的值后查询超过 4 MiB：请少选一些值。</translation>
+    </message>
+    <message>
+        <source>Variables of type %1 are not supported</source>
+        <comment>variables.unsupportedType</comment>
+        <translation>不支持类型为 %1 的变量</translation>
+    </message>
+    <message>
+        <source>variable %1: expected one of its options, because its value is inserted unescaped</source>
+        <comment>variables.valueNotAllowed</comment>
+        <translation>变量 %1：由于会被原样使用，应为其选项之一</translation>
+    </message>
+    <message>
+        <source>%1 line %2: %3</source>
+        <comment>yaml.errorAtLine</comment>
+        <translation>%1 第 %2 行：%3</translation>
+    </message>
+    <message>
+        <source>%1the file: expected %2, got %3</source>
+        <comment>yaml.invalidRoot</comment>
+        <translation>%1文件：应为 %2，实际为 %3</translation>
+    </message>
+    <message>
+        <source>%1; the file starts with a Markdown code fence (```)</source>
+        <comment>yaml.markdownFence</comment>
+        <translation>%1；文件以 Markdown 的 ``` 开头</translation>
+    </message>
+    <message>
+        <source>%1; the file contains no-break spaces (U+00A0), expected ordinary spaces</source>
+        <comment>yaml.noBreakSpaces</comment>
+        <translation>%1；文件含有不换行空格（U+00A0），应使用普通空格</translation>
+    </message>
+    <message>
+        <source>%1; lines are indented with tabs, expected spaces</source>
+        <comment>yaml.tabIndentation</comment>
+        <translation>%1；有些行使用制表符缩进，应使用空格</translation>
+    </message>
+    <message>
+        <source>the file is nested more than 64 levels deep, or its aliases expand it to more than ten times its size</source>
+        <comment>yaml.tooComplex</comment>
+        <translation>最多 64 层，且别名展开后文件最多为原来的十倍</translation>
+    </message>
+    <message>
+        <source>The filters are only applied to InfluxQL queries that have a WHERE clause.</source>
+        <comment>influxdb.filtersNeedWhere</comment>
+        <translation>过滤器仅应用于带有 WHERE 子句的 InfluxQL 查询。</translation>
+    </message>
+    <message>
+        <source>db query error: the data source is read-only (allowWrites is off): expected a statement such as SELECT, got %1</source>
+        <comment>sql.readOnly</comment>
+        <translation>数据库查询错误：数据源为只读（allowWrites 已关闭）：应为 SELECT 等语句，实际为 %1</translation>
     </message>
 </context>
 <context>
@@ -22070,7 +23593,7 @@ Browser: %3</source>
 <context>
     <name>SignIn</name>
     <message>
-        <source>User or password is wrong.</source>
+        <source>Incorrect user name or password.</source>
         <translation>用户名或密码错误。</translation>
     </message>
     <message>
@@ -22200,85 +23723,61 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>ThingTexts</name>
+    <name>Trash</name>
     <message>
-        <source>User</source>
-        <translation>用户</translation>
+        <source>Restore %1</source>
+        <translation>还原 %1</translation>
     </message>
     <message>
-        <source>Dashboard</source>
-        <translation>仪表板</translation>
-    </message>
-    <message>
-        <source>Rule</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Team</source>
-        <translation>团队</translation>
-    </message>
-    <message>
-        <source>Data source</source>
-        <translation>数据源</translation>
-    </message>
-    <message>
-        <source>Contact point</source>
-        <translation>联络点</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
+        <source>%1 is not among the recently deleted items.</source>
+        <translation>%1 不在最近删除的项目中。</translation>
     </message>
 </context>
 <context>
-    <name>TimingForm</name>
+    <name>TrayNotifier</name>
     <message>
-        <source>Times of day</source>
-        <translation>每日时间</translation>
+        <source>No node is ready</source>
+        <translation>没有节点就绪</translation>
     </message>
     <message>
-        <source>Period %1</source>
-        <translation>时段 %1</translation>
+        <source>Up</source>
+        <translation>正常</translation>
     </message>
     <message>
-        <source>Days of the week</source>
-        <translation>星期</translation>
+        <source>%1. %2</source>
+        <translation>%1。%2</translation>
     </message>
     <message>
-        <source>Days of the month</source>
-        <translation>每月日期</translation>
+        <source>No node is responding</source>
+        <translation>没有节点响应</translation>
     </message>
     <message>
-        <source>Months</source>
-        <translation>月份</translation>
+        <source>The database is unavailable</source>
+        <translation>数据库不可用</translation>
     </message>
     <message>
-        <source>Years</source>
-        <translation>年份</translation>
+        <source>Certificate not trusted</source>
+        <translation>证书不受信任</translation>
     </message>
     <message>
-        <source>Time zone</source>
-        <translation>时区</translation>
+        <source>Notifications are not delivered</source>
+        <translation>通知未能送达</translation>
     </message>
     <message>
-        <source>Remove period %1</source>
-        <translation>移除时段 %1</translation>
+        <source>Local network problem</source>
+        <translation>本地网络问题</translation>
     </message>
     <message>
-        <source>Add period</source>
-        <translation>添加时段</translation>
+        <source>All clusters became unreachable at once, so this computer has probably lost its network connection.</source>
+        <translation>所有集群同时变得无法访问，这台计算机可能已断开网络连接。</translation>
     </message>
     <message>
-        <source>Any. For example: %1</source>
-        <translation>任意。例如：%1</translation>
+        <source>The connection is restored.</source>
+        <translation>连接已恢复。</translation>
     </message>
     <message>
-        <source>UTC. For example: %1</source>
-        <translation>UTC。例如：%1</translation>
-    </message>
-    <message>
-        <source>A mute timing applies during each of its periods. A period applies when all its fields match. An empty period always applies.</source>
-        <translation>静默时段在其每个时间段内生效。所有字段都匹配时，时间段生效。空的时间段始终生效。</translation>
+        <source>The problem is resolved.</source>
+        <translation>问题已解决。</translation>
     </message>
 </context>
 <context>
@@ -23491,7 +24990,7 @@ Browser: %3</source>
         <translation>无法读取 %1：%2</translation>
     </message>
     <message>
-        <source>%1 is too long, expected at most 1 MiB.</source>
+        <source>%1 is too large, expected at most 1 MiB.</source>
         <translation>%1 过长，应不超过 1 MiB。</translation>
     </message>
 </context>
@@ -23770,7 +25269,7 @@ Browser: %3</source>
         <translation>让 %1 恢复服务</translation>
     </message>
     <message>
-        <source>You may not edit the rules of the folder %1.</source>
+        <source>You do not have permission to edit the rules in the folder %1.</source>
         <translation>您无权编辑文件夹 %1 中的规则。</translation>
     </message>
     <message>
@@ -24033,7 +25532,7 @@ Browser: %3</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>This is production: type %1 to continue.</source>
+        <source>This is a production cluster. Type %1 to confirm.</source>
         <translation>这是生产环境：输入 %1 以继续。</translation>
     </message>
     <message>
@@ -24042,76 +25541,13 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::BinPane</name>
-    <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>Deleted at</source>
-        <translation>删除时间</translation>
-    </message>
-    <message>
-        <source>Deleted dashboards and folders stay here for 30 days.</source>
-        <translation>已删除的仪表板和文件夹在此保留 30 天。</translation>
-    </message>
-    <message>
-        <source>Top level</source>
-        <translation>顶层</translation>
-    </message>
-    <message>
-        <source>Permissions, versions, annotations and stars are restored too.</source>
-        <translation>权限、版本、标注和收藏也会一并还原。</translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>文件夹</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>还原…</translation>
-    </message>
-    <message>
-        <source>Recently deleted</source>
-        <translation>最近删除</translation>
-    </message>
-    <message>
-        <source>Back to dashboards</source>
-        <translation>返回仪表板</translation>
-    </message>
-    <message>
-        <source>Filter by name or folder</source>
-        <translation>按名称或文件夹筛选</translation>
-    </message>
-    <message>
-        <source>%1 is not among the recently deleted items.</source>
-        <translation>%1 不在最近删除的项目中。</translation>
-    </message>
-    <message>
-        <source>Restore %1?</source>
-        <translation>恢复 %1？</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>还原</translation>
-    </message>
-    <message>
-        <source>Public links that are restored: %1.</source>
-        <translation>将恢复的公开链接：%1。</translation>
-    </message>
-    <message>
-        <source>Alert rules that are restored: %1.</source>
-        <translation>将恢复的告警规则：%1。</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::BrowserSignIn</name>
     <message>
-        <source>Signing in was refused in the browser.</source>
+        <source>The sign-in was denied in the browser.</source>
         <translation>登录已在浏览器中被拒绝。</translation>
     </message>
     <message>
-        <source>The browser did not respond. Try again. Nodes of older releases do not support this sign-in.</source>
+        <source>The browser did not respond. Try again. Nodes that run an older version do not support this sign-in.</source>
         <translation>浏览器未响应。请重试。旧版本的节点不支持这种登录方式。</translation>
     </message>
     <message>
@@ -24197,14 +25633,14 @@ Browser: %3</source>
         <translation>%1：最低 %2，最高 %3，最新 %4。</translation>
     </message>
     <message>
-        <source>Further lines: %1.</source>
+        <source>More series: %1.</source>
         <translation>其他线条：%1。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::ChartCursor</name>
     <message>
-        <source>Values of the chart</source>
+        <source>Chart values</source>
         <translation>图表的值</translation>
     </message>
     <message>
@@ -24348,7 +25784,18 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::ClusterNews</name>
+    <name>mdash::console::ClusterMonitor</name>
+    <message>
+        <source>Notification for &quot;%1&quot; to %2 has been undelivered for more than 5 minutes.</source>
+        <translation>“%1”已超过 5 分钟未送达 %2。</translation>
+    </message>
+    <message>
+        <source>Notifications to %1: %2 overdue, %3 failed.</source>
+        <translation>发往 %1 的通知：%2 条逾期，%3 条失败。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ClusterStatusFeed</name>
     <message>
         <source>%1 runs %2, and this console is %3. Features that only one of them supports are not shown.</source>
         <translation>%1 运行的是 %2，本控制台为 %3。仅一方支持的功能不会显示。</translation>
@@ -24383,14 +25830,6 @@ Browser: %3</source>
     <message>
         <source>%L1 normal</source>
         <translation>%L1 条正常</translation>
-    </message>
-    <message>
-        <source>%L1 failed</source>
-        <translation>%L1 条失败</translation>
-    </message>
-    <message>
-        <source>%L1 overdue</source>
-        <translation>%L1 条超时未送达</translation>
     </message>
     <message>
         <source>All delivered</source>
@@ -24460,7 +25899,7 @@ Browser: %3</source>
         <translation>导出配置</translation>
     </message>
     <message>
-        <source>Steps of the test</source>
+        <source>Test steps</source>
         <translation>测试步骤</translation>
     </message>
     <message>
@@ -24480,7 +25919,7 @@ Browser: %3</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>This desktop has no tray.</source>
+        <source>This desktop has no system tray.</source>
         <translation>此桌面没有系统托盘。</translation>
     </message>
     <message>
@@ -24645,7 +26084,7 @@ Browser: %3</source>
         <translation>浏览器</translation>
     </message>
     <message>
-        <source>No browser was found. Open this on this machine within 5 minutes: %1</source>
+        <source>No browser was found. Open this link on this computer within 5 minutes: %1</source>
         <translation>未找到浏览器。请在 5 分钟内在本机打开：%1</translation>
     </message>
     <message>
@@ -24817,6 +26256,65 @@ Browser: %3</source>
     <message>
         <source>Not a server administrator: some pages will be unavailable.</source>
         <translation>不是服务器管理员：部分页面将不可用。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ConnectivityTab</name>
+    <message>
+        <source>Not used</source>
+        <translation>未使用</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>Data sources are not checked: %1</source>
+        <translation>未检查数据源：%1</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>重新检查</translation>
+    </message>
+    <message>
+        <source>Receivers are not checked: %1</source>
+        <translation>未检查接收方：%1</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>The node is busy, unreachable, or runs an older version.</source>
+        <translation>节点繁忙、无法连接或版本较旧。</translation>
+    </message>
+    <message>
+        <source>Connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>Connectivity</source>
+        <translation>连通性</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.</source>
+        <translation>本组织的数据源和接收方，截至 %1。仅测试连接：不会向接收方发送任何内容。</translation>
     </message>
 </context>
 <context>
@@ -25244,23 +26742,23 @@ Browser: %3</source>
         <translation>检查</translation>
     </message>
     <message>
-        <source>Cancel the move</source>
+        <source>Cancel migration</source>
         <translation>取消迁移</translation>
     </message>
     <message>
-        <source>Progress of the move</source>
+        <source>Migration progress</source>
         <translation>迁移进度</translation>
     </message>
     <message>
-        <source>Tables that were moved</source>
+        <source>Migrated tables</source>
         <translation>已迁移的表</translation>
     </message>
     <message>
-        <source>Moving to %1.</source>
+        <source>Migrating to %1.</source>
         <translation>正在迁移到 %1。</translation>
     </message>
     <message>
-        <source>Moved.</source>
+        <source>Migrated.</source>
         <translation>已迁移。</translation>
     </message>
     <message>
@@ -25300,7 +26798,7 @@ Browser: %3</source>
         <translation>连接</translation>
     </message>
     <message>
-        <source>Copying the rows that changed during the move.</source>
+        <source>Copying the rows that changed during the migration.</source>
         <translation>正在复制迁移期间发生变化的行。</translation>
     </message>
     <message>
@@ -25308,7 +26806,7 @@ Browser: %3</source>
         <translation>两个数据库中的校验和</translation>
     </message>
     <message>
-        <source>Move now…</source>
+        <source>Migrate now…</source>
         <translation>立即迁移…</translation>
     </message>
     <message>
@@ -25316,31 +26814,31 @@ Browser: %3</source>
         <translation>当前数据库</translation>
     </message>
     <message>
-        <source>After a move, each table will appear here with its checksum.</source>
+        <source>After a migration, each table will appear here with its checksum.</source>
         <translation>迁移后，各表及其校验和将显示在这里。</translation>
     </message>
     <message>
-        <source>Move to another database</source>
-        <translation>迁移到其他数据库</translation>
+        <source>Migrate to another database</source>
+        <translation>迁移到另一个数据库</translation>
     </message>
     <message>
         <source>Copies all data to an empty PostgreSQL, MySQL or MariaDB database while the cluster keeps serving. Writes pause briefly at the end, then all nodes switch to the new database. Users stay signed in.</source>
         <translation>在集群继续提供服务的同时，将所有数据复制到空的 PostgreSQL、MySQL 或 MariaDB 数据库。最后写入会短暂暂停，随后所有节点切换到新数据库。用户保持登录。</translation>
     </message>
     <message>
-        <source>[database] move_by_api is off. Run metrics-dashboard-server move on the machine of a node.</source>
-        <translation>[database] move_by_api 已关闭。请在节点所在的机器上运行 metrics-dashboard-server move。</translation>
+        <source>[database] migration_api_enabled is off. Run metrics-dashboard-server migrate-database on the host of a node.</source>
+        <translation>[database] migration_api_enabled 已关闭。请在某个节点的主机上运行 metrics-dashboard-server migrate-database。</translation>
     </message>
     <message>
-        <source>The move to %1 failed. No data was lost.</source>
+        <source>The migration to %1 failed. No data was lost.</source>
         <translation>迁移到 %1 失败。没有数据丢失。</translation>
     </message>
     <message>
-        <source>%1 started the move at %2, and writes paused for %3 ms. Set [database] url on each node before you remove %4. Every additional node needs the same [security] secret_key; if none is set, copy the file secret_key from the data directory.</source>
+        <source>%1 started the migration at %2, and writes paused for %3 ms. Set [database] url on each node before you remove %4. Every additional node needs the same [security] secret_key. If none is set, copy the file secret_key from the data directory.</source>
         <translation>%1 于 %2 开始迁移，写入暂停了 %3 ms。移除 %4 之前，请在每个节点上设置 [database] url。新增的节点都需要相同的 [security] secret_key；如未设置，请从数据目录复制 secret_key 文件。</translation>
     </message>
     <message>
-        <source>Move the cluster to %1?</source>
+        <source>Migrate the cluster to %1?</source>
         <translation>将集群迁移到 %1？</translation>
     </message>
     <message>
@@ -25348,7 +26846,7 @@ Browser: %3</source>
         <translation>此操作无法撤销：此后 %1 不再接受写入。</translation>
     </message>
     <message>
-        <source>Move database</source>
+        <source>Migrate database</source>
         <translation>迁移数据库</translation>
     </message>
     <message>
@@ -25356,7 +26854,7 @@ Browser: %3</source>
         <translation>正在检查新数据库…</translation>
     </message>
     <message>
-        <source>%1 rows can be moved to %2.</source>
+        <source>%1 rows can be migrated to %2.</source>
         <translation>可将 %1 行迁移到 %2。</translation>
     </message>
 </context>
@@ -25452,13 +26950,6 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::Desk</name>
-    <message>
-        <source>%1 is production, which an address does not open. Open it from the list of clusters to go there.</source>
-        <translation>%1 是生产环境，地址不会将其打开。请从集群列表中打开，即可转到该位置。</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::DetailPane</name>
     <message>
         <source>Details</source>
@@ -25466,9 +26957,9 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::DifferenceLines</name>
+    <name>mdash::console::DiffLines</name>
     <message>
-        <source>Difference by line</source>
+        <source>Changes by line</source>
         <translation>按行比较</translation>
     </message>
     <message>
@@ -25476,12 +26967,12 @@ Browser: %3</source>
         <translation>并排显示</translation>
     </message>
     <message>
-        <source>Added lines of the difference</source>
+        <source>Added lines</source>
         <translation>差异中新增的行</translation>
     </message>
 </context>
 <context>
-    <name>mdash::console::DifferenceView</name>
+    <name>mdash::console::DiffView</name>
     <message>
         <source>Added</source>
         <translation>已添加</translation>
@@ -25503,11 +26994,11 @@ Browser: %3</source>
         <translation>更改</translation>
     </message>
     <message>
-        <source>What differs</source>
-        <translation>不同之处</translation>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
     <message>
-        <source>Difference by panel</source>
+        <source>Changes by panel</source>
         <translation>按面板比较</translation>
     </message>
     <message>
@@ -25515,34 +27006,34 @@ Browser: %3</source>
         <translation>正在比较</translation>
     </message>
     <message>
-        <source>They are the same.</source>
+        <source>No differences.</source>
         <translation>两者相同。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::DraftFiles</name>
     <message>
-        <source>%1 cannot be read as a draft. It stays as it is.</source>
+        <source>%1 is not a valid draft file and was left unchanged.</source>
         <translation>%1 无法作为草稿读取。文件保持不变。</translation>
     </message>
     <message>
-        <source>Drafts cannot be kept in %1, so they end with this window.</source>
+        <source>Drafts cannot be stored in %1, so they are lost when you close this window.</source>
         <translation>无法在 %1 中保存草稿，它们将随此窗口关闭而丢失。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::EditorPane</name>
     <message>
-        <source>JSON of the dashboard</source>
+        <source>Dashboard JSON</source>
         <translation>仪表板的 JSON</translation>
     </message>
     <message>
-        <source>The editor takes at most 2 MiB. Export a longer dashboard, and import its file.</source>
+        <source>The editor supports at most 2 MiB. To change a larger dashboard, export it, edit the file and import it.</source>
         <translation>编辑器最多支持 2 MiB。更大的仪表板请先导出，再导入其文件。</translation>
     </message>
     <message>
-        <source>What you changed, and why</source>
-        <translation>更改了什么以及原因</translation>
+        <source>Describe your changes</source>
+        <translation>描述您的更改</translation>
     </message>
     <message>
         <source>Discard</source>
@@ -25569,7 +27060,7 @@ Browser: %3</source>
         <translation>第 %1 行：</translation>
     </message>
     <message>
-        <source>%1 saved version %2, %3 ago. Merge brings their changes into your text.</source>
+        <source>%1 saved version %2, %3 ago. Choose Merge to add their changes to your draft.</source>
         <translation>%1 在 %3 前保存了版本 %2。合并会将其更改并入您的文本。</translation>
     </message>
     <message>
@@ -25640,7 +27131,7 @@ Browser: %3</source>
         <translation>在 JSON 中查找</translation>
     </message>
     <message>
-        <source>Find: Enter for the next, Shift+Enter for the previous</source>
+        <source>Find (Enter: next, Shift+Enter: previous)</source>
         <translation>查找：Enter 下一个，Shift+Enter 上一个</translation>
     </message>
     <message>
@@ -26180,35 +27671,20 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::KeySheet</name>
-    <message>
-        <source>Keys</source>
-        <translation>按键</translation>
-    </message>
-    <message>
-        <source>Command</source>
-        <translation>命令</translation>
-    </message>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>快捷键</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::Keychain</name>
     <message>
-        <source>No keychain found, or it is locked. The password is kept until you close the program. The packages gnome-keyring and kwalletmanager each bring a keychain.</source>
+        <source>The keychain is missing or locked, so the password is kept only until you quit the console. To get a keychain, install gnome-keyring or kwalletmanager.</source>
         <translation>未找到密钥环，或密钥环已锁定。密码将保留到程序关闭为止。软件包 gnome-keyring 和 kwalletmanager 均提供密钥环。</translation>
     </message>
     <message>
-        <source>The keychain did not confirm that the password is removed. If it has one, remove it there.</source>
+        <source>The keychain did not confirm that the password was removed. Check the keychain, and remove the password there.</source>
         <translation>密钥环未确认密码已移除。如果其中仍有密码，请在那里移除。</translation>
     </message>
 </context>
 <context>
     <name>mdash::console::Layouts</name>
     <message>
-        <source>Type a name.</source>
+        <source>Enter a name.</source>
         <translation>请输入名称。</translation>
     </message>
     <message>
@@ -26263,11 +27739,11 @@ Browser: %3</source>
         <translation>许可证文件</translation>
     </message>
     <message>
-        <source>%1 is too long for a licence.</source>
+        <source>%1 is too large to be a licence.</source>
         <translation>%1 过大，不是许可证。</translation>
     </message>
     <message>
-        <source>This text is too long for a licence.</source>
+        <source>This text is too long to be a licence.</source>
         <translation>此文本太长，不是许可证。</translation>
     </message>
     <message>
@@ -26478,7 +27954,7 @@ Browser: %3</source>
 <context>
     <name>mdash::console::LogDock</name>
     <message>
-        <source>Filter, such as event:! for what failed</source>
+        <source>Filter, such as event:! for failures</source>
         <translation>筛选，例如用 event:! 查看失败项</translation>
     </message>
     <message>
@@ -26562,17 +28038,6 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::Lookout</name>
-    <message>
-        <source>&quot;%1&quot; has not reached %2 for more than 5 minutes.</source>
-        <translation>“%1”已超过 5 分钟未送达 %2。</translation>
-    </message>
-    <message>
-        <source>Notifications to %1: %2 overdue, %3 failed.</source>
-        <translation>发往 %1 的通知：%2 条逾期，%3 条失败。</translation>
-    </message>
-</context>
-<context>
     <name>mdash::console::MainWindow</name>
     <message>
         <source>%1 – Metrics Dashboard Console</source>
@@ -26583,7 +28048,7 @@ Browser: %3</source>
         <translation>忽略</translation>
     </message>
     <message>
-        <source>This window is read-only, by its profile or by --readonly.</source>
+        <source>This window is read-only because of its profile or the --readonly option.</source>
         <translation>此窗口为只读（由其配置或 --readonly 决定）。</translation>
     </message>
     <message>
@@ -26599,7 +28064,7 @@ Browser: %3</source>
         <translation>已保存。</translation>
     </message>
     <message>
-        <source>%1 has names and addresses, but no password, token or key.</source>
+        <source>%1 contains names and addresses, but no password, token or key.</source>
         <translation>%1 包含名称和地址，但不含密码、令牌或密钥。</translation>
     </message>
     <message>
@@ -26653,7 +28118,7 @@ Browser: %3</source>
         <translation>保留我的</translation>
     </message>
     <message>
-        <source>Take theirs</source>
+        <source>Keep theirs</source>
         <translation>采用对方的</translation>
     </message>
     <message>
@@ -26673,7 +28138,7 @@ Browser: %3</source>
         <translation>我的</translation>
     </message>
     <message>
-        <source>One of you deleted it.</source>
+        <source>One version deleted it.</source>
         <translation>其中一方已将其删除。</translation>
     </message>
     <message>
@@ -26683,132 +28148,6 @@ Browser: %3</source>
     <message>
         <source>Both versions changed these parts. Choose one for each. Lines with − are theirs, and lines with + are yours. All other changes are kept.</source>
         <translation>两个版本都更改了这些部分，请逐一选择。带 − 的行是对方的，带 + 的行是您的。其他更改均会保留。</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::MessageLedgerView</name>
-    <message>
-        <source>Notifications</source>
-        <translation>通知</translation>
-    </message>
-    <message>
-        <source>Newer</source>
-        <translation>较新</translation>
-    </message>
-    <message>
-        <source>Older</source>
-        <translation>较早</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>结果</translation>
-    </message>
-    <message>
-        <source>Any result</source>
-        <translation>任意结果</translation>
-    </message>
-    <message>
-        <source>No notifications found among the rules that you can view.</source>
-        <translation>在您可查看的规则中未找到通知。</translation>
-    </message>
-    <message>
-        <source>Filter this page</source>
-        <translation>筛选本页</translation>
-    </message>
-    <message>
-        <source>Problems</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>Pending</source>
-        <translation>待生效</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::MessageStory</name>
-    <message>
-        <source>Open rule</source>
-        <translation>打开规则</translation>
-    </message>
-    <message>
-        <source>Send again</source>
-        <translation>重新发送</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Select a notification to see its attempts.</source>
-        <translation>选择一条通知以查看其投递尝试。</translation>
-    </message>
-    <message>
-        <source>Show earlier attempts</source>
-        <translation>显示更早的尝试</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>忽略</translation>
-    </message>
-    <message>
-        <source>Dismiss the notification %1</source>
-        <translation>忽略通知 %1</translation>
-    </message>
-    <message>
-        <source>Mark as delivered</source>
-        <translation>标记为已送达</translation>
-    </message>
-    <message>
-        <source>Mark the notification %1 as delivered</source>
-        <translation>将通知 %1 标记为已送达</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>经过</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>结果</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>类型</translation>
-    </message>
-    <message>
-        <source>Contact point</source>
-        <translation>联络点</translation>
-    </message>
-    <message>
-        <source>Integration</source>
-        <translation>集成</translation>
-    </message>
-    <message>
-        <source>Title</source>
-        <translation>标题</translation>
-    </message>
-    <message>
-        <source>Attempts</source>
-        <translation>尝试次数</translation>
-    </message>
-    <message>
-        <source>Cannot retry</source>
-        <translation>无法重试</translation>
-    </message>
-    <message>
-        <source>Retry the notification %1</source>
-        <translation>重试通知 %1</translation>
-    </message>
-    <message>
-        <source>If the first attempt arrived, a retry sends a duplicate.</source>
-        <translation>如果首次尝试已送达，重试将产生重复通知。</translation>
-    </message>
-    <message>
-        <source>The notification was removed, or this node&apos;s version does not support the action.</source>
-        <translation>该通知已被移除，或此节点的版本不支持该操作。</translation>
     </message>
 </context>
 <context>
@@ -26992,7 +28331,7 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::NodeSearch</name>
+    <name>mdash::console::NodeFinder</name>
     <message>
         <source>%1 redirects to another URL. Use its public URL.</source>
         <translation>%1 重定向到了其他 URL。请使用其公开 URL。</translation>
@@ -27000,6 +28339,17 @@ Browser: %3</source>
     <message>
         <source>The server at %1 is not a Metrics Dashboard node.</source>
         <translation>%1 上的服务器不是 Metrics Dashboard 节点。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NodePoller</name>
+    <message>
+        <source>The current status is unknown.</source>
+        <translation>当前状态未知。</translation>
+    </message>
+    <message>
+        <source>Not ready or not responding: %1.</source>
+        <translation>未就绪或无响应：%1。</translation>
     </message>
 </context>
 <context>
@@ -27011,17 +28361,6 @@ Browser: %3</source>
     <message>
         <source>Not supported by this node&apos;s version.</source>
         <translation>此节点的版本不支持。</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::NodeWatch</name>
-    <message>
-        <source>The current status is unknown.</source>
-        <translation>当前状态未知。</translation>
-    </message>
-    <message>
-        <source>Not ready or not responding: %1.</source>
-        <translation>未就绪或无响应：%1。</translation>
     </message>
 </context>
 <context>
@@ -27055,7 +28394,7 @@ Browser: %3</source>
         <translation>保存诊断信息</translation>
     </message>
     <message>
-        <source>About the selected node</source>
+        <source>Selected node details</source>
         <translation>关于所选节点</translation>
     </message>
     <message>
@@ -27125,6 +28464,136 @@ Browser: %3</source>
     <message>
         <source>Drain node</source>
         <translation>排空节点</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NotificationDetailView</name>
+    <message>
+        <source>Open rule</source>
+        <translation>打开规则</translation>
+    </message>
+    <message>
+        <source>Send again</source>
+        <translation>重新发送</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Select a notification to see its attempts.</source>
+        <translation>选择一条通知以查看其投递尝试。</translation>
+    </message>
+    <message>
+        <source>Show earlier attempts</source>
+        <translation>显示更早的尝试</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>Dismiss the notification %1</source>
+        <translation>忽略通知 %1</translation>
+    </message>
+    <message>
+        <source>Mark as delivered</source>
+        <translation>标记为已送达</translation>
+    </message>
+    <message>
+        <source>Mark the notification %1 as delivered</source>
+        <translation>将通知 %1 标记为已送达</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>经过</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Contact point</source>
+        <translation>联络点</translation>
+    </message>
+    <message>
+        <source>Integration</source>
+        <translation>集成</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>尝试次数</translation>
+    </message>
+    <message>
+        <source>Cannot retry</source>
+        <translation>无法重试</translation>
+    </message>
+    <message>
+        <source>Retry the notification %1</source>
+        <translation>重试通知 %1</translation>
+    </message>
+    <message>
+        <source>If the first attempt arrived, a retry sends a duplicate.</source>
+        <translation>如果首次尝试已送达，重试将产生重复通知。</translation>
+    </message>
+    <message>
+        <source>The notification was removed, or this node&apos;s version does not support the action.</source>
+        <translation>该通知已被移除，或此节点的版本不支持该操作。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::NotificationHistoryView</name>
+    <message>
+        <source>Notifications</source>
+        <translation>通知</translation>
+    </message>
+    <message>
+        <source>Newer</source>
+        <translation>较新</translation>
+    </message>
+    <message>
+        <source>Older</source>
+        <translation>较早</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Any result</source>
+        <translation>任意结果</translation>
+    </message>
+    <message>
+        <source>No notifications found among the rules that you can view.</source>
+        <translation>在您可查看的规则中未找到通知。</translation>
+    </message>
+    <message>
+        <source>Filter this page</source>
+        <translation>筛选本页</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>待生效</translation>
+    </message>
+    <message>
+        <source>Show all contact points</source>
+        <translation>显示所有联络点</translation>
     </message>
 </context>
 <context>
@@ -27284,7 +28753,7 @@ Browser: %3</source>
         <translation>模拟中的节点</translation>
     </message>
     <message>
-        <source>Groups that move</source>
+        <source>Groups that fail over</source>
         <translation>迁移的分组</translation>
     </message>
     <message>
@@ -27320,7 +28789,7 @@ Browser: %3</source>
         <translation>模拟以下节点故障：</translation>
     </message>
     <message>
-        <source>No rule group moves.</source>
+        <source>No rule group fails over.</source>
         <translation>没有规则分组需要迁移。</translation>
     </message>
     <message>
@@ -27509,25 +28978,6 @@ Browser: %3</source>
     <message>
         <source>No permission is granted here or on a parent folder.</source>
         <translation>此处及上级文件夹均未授予权限。</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::Picture</name>
-    <message>
-        <source>The page had no data after 20 s.</source>
-        <translation>等待 20 秒后页面仍没有数据。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written.</source>
-        <translation>无法写入 %1。</translation>
-    </message>
-    <message>
-        <source>The certificate of %1 is not trusted (SHA-256 %2). Trust it in the window first.</source>
-        <translation>%1 的证书不受信任（SHA-256 %2）。请先在窗口中信任它。</translation>
-    </message>
-    <message>
-        <source>Credentials are required. See --help.</source>
-        <translation>需要凭据。请参阅 --help。</translation>
     </message>
 </context>
 <context>
@@ -27786,11 +29236,11 @@ Browser: %3</source>
         <translation>无法写入 %1。</translation>
     </message>
     <message>
-        <source>%1 is taken by &quot;%2&quot;.</source>
+        <source>%1 is already assigned to &quot;%2&quot;.</source>
         <translation>%1 已被“%2”占用。</translation>
     </message>
     <message>
-        <source>%1 is needed for typing. Expected other keys with Ctrl or Alt, or F1 to F12.</source>
+        <source>%1 is needed for typing. Use a combination with Ctrl or Alt, or F1 to F12.</source>
         <translation>%1 用于输入文字。应为带 Ctrl 或 Alt 的其他按键，或 F1 至 F12。</translation>
     </message>
     <message>
@@ -27825,7 +29275,7 @@ Browser: %3</source>
         <translation>密钥环</translation>
     </message>
     <message>
-        <source>None found, or locked. Passwords are kept until the program ends.</source>
+        <source>Missing or locked. Passwords are kept until you quit the console.</source>
         <translation>未找到或已锁定。密码仅保留到程序退出。</translation>
     </message>
     <message>
@@ -28065,16 +29515,16 @@ Browser: %3</source>
 <context>
     <name>mdash::console::ProfileStore</name>
     <message>
-        <source>The profile is &quot;%1&quot;, but there are none yet.</source>
-        <translation>配置为“%1”，但目前还没有任何配置。</translation>
+        <source>The profile &quot;%1&quot; does not exist. There are no profiles yet.</source>
+        <translation>配置“%1”不存在。目前还没有任何配置。</translation>
     </message>
     <message>
-        <source>The profile is &quot;%1&quot;, expected one of %2.</source>
-        <translation>配置为“%1”，应为 %2 之一。</translation>
+        <source>The profile &quot;%1&quot; does not exist. Expected one of %2.</source>
+        <translation>配置“%1”不存在。应为 %2 之一。</translation>
     </message>
     <message>
-        <source>The name is &quot;%1&quot;, expected one that no other profile has.</source>
-        <translation>名称为“%1”，应为其他配置未使用的名称。</translation>
+        <source>A profile named &quot;%1&quot; already exists. Choose another name.</source>
+        <translation>名为“%1”的配置已存在。请选择其他名称。</translation>
     </message>
     <message>
         <source>%1 is not a valid profiles file: %2</source>
@@ -28122,65 +29572,6 @@ Browser: %3</source>
     <message>
         <source>Loading…</source>
         <translation>正在加载…</translation>
-    </message>
-</context>
-<context>
-    <name>mdash::console::ReachTab</name>
-    <message>
-        <source>Not used</source>
-        <translation>未使用</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>数据库</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>Data sources are not checked: %1</source>
-        <translation>未检查数据源：%1</translation>
-    </message>
-    <message>
-        <source>Not checked</source>
-        <translation>未检查</translation>
-    </message>
-    <message>
-        <source>Check again</source>
-        <translation>重新检查</translation>
-    </message>
-    <message>
-        <source>Receivers are not checked: %1</source>
-        <translation>未检查接收方：%1</translation>
-    </message>
-    <message>
-        <source>No response</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>The node is busy, unreachable, or of an older release.</source>
-        <translation>节点繁忙、无法连接或版本较旧。</translation>
-    </message>
-    <message>
-        <source>Connected</source>
-        <translation>已连接</translation>
-    </message>
-    <message>
-        <source>Unreachable</source>
-        <translation>无法连接</translation>
-    </message>
-    <message>
-        <source>Connectivity</source>
-        <translation>连通性</translation>
-    </message>
-    <message>
-        <source>Target</source>
-        <translation>目标</translation>
-    </message>
-    <message>
-        <source>Data sources and receivers of this organisation as of %1. Connection test only: nothing is sent to receivers.</source>
-        <translation>本组织的数据源和接收方，截至 %1。仅测试连接：不会向接收方发送任何内容。</translation>
     </message>
 </context>
 <context>
@@ -28571,7 +29962,7 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::RevertQuestion</name>
+    <name>mdash::console::RevertPrompt</name>
     <message>
         <source>Revert…</source>
         <translation>回退…</translation>
@@ -28610,7 +30001,7 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::RoutingActs</name>
+    <name>mdash::console::RoutingActions</name>
     <message>
         <source>Edit</source>
         <translation>编辑</translation>
@@ -28727,7 +30118,7 @@ Browser: %3</source>
     </message>
 </context>
 <context>
-    <name>mdash::console::RowActs</name>
+    <name>mdash::console::RowActions</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
@@ -28797,6 +30188,25 @@ Browser: %3</source>
     <message>
         <source>Stop queries</source>
         <translation>停止查询</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::Screenshot</name>
+    <message>
+        <source>The page had no data after 20 s.</source>
+        <translation>等待 20 秒后页面仍没有数据。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written.</source>
+        <translation>无法写入 %1。</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 is not trusted (SHA-256 %2). Trust it in the window first.</source>
+        <translation>%1 的证书不受信任（SHA-256 %2）。请先在窗口中信任它。</translation>
+    </message>
+    <message>
+        <source>Credentials are required. See --help.</source>
+        <translation>需要凭据。请参阅 --help。</translation>
     </message>
 </context>
 <context>
@@ -28976,7 +30386,7 @@ Browser: %3</source>
         <translation>快捷键</translation>
     </message>
     <message>
-        <source>Settings of the cluster</source>
+        <source>Cluster settings</source>
         <translation>集群的设置</translation>
     </message>
     <message>
@@ -29003,32 +30413,47 @@ Browser: %3</source>
         <translation>命令</translation>
     </message>
     <message>
-        <source>Keys</source>
-        <translation>按键</translation>
+        <source>Shortcut</source>
+        <translation>快捷键</translation>
     </message>
     <message>
-        <source>Usual keys</source>
-        <translation>默认按键</translation>
+        <source>Default</source>
+        <translation>默认</translation>
     </message>
     <message>
         <source>Shortcuts</source>
         <translation>快捷键</translation>
     </message>
     <message>
-        <source>Change the keys…</source>
-        <translation>更改按键…</translation>
+        <source>Change shortcut…</source>
+        <translation>更改快捷键…</translation>
     </message>
     <message>
-        <source>No keys</source>
-        <translation>不设按键</translation>
+        <source>Clear shortcut</source>
+        <translation>清除快捷键</translation>
     </message>
     <message>
-        <source>Reset all keys</source>
-        <translation>重置所有按键</translation>
+        <source>Reset all shortcuts</source>
+        <translation>重置所有快捷键</translation>
     </message>
     <message>
-        <source>Press the keys for &quot;%1&quot;, or Esc to leave them.</source>
+        <source>Press the new shortcut for &quot;%1&quot;, or Esc to cancel.</source>
         <translation>请按下用于“%1”的按键，或按 Esc 保持不变。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::ShortcutSheet</name>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>快捷键</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>快捷键</translation>
     </message>
 </context>
 <context>
@@ -29330,8 +30755,8 @@ Browser: %3</source>
         <translation>请输入名称。</translation>
     </message>
     <message>
-        <source>Enter the address, such as %1.</source>
-        <translation>请输入地址，例如 %1。</translation>
+        <source>Enter the URL, such as %1.</source>
+        <translation>请输入 URL，例如 %1。</translation>
     </message>
     <message>
         <source>Saving…</source>
@@ -29345,11 +30770,11 @@ Browser: %3</source>
 <context>
     <name>mdash::console::StateTimeline</name>
     <message>
-        <source>Timeline of states</source>
+        <source>State timeline</source>
         <translation>状态时间线</translation>
     </message>
     <message>
-        <source>Instances: %1. Changes of state: %2. The table History lists them.</source>
+        <source>Instances: %1. State changes: %2. The History table lists them.</source>
         <translation>实例：%1。状态变化：%2。“历史”表格列出了它们。</translation>
     </message>
 </context>
@@ -29406,7 +30831,7 @@ Browser: %3</source>
         <translation>密码(&amp;P)</translation>
     </message>
     <message>
-        <source>The URL has no user for the password, expected one like postgres://user@host/name</source>
+        <source>The URL needs a user name when you enter a password, such as postgres://user@host/name</source>
         <translation>URL 中缺少与密码对应的用户，应类似 postgres://user@host/name</translation>
     </message>
 </context>
@@ -29507,6 +30932,69 @@ Browser: %3</source>
     <message>
         <source>This team has no permissions on folders or dashboards.</source>
         <translation>此团队没有任何文件夹或仪表板的权限。</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::TrashPane</name>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Deleted at</source>
+        <translation>删除时间</translation>
+    </message>
+    <message>
+        <source>Deleted dashboards and folders stay here for 30 days.</source>
+        <translation>已删除的仪表板和文件夹在此保留 30 天。</translation>
+    </message>
+    <message>
+        <source>Top level</source>
+        <translation>顶层</translation>
+    </message>
+    <message>
+        <source>Permissions, versions, annotations and stars are restored too.</source>
+        <translation>权限、版本、标注和收藏也会一并还原。</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>还原…</translation>
+    </message>
+    <message>
+        <source>Recently deleted</source>
+        <translation>最近删除</translation>
+    </message>
+    <message>
+        <source>Back to dashboards</source>
+        <translation>返回仪表板</translation>
+    </message>
+    <message>
+        <source>Filter by name or folder</source>
+        <translation>按名称或文件夹筛选</translation>
+    </message>
+    <message>
+        <source>%1 is not among the recently deleted items.</source>
+        <translation>%1 不在最近删除的项目中。</translation>
+    </message>
+    <message>
+        <source>Restore %1?</source>
+        <translation>恢复 %1？</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>还原</translation>
+    </message>
+    <message>
+        <source>Public links that are restored: %1.</source>
+        <translation>将恢复的公开链接：%1。</translation>
+    </message>
+    <message>
+        <source>Alert rules that are restored: %1.</source>
+        <translation>将恢复的告警规则：%1。</translation>
     </message>
 </context>
 <context>
@@ -29916,6 +31404,25 @@ Browser: %3</source>
         <source>There is no earlier version.</source>
         <translation>没有更早的版本。</translation>
     </message>
+    <message>
+        <source>Initial save</source>
+        <translation>首次保存</translation>
+    </message>
+    <message>
+        <source>Provisioned from a file</source>
+        <translation>由文件预配</translation>
+    </message>
+    <message>
+        <source>Restored from version %1</source>
+        <translation>从版本 %1 还原</translation>
+    </message>
+</context>
+<context>
+    <name>mdash::console::WindowManager</name>
+    <message>
+        <source>%1 is a production cluster, so a link cannot open it. Open it from the Clusters window.</source>
+        <translation>%1 是生产集群，无法通过链接打开。请从“集群”窗口打开。</translation>
+    </message>
 </context>
 <context>
     <name>mdash::console::WindowMenus</name>
@@ -30026,7 +31533,7 @@ Browser: %3</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>%1 is production.</source>
+        <source>%1 is a production cluster.</source>
         <translation>%1 是生产环境。</translation>
     </message>
     <message>
@@ -30046,11 +31553,11 @@ Browser: %3</source>
         <translation>请输入原因以启用写入权限。</translation>
     </message>
     <message>
-        <source>Your change waits for a reason and has not been made.</source>
+        <source>Your change has not been applied yet. Enter a reason first.</source>
         <translation>您的更改正在等待填写原因，尚未执行。</translation>
     </message>
     <message>
-        <source>Your change waits for a reason and has not been made: %1.</source>
+        <source>Your change has not been applied yet: %1. Enter a reason first.</source>
         <translation>您的更改正在等待填写原因，尚未执行：%1。</translation>
     </message>
     <message>

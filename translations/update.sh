@@ -1,7 +1,7 @@
 #!/bin/sh
-# Brings translation files up to date with the texts of the sources: those named, or all. A file that is not there yet is begun.
-# For all, the lists of findtexts.py are made anew first.
-#   sh translations/update.sh [translations/mdash_fr.ts …]
+# Updates the named translation files, or all of them, from the texts in the sources. Creates a file that does not exist yet.
+# Without arguments, first regenerates the lists of findtexts.py.
+# Usage: sh translations/update.sh [translations/mdash_fr.ts …]
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 if [ $# -eq 0 ]; then
@@ -12,6 +12,6 @@ for file; do
     language=${file##*mdash_}
     "$(qmake6 -query QT_HOST_BINS)/lupdate" -silent -locations none -no-obsolete -disable-heuristic similartext -disable-heuristic number \
         -source-language en -target-language "${language%.ts}" -extensions cpp,h -I "$root/app" -I "$root/shared" -I "$root/server" \
-        "$root/app" "$root/shared" "$root/server/features/invitations" "$root/server/features/passwordresets" \
-        "$root/server/features/sessions" "$root/server/renderer" "$root/translations" -ts "$file"
+        "$root/app" "$root/shared" "$root/server/features/identity/invitations" "$root/server/features/identity/passwordresets" \
+        "$root/server/features/identity/sessions" "$root/server/renderer" "$root/translations" -ts "$file"
 done

@@ -7,7 +7,7 @@ qtTrId("app.name");
 //: %1: name of the page, in the browser's tab
 //% "%1 – Metrics Dashboard"
 qtTrId("app.documentTitle");
-//% "This page needs JavaScript. Allow it for this address and load the page again."
+//% "This page needs JavaScript. Enable it for this site and reload the page."
 qtTrId("app.needsScript");
 //: spoken when a page can be used; %1: its name
 //% "%1 ready"
@@ -50,12 +50,12 @@ qtTrId("theme.contrast");
 qtTrId("theme.now");
 
 // pages that say why there is nothing
-//% "No such page"
+//% "Page not found"
 qtTrId("notFound.title");
 //: %1: path of the address
-//% "Nothing is at %1. It may have been moved or deleted."
+//% "There is no page at %1. It may have been moved or deleted."
 qtTrId("notFound.sentence");
-//% "Go home"
+//% "Go to home page"
 qtTrId("notFound.home");
 
 // frame
@@ -77,23 +77,23 @@ qtTrId("account.password");
 qtTrId("account.sessions");
 //% "Sign out"
 qtTrId("account.signOut");
-//% "No answer."
+//% "Connection lost."
 qtTrId("connection.word");
-//% "The node has gone away or the network is cut. What you see stays, and the page goes on by itself."
+//% "The node is down or the network is unavailable. The data shown may be outdated. The page reconnects automatically."
 qtTrId("connection.sentence");
-//% "Waiting."
+//% "Reconnecting."
 qtTrId("connection.busyWord");
 //% "The database is unavailable. The data shown may be outdated. The page reconnects automatically."
 qtTrId("connection.busy");
-//% "Try now"
+//% "Retry now"
 qtTrId("connection.try");
 //: first word of a banner
-//% "Old data."
+//% "Outdated data."
 qtTrId("connection.oldWord");
 //: %1: a date with its time of the day
-//% "The database does not answer. Dashboards are shown as they were at %1; saving waits until it is back."
+//% "The database is unavailable. Dashboards are shown as they were at %1. You cannot save until it is back."
 qtTrId("connection.old");
-//% "%1 answers again"
+//% "Reconnected to %1"
 qtTrId("connection.back");
 //% "Up"
 qtTrId("state.up");
@@ -109,7 +109,7 @@ qtTrId("cluster.open");
 qtTrId("cluster.nodes");
 //% "%1 of %2 nodes up"
 qtTrId("cluster.upOf");
-//% "Answering node"
+//% "Connected node"
 qtTrId("cluster.youAreHere");
 //% "Data sources"
 qtTrId("cluster.sources");
@@ -161,45 +161,45 @@ qtTrId("palette.nothing");
 qtTrId("palette.found", n);
 //% "Theme: %1"
 qtTrId("palette.theme");
-//% "Make lists compact"
+//% "Use compact lists"
 qtTrId("palette.compact");
-//% "Make lists comfortable"
+//% "Use comfortable lists"
 qtTrId("palette.comfortable");
 
 // keys
 //% "Keyboard"
 qtTrId("help.title");
-//% "Show the keys"
+//% "Show keyboard shortcuts"
 qtTrId("help.open");
-//% "Everywhere"
+//% "Global"
 qtTrId("help.everywhere");
 //% "Search actions"
 qtTrId("help.acts");
-//% "Go home"
+//% "Go to home page"
 qtTrId("help.goHome");
 //% "Go to dashboards"
 qtTrId("help.goDashboards");
-//% "Go to explore"
+//% "Go to Explore"
 qtTrId("help.goExplore");
 //% "Go to alerting"
 qtTrId("help.goAlerting");
 //% "Go to preferences"
 qtTrId("help.goProfile");
-//% "Change between light and dark"
+//% "Toggle light and dark theme"
 qtTrId("help.theme");
-//% "Use keys without Ctrl or Alt"
+//% "Enable shortcuts without Ctrl or Alt"
 qtTrId("help.singleKeys");
 
 // components
 //% "Type to search"
 qtTrId("choice.search");
-//% "Only this"
+//% "Select only this"
 qtTrId("choice.only");
-//% "Nothing has these letters."
+//% "No options found."
 qtTrId("choice.nothing");
-//% "%n more, type to narrow"
-//~ one %n more, type to narrow
-//~ other %n more, type to narrow
+//% "%n more, type to filter"
+//~ one %n more, type to filter
+//~ other %n more, type to filter
 qtTrId("choice.more", n);
 //% "%n selected"
 //~ one %n selected
@@ -211,7 +211,7 @@ qtTrId("choice.done");
 qtTrId("dialog.close");
 //% "Cancel"
 qtTrId("dialog.cancel");
-//% "Type “%1” to go on"
+//% "Type “%1” to confirm"
 qtTrId("dialog.typeFirst");
 //% "Close message"
 qtTrId("toast.close");
@@ -219,7 +219,7 @@ qtTrId("toast.close");
 qtTrId("field.show");
 //% "Hide password"
 qtTrId("field.hide");
-//% "Something is expected here."
+//% "This field is required."
 qtTrId("field.missing");
 //% "Loading"
 qtTrId("states.loading");
@@ -249,31 +249,31 @@ qtTrId("tree.open");
 qtTrId("tree.close");
 //% "Star %1"
 qtTrId("star.add");
-//% "Remove the star of %1"
+//% "Unstar %1"
 qtTrId("star.remove");
 
 // what a failed request is called
-//% "No node answers"
+//% "No node is responding"
 qtTrId("error.unreachable");
-//% "The node has gone away or the network is cut. Retry in a moment."
+//% "The node is down or the network is unavailable. Retry in a moment."
 qtTrId("error.unreachableDo");
-//% "The node cannot serve this now"
+//% "Service unavailable"
 qtTrId("error.busy");
-//% "Its database or a server behind it does not answer. Retry in a moment."
+//% "The database or an upstream server is not responding. Retry in a moment."
 qtTrId("error.busyDo");
 //% "You are signed out"
 qtTrId("error.signedOut");
-//% "Sign in again to go on."
+//% "Sign in again to continue."
 qtTrId("error.signedOutDo");
-//% "You may not see this"
+//% "Permission denied"
 qtTrId("error.forbidden");
 //% "You do not have permission for this. An administrator can grant it."
 qtTrId("error.forbiddenDo");
-//% "This does not exist"
+//% "Not found"
 qtTrId("error.missing");
 //% "It may have been moved or deleted."
 qtTrId("error.missingDo");
-//% "Somebody else changed this"
+//% "Someone else changed this"
 qtTrId("error.conflict");
 //% "Too many requests"
 qtTrId("error.throttled");
@@ -281,17 +281,17 @@ qtTrId("error.throttled");
 qtTrId("error.throttledFor");
 //% "Wait a moment, then retry."
 qtTrId("error.throttledDo");
-//% "The node refused this"
+//% "Request rejected"
 qtTrId("error.refused");
-//% "It takes changes only from its own address, not from %1. Open the address of [server] root_url, or name this one in [security] csrf_trusted_origins."
+//% "The origin %1 is not allowed to make changes. Open the URL in [server] root_url, or add this origin to [security] csrf_trusted_origins."
 qtTrId("error.otherAddress");
 //% "Unexpected response"
 qtTrId("error.malformed");
-//% "The node may be of another release than this page. Load the page again."
+//% "The node may run a different version than this page. Reload the page."
 qtTrId("error.malformedDo");
-//% "Something failed in the node"
+//% "Internal server error"
 qtTrId("error.broken");
-//% "Retry. If it stays, give the request number below to an administrator."
+//% "Retry. If the error persists, give the request ID below to an administrator."
 qtTrId("error.brokenDo");
 
 // frame, spoken names
@@ -305,7 +305,7 @@ qtTrId("toast.label");
 qtTrId("status.waits");
 
 // pages that a role may not use
-//% "Importing needs the role Editor. An administrator can grant it."
+//% "You need the Editor role to import dashboards. An administrator can grant it."
 qtTrId("import.notPermitted");
-//% "Adding data sources needs the role Admin. An administrator can grant it."
+//% "You need the Admin role to add data sources. An administrator can grant it."
 qtTrId("datasources.notPermitted");

@@ -52,7 +52,7 @@ qtTrId("admin.removed");
 qtTrId("admin.removeTitle");
 //% "Remove"
 qtTrId("admin.remove");
-//% "%1: nothing is chosen."
+//% "%1 is required."
 qtTrId("admin.notChosen");
 //% "Edit"
 qtTrId("permission.edit");
@@ -68,9 +68,9 @@ qtTrId("permission.leaveEffect");
 qtTrId("permission.removeEffect");
 //% "Permission"
 qtTrId("permission.level");
-//% "For"
+//% "Granted to"
 qtTrId("permission.for");
-//% "Its link stops working, for everybody who has it."
+//% "The link stops working for everyone."
 qtTrId("admin.linkEnds");
 //% "Sent"
 qtTrId("admin.mailed");
@@ -82,11 +82,11 @@ qtTrId("admin.created");
 qtTrId("admin.invitationsAbout");
 //% "Sent an invitation to %1"
 qtTrId("admin.invitationSent");
-//% "Invited %1. Copy the link and pass it on."
+//% "Invited %1. Copy the link and send it to them."
 qtTrId("admin.invited");
 //% "Invite to this organisation"
 qtTrId("admin.inviteTitle");
-//% "%1 has an account and is a member now"
+//% "%1 already has an account and is now a member"
 qtTrId("admin.joined");
 //% "E-mail or user name"
 qtTrId("admin.emailOrLogin");
@@ -94,7 +94,7 @@ qtTrId("admin.emailOrLogin");
 qtTrId("admin.inviteHelp");
 //% "Send the link by e-mail"
 qtTrId("admin.sendMail");
-//% "This server sends no e-mail: you get a link to pass on."
+//% "E-mail is not configured on this server. You get a link to share instead."
 qtTrId("admin.noMail");
 //% "Access"
 qtTrId("admin.access");
@@ -106,7 +106,7 @@ qtTrId("admin.roleNotSet");
 qtTrId("admin.addMember");
 //% "User"
 qtTrId("admin.user");
-//% "What may %1 do, and why?"
+//% "Effective permissions of %1"
 qtTrId("why.of");
 //% "Change your own role?"
 qtTrId("admin.ownRoleTitle");
@@ -126,7 +126,7 @@ qtTrId("admin.current");
 qtTrId("admin.id");
 //% "An organisation has its own dashboards, data sources and alerts, which other organisations cannot see. You become its admin."
 qtTrId("admin.organisationAbout");
-//% "Everything in it is deleted, for everybody. User accounts are kept."
+//% "Everything in the organisation is deleted. User accounts are kept."
 qtTrId("admin.deleteOrganisationEffect");
 //% "Switch to another organisation first."
 qtTrId("admin.leaveFirst");
@@ -144,7 +144,7 @@ qtTrId("permission.inherited");
 qtTrId("permission.add");
 //% "The highest permission applies. A folder’s permissions apply to everything in it. Changes take effect immediately."
 qtTrId("permission.rule");
-//% "Who may do what, and why"
+//% "Effective permissions"
 qtTrId("why.title");
 //% "Members"
 qtTrId("admin.members");
@@ -188,23 +188,23 @@ qtTrId("collections.snapshots");
 qtTrId("collections.public");
 //% "Recently deleted"
 qtTrId("trash.title");
-//% "A program signs in with a token of a service account, not with the password of a person."
+//% "Programs authenticate with a service account token instead of a user’s password."
 qtTrId("admin.accountsAbout");
-//% "Programs that use its tokens are refused from now on."
+//% "Programs that use its tokens lose access immediately."
 qtTrId("admin.deleteAccountEffect");
 //% "Service account"
 qtTrId("admin.account");
-//% "Disabled: its tokens are refused"
+//% "Disabled: its tokens are rejected"
 qtTrId("admin.accountDisabled");
-//% "A team gets permissions on folders and dashboards for all its members at once."
+//% "Permissions that you grant to a team apply to all its members."
 qtTrId("admin.teamsAbout");
 //% "Its members lose the team’s permissions. Their accounts are kept."
 qtTrId("admin.deleteTeamEffect");
 //% "Team"
 qtTrId("admin.team");
-//% "It was last used %1. Programs that have it are refused from now on."
+//% "The token was last used %1. Programs that use it lose access immediately."
 qtTrId("admin.tokenUsed");
-//% "It was never used."
+//% "The token was never used."
 qtTrId("admin.tokenUnused");
 //% "Revoked"
 qtTrId("admin.revoked");
@@ -216,7 +216,7 @@ qtTrId("admin.lastUsed");
 qtTrId("admin.expires");
 //% "New token"
 qtTrId("admin.newToken");
-//% "Days until it expires"
+//% "Expires in (days)"
 qtTrId("admin.days");
 //% "Leave empty for no expiry."
 qtTrId("admin.daysHelp");
@@ -232,7 +232,7 @@ qtTrId("admin.demote");
 qtTrId("admin.promote");
 //% "Server administrators manage all users, all organisations and the cluster."
 qtTrId("admin.promoteEffect");
-//% "All sessions end, and nobody can sign in with this account. Its roles and permissions stay."
+//% "The user is signed out everywhere and cannot sign in. Their roles and permissions are kept."
 qtTrId("admin.disableEffect");
 //% "Disable"
 qtTrId("admin.disable");
@@ -258,25 +258,25 @@ qtTrId("admin.viewersHelp");
 qtTrId("why.person");
 //% "Folder or dashboard"
 qtTrId("why.thing");
-//% "%1 may view, edit and delete it, and give permissions on it."
+//% "%1 can view, edit and delete it, and manage its permissions."
 qtTrId("why.admin");
-//% "%1 may view, edit and delete it."
+//% "%1 can view, edit and delete it."
 qtTrId("why.edit");
-//% "%1 may view it."
+//% "%1 can view it."
 qtTrId("why.view");
-//% "%1 cannot see it."
+//% "%1 cannot view it."
 qtTrId("why.none");
 //% "%1, as a member of the team “%2”"
 qtTrId("why.team");
-//% "%1, given to this account"
+//% "%1, granted to this account"
 qtTrId("why.personal");
-//% "%1, as every admin of the organisation"
+//% "%1, as an organisation admin"
 qtTrId("why.roleAdmin");
-//% "%1, by the role %2, which the role %3 includes"
+//% "%1, from the role %2, which the role %3 includes"
 qtTrId("why.lowerRole");
-//% "%1, by the default of the role %2"
+//% "%1, by default for the role %2"
 qtTrId("why.default");
-//% "%1, given to the role %2"
+//% "%1, granted to the role %2"
 qtTrId("why.role");
 //% "The account is disabled, so none of its permissions apply."
 qtTrId("why.disabled");
@@ -284,15 +284,15 @@ qtTrId("why.disabled");
 qtTrId("why.noEntry");
 //% "on the folder “%1”"
 qtTrId("why.folder");
-//% "A server administrator can take any role."
+//% "A server administrator can assign themselves any role."
 qtTrId("why.serverAdmin");
-//% "Apart from that, this account may send queries of its own to every data source."
+//% "This account can also send its own queries to every data source."
 qtTrId("why.queries");
 //% "Open folder"
 qtTrId("collections.openFolder");
 //% "Everything in the folder is deleted too. You can restore it from Recently deleted for 30 days."
 qtTrId("browse.deleteEffectFolder");
-//% "Expected a host and a port, like localhost:5432."
+//% "Expected a host and a port, such as localhost:5432."
 qtTrId("source.hostExpected");
 //% "Expected a whole number above 0."
 qtTrId("source.countExpected");
@@ -310,7 +310,7 @@ qtTrId("source.step");
 qtTrId("source.rowLimit");
 //% "Max open connections per node"
 qtTrId("source.connections");
-//% "Let queries change data"
+//% "Allow queries to change data"
 qtTrId("source.allowWrites");
 //% "When off, each query runs read-only. Give the database user only the permissions that everyone who can query should have."
 qtTrId("source.allowWritesHelp");
@@ -322,7 +322,7 @@ qtTrId("source.timescale");
 qtTrId("source.timezone");
 //% "Index"
 qtTrId("source.index");
-//% "A name such as logs-*, or, with an index pattern, such as [logs-]YYYY.MM.DD."
+//% "An index name such as logs-*, or [logs-]YYYY.MM.DD if you select an index pattern."
 qtTrId("source.indexHelp");
 //% "Index pattern"
 qtTrId("source.period");
@@ -332,9 +332,9 @@ qtTrId("source.timeField");
 qtTrId("source.messageField");
 //% "Level field name"
 qtTrId("source.levelField");
-//% "Tables and series by SQL"
+//% "Tables and time series with SQL"
 qtTrId("source.sql");
-//% "Series by paths and functions"
+//% "Time series with metric paths and functions"
 qtTrId("source.graphite");
 //% "Logs and aggregations of documents"
 qtTrId("source.search");
@@ -356,11 +356,11 @@ qtTrId("source.testing");
 qtTrId("source.tested");
 //% "Node"
 qtTrId("source.node");
-//% "From each node"
+//% "Status per node"
 qtTrId("source.fromNodes");
-//% "%n dashboards that you may not see"
-//~ one %n dashboard that you may not see
-//~ other %n dashboards that you may not see
+//% "%n dashboards that you cannot view"
+//~ one %n dashboard that you cannot view
+//~ other %n dashboards that you cannot view
 qtTrId("collections.hidden", n);
 //% "Library panel"
 qtTrId("collections.panel");
@@ -378,11 +378,11 @@ qtTrId("collections.usedBy");
 //~ one %n dashboard
 //~ other %n dashboards
 qtTrId("collections.dashboards", n);
-//% "A library panel is kept once and shown in many dashboards."
+//% "A library panel is a reusable panel that you can add to many dashboards."
 qtTrId("collections.libraryAbout");
 //% "“%1” is in use"
 qtTrId("collections.inUse");
-//% "It can be deleted when no dashboard shows it any more."
+//% "Remove it from all dashboards before you delete it."
 qtTrId("collections.inUseDo");
 //% "A playlist needs a dashboard or a tag."
 qtTrId("collections.noItems");
@@ -390,11 +390,11 @@ qtTrId("collections.noItems");
 qtTrId("collections.addDashboard");
 //% "Add all dashboards with a tag"
 qtTrId("collections.addTag");
-//% "All with the tag “%1”"
+//% "All dashboards tagged “%1”"
 qtTrId("collections.tagged");
-//% "Dashboard number %1"
+//% "Dashboard with ID %1"
 qtTrId("collections.numbered");
-//% "%1 (deleted, or not for you to see)"
+//% "%1 (deleted, or you cannot view it)"
 qtTrId("collections.gone");
 //% "Up"
 qtTrId("collections.up");
@@ -404,11 +404,11 @@ qtTrId("collections.down");
 qtTrId("collections.play");
 //% "Kiosk"
 qtTrId("collections.kiosk");
-//% "Screens can no longer play it. Its dashboards stay."
+//% "The playlist can no longer be played. Its dashboards are kept."
 qtTrId("collections.deletePlaylistEffect");
-//% "Time for each dashboard"
+//% "Time per dashboard"
 qtTrId("collections.interval");
-//% "A playlist shows dashboards in turn, as on a screen at the wall."
+//% "A playlist cycles through dashboards, for example on a wall display."
 qtTrId("collections.playlistsAbout");
 //% "Switch to"
 qtTrId("account.switch");
@@ -416,15 +416,15 @@ qtTrId("account.switch");
 qtTrId("account.memberships");
 //% "Profile"
 qtTrId("account.profile");
-//% "Change profile"
+//% "Edit profile"
 qtTrId("account.changeProfile");
 //% "Sign out everywhere…"
 qtTrId("sessions.endAll");
-//% "Signed in nowhere."
+//% "No active sessions."
 qtTrId("sessions.none");
-//% "A snapshot keeps what a dashboard showed, for everybody who has its link. Make one with Share on a dashboard."
+//% "A snapshot shares a dashboard’s data at one point in time with anyone who has the link. To create one, choose Share on a dashboard."
 qtTrId("collections.snapshotsAbout");
-//% "Its public link stops working for good. The dashboard stays."
+//% "The public link stops working permanently. The dashboard is kept."
 qtTrId("collections.revokeEffect");
 //% "Dashboard"
 qtTrId("collections.dashboard");
@@ -456,17 +456,17 @@ qtTrId("trash.others");
 qtTrId("trash.links");
 //% "Public links that stay paused: %1"
 qtTrId("trash.pausedLinks");
-//% "Alert rules that come back: %1"
+//% "Alert rules that are restored: %1"
 qtTrId("trash.rules");
 //% "Restored “%1”"
 qtTrId("trash.restored");
 //% "Make a dashboard public"
 qtTrId("collections.publish");
-//% "Everybody who has the link of a public dashboard sees its live data, without signing in."
+//% "Anyone with the link to a public dashboard can view its live data without signing in."
 qtTrId("collections.publicAbout");
-//% "The link works"
+//% "Link enabled"
 qtTrId("collections.enabled");
-//% "Visitors choose the time range"
+//% "Visitors can change the time range"
 qtTrId("collections.timeSelection");
 //% "Visitors see annotations"
 qtTrId("collections.annotations");
@@ -490,5 +490,5 @@ qtTrId("paged.next");
 qtTrId("paged.last");
 //% "Others"
 qtTrId("uses.others");
-//% "there may be more than could be listed"
+//% "the list may be incomplete"
 qtTrId("uses.unsearched");

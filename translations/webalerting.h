@@ -230,7 +230,7 @@ qtTrId("alerting.delivered");
 qtTrId("alerting.tryFailed");
 //% "Rejected"
 qtTrId("alerting.rejected");
-//% "No clear response"
+//% "Ambiguous response"
 qtTrId("alerting.noAnswer");
 //% "Interrupted"
 qtTrId("alerting.nodeLost");
@@ -252,7 +252,7 @@ qtTrId("alerting.settledResend");
 //% "%1 firing, %2 resolved"
 qtTrId("alerting.firingResolved");
 //: name of a message that stays the same when it is repeated
-//% "Key"
+//% "Idempotency key"
 qtTrId("alerting.key");
 //% "Payload"
 qtTrId("alerting.payload");
@@ -281,14 +281,14 @@ qtTrId("alerting.from");
 qtTrId("alerting.until");
 //% "Edit"
 qtTrId("alerting.change");
-//% "End"
+//% "Expire"
 qtTrId("alerting.end");
-//% "End the silence?"
+//% "Expire the silence?"
 qtTrId("alerting.endTitle");
 //: %1: conditions such as team="core"
 //% "Notifications for alerts matching %1 resume at the next group interval."
 qtTrId("alerting.endEffect");
-//% "Silence ended"
+//% "Silence expired"
 qtTrId("alerting.endDone");
 //% "New silence"
 qtTrId("alerting.newSilence");
@@ -391,7 +391,7 @@ qtTrId("alerting.tooLong");
 qtTrId("alerting.longForm");
 //% "%1 saved this rule while you were editing."
 qtTrId("alerting.conflictWord");
-//% "Somebody"
+//% "Someone"
 qtTrId("alerting.somebody");
 //% "Overwrite"
 qtTrId("alerting.overwrite");
@@ -430,7 +430,7 @@ qtTrId("alerting.formulaHelp");
 //% "As JSON"
 qtTrId("alerting.asJson");
 
-// editor/messagefields
+// editor/annotationfields
 //% "{{ $labels.instance }} and {{ $values.B }} are replaced for each alert."
 qtTrId("alerting.summaryHelp");
 //% "Runbook URL"
@@ -447,7 +447,7 @@ qtTrId("alerting.none");
 qtTrId("alerting.panel");
 
 // editor/preview
-//% "Nobody"
+//% "No contact point"
 qtTrId("alerting.nobody");
 //% "Preview"
 qtTrId("alerting.preview");
@@ -469,7 +469,7 @@ qtTrId("alerting.chartLater");
 // editor/queryfields
 //% "Random walk"
 qtTrId("alerting.randomWalk");
-//% "Given values"
+//% "CSV metric values"
 qtTrId("alerting.givenValues");
 //% "Query type"
 qtTrId("alerting.asksFor");
@@ -487,7 +487,7 @@ qtTrId("alerting.values");
 qtTrId("alerting.moreSettings");
 
 // editor/sections
-//% "Its alerts are called %1, as in the file that it came from (alert_name in YAML)."
+//% "Its alerts keep the name %1 from the imported file (alert_name in YAML)."
 qtTrId("alerting.alertName");
 //% "Add contact point"
 qtTrId("alerting.addPoint");
@@ -548,7 +548,7 @@ qtTrId("alerting.condition");
 //% "An alert fires for each of its series that is not 0."
 qtTrId("alerting.conditionHelp");
 
-// editor/stepwords
+// editor/steplabels
 //% "Reduce"
 qtTrId("alerting.reduce");
 //% "Math"
@@ -643,7 +643,7 @@ qtTrId("alerting.choose");
 qtTrId("alerting.numberExpected");
 //% "Expected a duration like 30s, 5m or 1h"
 qtTrId("alerting.durationExpected");
-//% "Expected labels like team=core, with commas between them"
+//% "Expected comma-separated labels, such as team=core"
 qtTrId("alerting.labelsExpected");
 //% "Expected JSON"
 qtTrId("alerting.jsonExpected");
@@ -659,7 +659,7 @@ qtTrId("alerting.momentExpected");
 qtTrId("alerting.nameMissing");
 //% "Add label"
 qtTrId("alerting.addLabel");
-//% "This name is taken"
+//% "This name is already in use"
 qtTrId("alerting.nameTaken");
 //% "Remove"
 qtTrId("alerting.remove");
@@ -733,9 +733,9 @@ qtTrId("alerting.switchEffect");
 qtTrId("alerting.olderNodes");
 
 // parts
-//% "Provisioned by a file"
+//% "Provisioned from a file"
 qtTrId("alerting.byFile");
-//% "Provisioned by the API"
+//% "Provisioned through the API"
 qtTrId("alerting.byApi");
 //% "Part of a dashboard"
 qtTrId("alerting.byDashboard");
@@ -746,7 +746,7 @@ qtTrId("alerting.provisioned");
 //~ other Show more (%n left)
 qtTrId("alerting.showMore", n);
 
-// rehearsal
+// backtest
 //% "Backtest"
 qtTrId("alerting.rehearse");
 //% "Backtest"
@@ -803,7 +803,7 @@ qtTrId("alerting.asFallback");
 qtTrId("alerting.sendsNothing");
 //% "Last delivery"
 qtTrId("alerting.lastDelivery");
-//% "example@email.com is a placeholder, so nobody is notified. Set a real address in the contact point."
+//% "example@email.com is a placeholder, so no e-mail is sent. Set a real address in the contact point."
 qtTrId("alerting.placeholderAbout");
 //% "Placeholder address"
 qtTrId("alerting.placeholder");
@@ -814,7 +814,7 @@ qtTrId("alerting.fallsBackTo");
 //% "Falls back to the next integration after %1."
 qtTrId("alerting.fallsBack");
 
-// routing/entryacts
+// routing/entryactions
 //% "This applies to all nodes at once and cannot be undone."
 qtTrId("alerting.deleteEffect");
 //% "It is in use."
@@ -823,7 +823,7 @@ qtTrId("alerting.inUse");
 // routing/grouping
 //% "Group by"
 qtTrId("alerting.groupBy");
-//% "Alerts with the same values for these labels share a notification. Three dots mean all labels."
+//% "Alerts with the same values for these labels share a notification. Use ... to group by all labels."
 qtTrId("alerting.groupByHelp");
 //% "Group wait"
 qtTrId("alerting.groupWait");
@@ -849,11 +849,11 @@ qtTrId("alerting.policyNumbered");
 qtTrId("alerting.ownSettings");
 
 // routing/inhibitions
-//% "Inhibit rules"
+//% "Inhibition rules"
 qtTrId("alerting.inhibitions");
-//% "New inhibit rule"
+//% "New inhibition rule"
 qtTrId("alerting.newInhibition");
-//% "An inhibit rule suppresses notifications for some alerts while another alert is firing."
+//% "An inhibition rule suppresses notifications for some alerts while another alert is firing."
 qtTrId("alerting.noInhibitions");
 //% "Source alerts"
 qtTrId("alerting.whileFiring");
@@ -863,10 +863,10 @@ qtTrId("alerting.holdBack");
 qtTrId("alerting.equalIn");
 //% "Source alerts need at least one matcher."
 qtTrId("alerting.sourceMissing");
-//% "Inhibit rule"
+//% "Inhibition rule"
 qtTrId("alerting.inhibition");
 
-// routing/pointform
+// routing/contactpointform
 //% "Integrations"
 qtTrId("alerting.integrations");
 //% "Add integration"
@@ -945,30 +945,30 @@ qtTrId("alerting.continue");
 // routing/policytree
 //% "All alerts"
 qtTrId("alerting.allAlerts");
-//% "Continues"
+//% "Continue matching"
 qtTrId("alerting.continues");
 //% "Matches"
 qtTrId("alerting.takesIt");
 
 // routing/templates
-//% "To use a template in a contact point, call the name after “define”, not the name of its group."
+//% "To use a template in a contact point, refer to it by the name after “define”, not by the name of its group."
 qtTrId("alerting.templatesAbout");
 //% "New template"
 qtTrId("alerting.newTemplate");
 //% "No templates"
 qtTrId("alerting.noTemplates");
-//% "Notifications use the built-in text."
+//% "Notifications use the default template."
 qtTrId("alerting.noTemplatesDo");
 //% "Template"
 qtTrId("alerting.template");
-//% "This template gives no text"
+//% "This template produces no text"
 qtTrId("alerting.templateEmpty");
 //% "In a contact point:"
 qtTrId("alerting.templateCalls");
 //% "Preview, with an example alert"
 qtTrId("alerting.templatePreview");
 
-// routing/timings
+// routing/mutetimings
 //% "Always"
 qtTrId("alerting.always");
 //% "Mute timings"
@@ -977,7 +977,7 @@ qtTrId("alerting.timings");
 qtTrId("alerting.newTiming");
 //% "A mute timing defines recurring times, such as weekends, during which a policy is muted or active."
 qtTrId("alerting.noTimings");
-//% "When"
+//% "Time intervals"
 qtTrId("alerting.when");
 //% "Time intervals (an empty field matches any time)"
 qtTrId("alerting.periods");
@@ -998,7 +998,7 @@ qtTrId("alerting.months");
 //% "Years"
 qtTrId("alerting.years");
 
-// rules/bin
+// rules/deleted
 //% "The rule and its versions cannot be restored."
 qtTrId("alerting.purgeEffect");
 //% "Deleted"
@@ -1033,7 +1033,7 @@ qtTrId("alerting.pause");
 qtTrId("alerting.resume");
 //% "Edit…"
 qtTrId("alerting.editMany");
-//% "Select none"
+//% "Clear selection"
 qtTrId("alerting.selectNone");
 //% "Edit %n rules"
 //~ one Edit %n rule
@@ -1047,7 +1047,7 @@ qtTrId("alerting.removeLabels");
 qtTrId("alerting.replaceSource");
 //% "Any"
 qtTrId("alerting.any");
-//% "With"
+//% "Replace with"
 qtTrId("alerting.replaceWith");
 //% "Keep unchanged"
 qtTrId("alerting.unchanged");
@@ -1133,7 +1133,7 @@ qtTrId("alerting.restoreVersion");
 qtTrId("alerting.restoreEffect");
 //% "Versions"
 qtTrId("alerting.versions");
-//% "No earlier version is kept."
+//% "There are no earlier versions."
 qtTrId("alerting.noVersions");
 //% "Version"
 qtTrId("alerting.version");
@@ -1148,7 +1148,7 @@ qtTrId("alerting.otherLength");
 //% "Custom duration"
 qtTrId("alerting.length");
 
-// takeover/import
+// import/importpage
 //% "Import result"
 qtTrId("alerting.taken");
 //% "Import more"
@@ -1168,7 +1168,7 @@ qtTrId("alerting.legacyImport");
 //~ other %n rules were created
 qtTrId("alerting.rulesMade", n);
 
-// takeover/report
+// import/report
 //% "Recording rules"
 qtTrId("alerting.recordingRules");
 //% "%n notes"
@@ -1178,8 +1178,8 @@ qtTrId("alerting.noteCount", n);
 //% "Complete"
 qtTrId("alerting.whole");
 
-// takeover/trial
-//% "Run in shadow mode beside your old system"
+// import/shadowmode
+//% "Run in shadow mode alongside your old system"
 qtTrId("alerting.trialTitle");
 //% "Shadow mode gets the same alerts, sends nothing, and compares its notifications with those of the old system."
 qtTrId("alerting.trialAbout");
@@ -1191,7 +1191,7 @@ qtTrId("alerting.compared");
 qtTrId("alerting.paired");
 //% "Waiting for a match"
 qtTrId("alerting.awaited");
-//% "Only here"
+//% "Only in this system"
 qtTrId("alerting.onlyOurs");
 //% "Only in the old system"
 qtTrId("alerting.onlyTheirs");
@@ -1209,7 +1209,7 @@ qtTrId("alerting.promote");
 qtTrId("alerting.realWord");
 //% "Shadow mode is on."
 qtTrId("alerting.runningWord");
-//% "Notifications are sent from here."
+//% "This system now sends the notifications."
 qtTrId("alerting.real");
 //% "Notifications are logged but not sent."
 qtTrId("alerting.running");
@@ -1224,14 +1224,14 @@ qtTrId("alerting.copied");
 //% "None so far."
 qtTrId("alerting.noDifference");
 
-// takeover/uploadform
+// import/uploadform
 //% "%1 cannot be read."
 qtTrId("alerting.unreadable");
 //% "Files"
 qtTrId("alerting.files");
 //% "Prometheus rule files, alertmanager.yml with its templates, or an exported configuration"
 qtTrId("alerting.filesHelp");
-//% "Your present policies are deleted, and all alerts follow the imported routes."
+//% "Your current policies are deleted, and all alerts follow the imported routes."
 qtTrId("alerting.routesReplaceHelp");
 //% "Replace the policy tree"
 qtTrId("alerting.routesReplace");
@@ -1239,7 +1239,7 @@ qtTrId("alerting.routesReplace");
 qtTrId("alerting.routesSeparateHelp");
 //% "Keep separate"
 qtTrId("alerting.routesSeparate");
-//% "They follow your policies and apply to all alerts, also those of rules that you create here."
+//% "They are added after your policies and apply to all alerts, including those of rules that you create here."
 qtTrId("alerting.routesMergeHelp");
 //% "Merge into the policy tree"
 qtTrId("alerting.routesMerge");
@@ -1260,8 +1260,8 @@ qtTrId("alerting.undeliveredWord");
 //% "Notifications to %1 were not delivered."
 qtTrId("alerting.undelivered");
 
-// whowastold
-//% "Who was notified, and why"
+// rulenotifications
+//% "Notifications"
 qtTrId("alerting.whoWasTold");
 //% "All notifications of this rule"
 qtTrId("alerting.allMessages");
@@ -1271,11 +1271,11 @@ qtTrId("alerting.nothingFired");
 qtTrId("alerting.acknowledge");
 //% "This alert is already acknowledged."
 qtTrId("alerting.linkedDone");
-//% "The alert of this link is no longer firing, or you have no permission to view it."
+//% "The linked alert is no longer firing, or you have no permission to view it."
 qtTrId("alerting.linkedGone");
 //% "Nothing to acknowledge."
 qtTrId("alerting.linkedGoneWord");
-//% "Firing alerts of the rules that you can view appear here, also silenced ones."
+//% "Firing alerts of the rules that you can view appear here, including silenced ones."
 qtTrId("alerting.noActiveAbout");
 //% "No alerts are firing"
 qtTrId("alerting.noActive");
@@ -1298,7 +1298,7 @@ qtTrId("alerting.worseBy");
 //% "End if missing for (min)"
 qtTrId("alerting.idleFor");
 
-// words
+// statelabels
 //% "Recording"
 qtTrId("alerting.recording");
 //% "Not sent"

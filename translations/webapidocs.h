@@ -4,22 +4,22 @@
 qtTrId("apidocs.title");
 //% "Download OpenAPI"
 qtTrId("apidocs.download");
-//% "Programs send the token of a service account in the header Authorization: Bearer TOKEN."
+//% "Authenticate with a service account token in the header Authorization: Bearer TOKEN."
 qtTrId("apidocs.credentials");
-//% "Find a route"
+//% "Search endpoints"
 qtTrId("apidocs.search");
-//% "No route has these words."
+//% "No endpoint matches the search."
 qtTrId("apidocs.none");
-//% "Who may ask"
+//% "Required access"
 qtTrId("apidocs.who");
 //% "Query parameters"
 qtTrId("apidocs.query");
 //% "Request body"
 qtTrId("apidocs.body");
 //: %1: an HTTP status
-//% "Answer %1"
+//% "Response %1"
 qtTrId("apidocs.answer");
-//% "Other answers"
+//% "Other responses"
 qtTrId("apidocs.otherwise");
 //% "No body"
 qtTrId("apidocs.noBody");

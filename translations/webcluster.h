@@ -14,7 +14,7 @@ qtTrId("cluster.liveAge");
 //% "paused, %1 s old"
 qtTrId("cluster.pausedAge");
 //: first word of a banner
-//% "Old data."
+//% "Outdated data."
 qtTrId("cluster.oldWord");
 //: %1: why, such as "No node answers"
 //% "%1. The data below is outdated. The page retries automatically."
@@ -81,7 +81,7 @@ qtTrId("cluster.noJobs");
 qtTrId("cluster.events");
 //% "All"
 qtTrId("cluster.allEvents");
-//% "Fewer"
+//% "Show fewer"
 qtTrId("cluster.fewEvents");
 //% "Cluster events will appear here."
 qtTrId("cluster.noEvents");
@@ -162,7 +162,7 @@ qtTrId("node.drainAsk");
 qtTrId("node.drainTitle");
 //% "It finishes its current work, hands its leases to other nodes and accepts no new requests. It keeps running until it is resumed or stopped."
 qtTrId("node.drainEffect");
-//% "It is the last node that serves: nobody can use the cluster until a node is resumed or started."
+//% "This is the last ready node. The cluster will be unavailable until you resume or start a node."
 qtTrId("node.drainLast");
 //% "Drain"
 qtTrId("node.drain");
@@ -172,7 +172,7 @@ qtTrId("node.drainAsked");
 qtTrId("node.resumeAsk");
 //% "Resume %1"
 qtTrId("node.resumeTitle");
-//% "It takes requests and leases again."
+//% "The node accepts requests and acquires leases again."
 qtTrId("node.resumeEffect");
 //% "Resume"
 qtTrId("node.resume");
@@ -193,11 +193,11 @@ qtTrId("setting.origin");
 qtTrId("setting.others");
 //% "Differs"
 qtTrId("setting.differs");
-//% "the same"
+//% "same"
 qtTrId("setting.same");
 //% "Search settings"
 qtTrId("setting.search");
-//% "Only what differs from other nodes"
+//% "Only settings that differ between nodes"
 qtTrId("setting.onlyDiffering");
 //% "Every node has the same settings"
 qtTrId("setting.allSame");
@@ -234,5 +234,5 @@ qtTrId("job.run");
 qtTrId("job.runNamed");
 //% "%1 has been started"
 qtTrId("job.asked");
-//% "%1 is running already."
+//% "%1 is already running."
 qtTrId("job.runsAlready");

@@ -36,12 +36,12 @@ qtTrId("dash.bottomBar");
 qtTrId("dash.empty");
 //% "Edit the dashboard to add a panel."
 qtTrId("dash.emptyDo");
-//% "This dashboard has no such panel"
+//% "Panel not found in this dashboard"
 qtTrId("dash.noPanel");
 //% "All dashboards"
 qtTrId("dash.toList");
 //: opens a dashboard without the range and the values that its address asked for
-//% "Open it as it was saved"
+//% "Open with saved defaults"
 qtTrId("dash.asSaved");
 //: a row of panels without a title
 //% "Row"
@@ -73,7 +73,7 @@ qtTrId("notice.dataFails");
 //% "Grey panels show older values."
 qtTrId("notice.olderValues");
 //: who saved or deleted the dashboard, where no name is known
-//% "somebody"
+//% "someone"
 qtTrId("notice.somebody");
 //: banner; %1: name of who saved the dashboard that is open
 //% "Changed by %1."
@@ -120,9 +120,9 @@ qtTrId("list.none");
 //% "No annotations in this range"
 qtTrId("list.noAnnotations");
 //: follows the name of a panel type
-//% "panels cannot be drawn here."
+//% "panels are not supported."
 qtTrId("panel.unsupported");
-//% "Not drawn"
+//% "Not supported"
 qtTrId("panel.notDrawn");
 //: %1: title of a panel
 //% "Menu of %1"
@@ -174,7 +174,7 @@ qtTrId("panelType.statusHistory");
 qtTrId("panelType.logs");
 //% "Node graph"
 qtTrId("panelType.nodeGraph");
-//% "Map"
+//% "Geomap"
 qtTrId("panelType.geomap");
 //% "Canvas"
 qtTrId("panelType.canvas");
@@ -182,7 +182,7 @@ qtTrId("panelType.canvas");
 qtTrId("panelType.dashlist");
 //% "Alert list"
 qtTrId("panelType.alertlist");
-//% "Annotation list"
+//% "Annotations list"
 qtTrId("panelType.annolist");
 //% "News"
 qtTrId("panelType.news");
@@ -234,7 +234,7 @@ qtTrId("legend.of");
 //% "Name"
 qtTrId("legend.name");
 //: a series that has been switched off
-//% "switched off"
+//% "hidden"
 qtTrId("legend.off");
 //% "Search series"
 qtTrId("legend.search");
@@ -383,10 +383,10 @@ qtTrId("time.thisYear");
 qtTrId("time.yearSoFar");
 //% "Refresh"
 qtTrId("refresh.now");
-//% "Refresh period"
+//% "Refresh interval"
 qtTrId("refresh.every");
 //: %1: period, such as 10s, or Off
-//% "Refresh period: %1"
+//% "Refresh interval: %1"
 qtTrId("refresh.everyNow");
 //% "Off"
 qtTrId("refresh.off");
@@ -405,7 +405,7 @@ qtTrId("variable.none");
 //% "Add filter"
 qtTrId("filter.add");
 //: %1: the filter, such as job = api
-//% "Change filter %1"
+//% "Edit filter %1"
 qtTrId("filter.change");
 //: %1: the filter, such as job = api
 //% "Remove filter %1"
@@ -414,11 +414,11 @@ qtTrId("filter.remove");
 //% "Label"
 qtTrId("filter.label");
 //: how a label is compared with a value
-//% "Comparison"
+//% "Operator"
 qtTrId("filter.comparison");
 //% "equals"
 qtTrId("filter.equals");
-//% "differs from"
+//% "does not equal"
 qtTrId("filter.differs");
 //: a regular expression
 //% "matches"
@@ -428,7 +428,7 @@ qtTrId("filter.matches");
 qtTrId("filter.notMatches");
 //% "Value"
 qtTrId("filter.value");
-//% "Expected the name of a label, such as job"
+//% "Expected a label name, such as job"
 qtTrId("filter.expectedLabel");
 //% "The data source returned no suggestions. You can type a name."
 qtTrId("filter.noList");
@@ -454,9 +454,9 @@ qtTrId("share.copy");
 qtTrId("share.cancel");
 //% "Link copied."
 qtTrId("share.copied");
-//% "The browser does not let this page write to the clipboard. Copy this:"
+//% "The browser blocked access to the clipboard. Copy this manually:"
 qtTrId("share.notCopied");
-//% "The browser does not let this page read the clipboard. Paste here:"
+//% "The browser blocked access to the clipboard. Paste here:"
 qtTrId("share.pasteHere");
 //% "Export as JSON"
 qtTrId("dash.export");
@@ -493,25 +493,25 @@ qtTrId("inspect.facts");
 qtTrId("keys.time");
 //% "Dashboard"
 qtTrId("keys.dashboard");
-//% "Panel with the focus or under the pointer"
+//% "Focused or hovered panel"
 qtTrId("keys.panel");
 //% "Zoom in"
 qtTrId("keys.zoomIn");
-//% "Earlier"
+//% "Move time range back"
 qtTrId("keys.earlier");
-//% "Later"
+//% "Move time range forward"
 qtTrId("keys.later");
-//% "Make the range absolute"
+//% "Make the time range absolute"
 qtTrId("keys.absolute");
-//% "Leave the full view or kiosk mode"
+//% "Exit panel view or kiosk mode"
 qtTrId("keys.leave");
-//% "Point at a panel first, or move the focus into one."
+//% "Hover over a panel or focus it first."
 qtTrId("keys.noPanel");
-//% "Crosshair: alone, shared, with tooltips"
+//% "Cycle shared crosshair and tooltip"
 qtTrId("keys.sharing");
-//% "Open all rows"
+//% "Expand all rows"
 qtTrId("keys.openRows");
-//% "Close all rows"
+//% "Collapse all rows"
 qtTrId("keys.closeRows");
 //% "Crosshair not shared"
 qtTrId("keys.sharingOff");
@@ -521,22 +521,22 @@ qtTrId("keys.sharingCross");
 qtTrId("keys.sharingTips");
 
 // data sources that a dashboard names and that are not here
-//% "Other data sources."
+//% "Data source not found."
 qtTrId("sources.word");
-//% "“%1” is not here; its data is shown from “%2”."
+//% "“%1” does not exist. “%2” is used instead."
 qtTrId("sources.shownFrom");
-//% "“%1” is not here. Which data source is meant? Somebody who may edit the dashboard can choose."
+//% "“%1” does not exist. Anyone who can edit the dashboard can choose a substitute."
 qtTrId("sources.severalFit");
-//% "“%1” is not here, nor any other data source of the kind %2."
+//% "“%1” does not exist, and there is no other data source of type %2."
 qtTrId("sources.noneFits");
 //: in the place of a name, where a dashboard means the default data source
 //% "default"
 qtTrId("sources.unnamed");
 //% "Choose data sources"
 qtTrId("sources.choose");
-//% "Instead of “%1”"
+//% "Substitute for “%1”"
 qtTrId("sources.insteadOf");
-//% "This holds for all panels and for everybody, also for later versions of the dashboard. Its JSON stays as it is."
+//% "This applies to all panels, all users and later versions of the dashboard. The dashboard JSON is not changed."
 qtTrId("sources.effect");
-//% "Use these"
+//% "Use these data sources"
 qtTrId("sources.keep");

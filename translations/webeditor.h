@@ -28,9 +28,9 @@ qtTrId("edit.rowNumber");
 qtTrId("edit.addTab");
 //% "Add row"
 qtTrId("edit.addRow");
-//% "“%1” is copied. Paste it while editing any dashboard."
+//% "Copied “%1”. Paste it while editing any dashboard."
 qtTrId("edit.copied");
-//% "%1: column %2, line %3, %4 wide, %5 high"
+//% "%1: column %2, row %3, %4 wide, %5 high"
 qtTrId("edit.placeOf");
 //% "Panel"
 qtTrId("edit.panel");
@@ -46,7 +46,7 @@ qtTrId("edit.annotation");
 qtTrId("edit.link");
 //% "Settings"
 qtTrId("edit.settings");
-//% "place"
+//% "position"
 qtTrId("edit.place");
 //% "Panel %1"
 qtTrId("edit.panelNumber");
@@ -56,9 +56,9 @@ qtTrId("edit.dashboard");
 qtTrId("edit.schemaMissing");
 //% "%1 is %2: expected %3."
 qtTrId("edit.schemaWrong");
-//% "text"
+//% "a string"
 qtTrId("edit.schemaText");
-//% "text that is not empty"
+//% "a non-empty string"
 qtTrId("edit.schemaWord");
 //% "true or false"
 qtTrId("edit.schemaFlag");
@@ -74,13 +74,13 @@ qtTrId("edit.schemaList");
 qtTrId("edit.schemaEntry");
 //% "an object"
 qtTrId("edit.schemaObject");
-//% "%1 is %2 more than once: expected each to have its own."
+//% "%1 is %2 more than once: expected unique values."
 qtTrId("edit.schemaTwice");
 //% "The JSON is nested deeper than %1 levels."
 qtTrId("edit.schemaDeep");
-//% "the panel that the layout names"
+//% "the panel that the layout refers to"
 qtTrId("edit.schemaElement");
-//% "Continue the draft"
+//% "Restore draft"
 qtTrId("edit.takeDraft");
 //% "Undone: %1"
 qtTrId("edit.undone");
@@ -96,7 +96,7 @@ qtTrId("edit.putDown");
 qtTrId("edit.putBack");
 //% "The auto grid sets the size of its panels."
 qtTrId("edit.autoSized");
-//% "Column %1, line %2, %3 wide, %4 high"
+//% "Column %1, row %2, %3 wide, %4 high"
 qtTrId("edit.heldAt");
 //% "Move"
 qtTrId("edit.move");
@@ -112,7 +112,7 @@ qtTrId("edit.copy");
 qtTrId("edit.moveTo");
 //% "Show/hide rules"
 qtTrId("edit.rules");
-//% "Unlink from the library"
+//% "Unlink library panel"
 qtTrId("edit.unlink");
 //% "Create library panel…"
 qtTrId("edit.toLibrary");
@@ -218,27 +218,27 @@ qtTrId("edit.search");
 qtTrId("edit.shownOf");
 //% "No library panels found. Create one from a panel’s menu."
 qtTrId("edit.libraryNone");
-//% "Somebody else changed %2 of the library panel “%1”. Undo that change, or unlink the panel to keep yours."
+//% "Someone else changed %2 of the library panel “%1”. Undo your change, or unlink the panel to keep it."
 qtTrId("edit.libraryClash");
-//% "Unsaved draft of %1."
+//% "Unsaved draft from %1."
 qtTrId("edit.otherDraft");
-//% "It is from another tab, or from one that was closed."
+//% "The draft is from another browser tab, which may have been closed."
 qtTrId("edit.otherDraftFrom");
 //% "Saving shows those changes and merges them with yours."
 qtTrId("edit.willMerge");
-//% "Also in the editor: %1."
+//% "Also editing: %1."
 qtTrId("edit.alsoEditing");
 //% "Changes are merged when the second person saves."
 qtTrId("edit.laterMerges");
-//% "Not saved here."
+//% "Cannot be saved here."
 qtTrId("edit.lockedWord");
 //% "Provisioned."
 qtTrId("edit.provisionedWord");
-//% "The next change of the file %1 replaces what is saved here."
+//% "The next change to the file %1 overwrites what you save here."
 qtTrId("edit.provisioned");
 //% "A panel is used in several places."
 qtTrId("edit.twiceWord");
-//% "Saving gives each place a copy of its own."
+//% "Saving creates a separate copy for each place."
 qtTrId("edit.twice");
 //% "Older schema."
 qtTrId("edit.upgradedWord");
@@ -246,11 +246,11 @@ qtTrId("edit.upgradedWord");
 qtTrId("edit.upgraded");
 //% "Library panel “%1”."
 qtTrId("edit.libraryWord");
-//% "Saving changes it wherever it is used: on %n dashboards so far."
-//~ one Saving changes it wherever it is used: on %n dashboard so far.
-//~ other Saving changes it wherever it is used: on %n dashboards so far.
+//% "Saving changes it everywhere. It is used on %n dashboards."
+//~ one Saving changes it everywhere. It is used on %n dashboard.
+//~ other Saving changes it everywhere. It is used on %n dashboards.
 qtTrId("edit.libraryUsers", n);
-//% "You may not change this dashboard. You can save a copy."
+//% "You do not have permission to change this dashboard. You can save a copy."
 qtTrId("edit.lockedRight");
 //% "This dashboard is provisioned from the file %1. Download the JSON to replace that file, or save a copy."
 qtTrId("edit.lockedFile");
@@ -258,7 +258,7 @@ qtTrId("edit.lockedFile");
 qtTrId("edit.lockedTool");
 //% "Too large to arrange here"
 qtTrId("edit.tooLarge");
-//% "The grid takes %1 panels, rows and tabs; this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings."
+//% "The layout editor supports up to %1 panels, rows and tabs, and this dashboard has %2. Edit a panel from its menu on the dashboard, or change the JSON in the settings."
 qtTrId("edit.tooLargeDo");
 //% "Make editable"
 qtTrId("edit.makeEditable");
@@ -268,9 +268,9 @@ qtTrId("edit.readOnly");
 qtTrId("edit.notPermitted");
 //% "Add panels from a question"
 qtTrId("edit.questionTitle");
-//% "None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name."
-//~ one The source has %n metric, and it does not fit “%1”.
-//~ other None of the source’s %n metrics fits “%1”. Try fewer words, or words of a metric’s name.
+//% "None of the data source’s %n metrics matches “%1”. Try fewer words, or part of a metric name."
+//~ one The data source’s %n metric does not match “%1”. Try fewer words, or part of a metric name.
+//~ other None of the data source’s %n metrics matches “%1”. Try fewer words, or part of a metric name.
 qtTrId("edit.noMetric", n);
 //% "Enter a question and select at least one panel."
 qtTrId("edit.noneTicked");
@@ -312,11 +312,11 @@ qtTrId("edit.changed");
 qtTrId("edit.moved");
 //% "No differences."
 qtTrId("edit.noDifference");
-//% "Both changed %1"
+//% "Conflict in %1"
 qtTrId("edit.bothChanged");
 //% "Keep mine"
 qtTrId("edit.mine");
-//% "Use the saved one"
+//% "Keep theirs"
 qtTrId("edit.theirs");
 //% "Discard"
 qtTrId("edit.discard");
@@ -330,7 +330,7 @@ qtTrId("edit.required");
 qtTrId("edit.title");
 //% "Changes to library panels stay in the draft of this dashboard."
 qtTrId("edit.copyLibrary");
-//% "The dashboard is saved, the library panel “%1” is not. %2"
+//% "The dashboard was saved, but the library panel “%1” was not. %2"
 qtTrId("edit.libraryUnsaved");
 //% "Use the saved version"
 qtTrId("edit.takeSaved");
@@ -340,15 +340,15 @@ qtTrId("edit.download");
 qtTrId("edit.saveAs");
 //% "You saved version %1 elsewhere."
 qtTrId("edit.youSaved");
-//% "%1 saved version %2 meanwhile."
+//% "%1 saved version %2 while you were editing."
 qtTrId("edit.theySaved");
-//% "Both changed %n things: choose what holds. The rest is merged."
-//~ one Both changed %n thing: choose what holds. The rest is merged.
-//~ other Both changed %n things: choose what holds. The rest is merged.
+//% "%n changes conflict. Choose which version to keep for each. The other changes are merged."
+//~ one %n change conflicts. Choose which version to keep. The other changes are merged.
+//~ other %n changes conflict. Choose which version to keep for each. The other changes are merged.
 qtTrId("edit.choose", n);
-//% "The changes of both are kept."
+//% "Your changes and theirs are merged."
 qtTrId("edit.mergedWell");
-//% "Saved meanwhile"
+//% "Their changes"
 qtTrId("edit.theirChanges");
 //% "Save dashboard"
 qtTrId("edit.saveTitle");
@@ -360,7 +360,7 @@ qtTrId("edit.save");
 qtTrId("edit.saved");
 //% "Message"
 qtTrId("edit.message");
-//% "What changed, and why"
+//% "Describe your changes"
 qtTrId("edit.messageHint");
 //% "Save the current time range and variable values as defaults"
 qtTrId("edit.keepView");
@@ -370,7 +370,7 @@ qtTrId("edit.otherForm");
 qtTrId("edit.savedAsV2");
 //% "The dashboard is saved in the classic schema from now on."
 qtTrId("edit.savedAsClassic");
-//% "What this save changes"
+//% "Changes to save"
 qtTrId("edit.myChanges");
 //% "This dashboard has been deleted. Your draft can be saved as a new one."
 qtTrId("edit.gone");
@@ -434,7 +434,7 @@ qtTrId("edit.editLayout");
 qtTrId("edit.classicWord");
 //% "Tabs, the auto grid, show/hide rules and section variables need schema v2."
 qtTrId("edit.classicLacks");
-//% "Grid of 24 columns"
+//% "Custom grid"
 qtTrId("edit.grid");
 //% "Auto grid"
 qtTrId("edit.autoGrid");
@@ -442,7 +442,7 @@ qtTrId("edit.autoGrid");
 qtTrId("edit.rows");
 //% "Tabs"
 qtTrId("edit.tabs");
-//% "Arranged in"
+//% "Layout type"
 qtTrId("edit.arrangedIn");
 //% "All panels move into one grid. The rows or tabs are removed, with their rules and variables."
 qtTrId("edit.flattens");
@@ -454,7 +454,7 @@ qtTrId("edit.onRange");
 qtTrId("edit.onData");
 //% "Depends on"
 qtTrId("edit.dependsOn");
-//% "Comparison"
+//% "Operator"
 qtTrId("edit.comparison");
 //% "is"
 qtTrId("edit.equals");
@@ -464,7 +464,7 @@ qtTrId("edit.notEquals");
 qtTrId("edit.matches");
 //% "does not match"
 qtTrId("edit.notMatches");
-//% "There is data"
+//% "Has data"
 qtTrId("edit.hasData");
 //% "Shorter than"
 qtTrId("edit.shorterThan");
@@ -484,15 +484,15 @@ qtTrId("edit.when");
 qtTrId("edit.allHold");
 //% "Match any condition"
 qtTrId("edit.oneHolds");
-//% "Fixed place."
+//% "Custom grid."
 qtTrId("edit.fixedWord");
 //% "Use an auto grid"
 qtTrId("edit.useAutoGrid");
 //% "A single panel can have show/hide rules only in an auto grid. Rows and tabs can have them in any layout."
 qtTrId("edit.rulesNeedAuto");
-//% "When “%1” is shown"
+//% "Show/hide rules of “%1”"
 qtTrId("edit.rulesOf");
-//% "This row or tab is no longer there."
+//% "This row or tab no longer exists."
 qtTrId("edit.noSection");
 //% "Repeat for each value of"
 qtTrId("edit.repeat");
@@ -516,7 +516,7 @@ qtTrId("edit.zone");
 qtTrId("edit.readers");
 //% "Browser time"
 qtTrId("edit.browsers");
-//% "First day of the week"
+//% "Week start"
 qtTrId("edit.weekStart");
 //% "Monday"
 qtTrId("edit.monday");
@@ -524,7 +524,7 @@ qtTrId("edit.monday");
 qtTrId("edit.saturday");
 //% "Sunday"
 qtTrId("edit.sunday");
-//% "First month of the fiscal year"
+//% "Fiscal year start month"
 qtTrId("edit.fiscal");
 //% "Auto refresh intervals"
 qtTrId("edit.refreshChoices");
@@ -534,7 +534,7 @@ qtTrId("edit.hidePicker");
 qtTrId("edit.editSettings");
 //% "Expected a time such as now-6h or 2026-01-31 08:00."
 qtTrId("edit.momentExpected");
-//% "Expected a period such as 30s or 5m, or nothing."
+//% "Expected a duration such as 30s or 5m, or an empty field."
 qtTrId("edit.periodExpected");
 //% "Time"
 qtTrId("edit.time");
@@ -542,7 +542,7 @@ qtTrId("edit.time");
 qtTrId("edit.refresh");
 //% "Now delay"
 qtTrId("edit.nowDelay");
-//% "This is not JSON: %1"
+//% "This is not valid JSON: %1"
 qtTrId("edit.noJson");
 //% "Edit JSON"
 qtTrId("edit.editJson");
@@ -550,11 +550,11 @@ qtTrId("edit.editJson");
 qtTrId("edit.jsonV2");
 //% "Classic schema. Valid changes are applied to the draft immediately."
 qtTrId("edit.jsonClassic");
-//% "JSON of the dashboard"
+//% "Dashboard JSON"
 qtTrId("edit.jsonLabel");
-//% "Not in the draft: %n problems"
-//~ one Not in the draft: %n problem
-//~ other Not in the draft: %n problems
+//% "Not applied: %n problems"
+//~ one Not applied: %n problem
+//~ other Not applied: %n problems
 qtTrId("edit.problems", n);
 //% "Link type"
 qtTrId("edit.leadsTo");
@@ -674,7 +674,7 @@ qtTrId("edit.whenOff");
 //~ one Preview: %n value
 //~ other Preview: %n values
 qtTrId("edit.preview", n);
-//% "Expected letters, digits and _, with no digit or __ in front."
+//% "Use only letters, digits and _. The name cannot start with a digit or __."
 qtTrId("edit.nameExpected");
 //% "Another variable has this name."
 qtTrId("edit.nameTaken");
@@ -684,9 +684,9 @@ qtTrId("edit.nameHelp");
 qtTrId("edit.rename");
 //% "Layout"
 qtTrId("edit.layout");
-//% "%n parts use it: %1"
-//~ one %n part uses it: %1
-//~ other %n parts use it: %1
+//% "Used in %n places: %1"
+//~ one Used in %n place: %1
+//~ other Used in %n places: %1
 qtTrId("edit.usedBy", n);
 //% "Edit variables"
 qtTrId("edit.editVariables");
@@ -696,7 +696,7 @@ qtTrId("edit.addVariable");
 qtTrId("edit.restoreNumber");
 //% "It is saved immediately as a new version and replaces your unsaved changes. Undo restores them."
 qtTrId("edit.restoreOverDraft");
-//% "It is saved at once as a new version. The versions in between stay."
+//% "It is saved immediately as a new version. The other versions are kept."
 qtTrId("edit.restoreEffect");
 //% "Restore"
 qtTrId("edit.restore");
@@ -718,9 +718,16 @@ qtTrId("edit.version");
 qtTrId("edit.savedAt");
 //% "By"
 qtTrId("edit.savedBy");
+//: note of a dashboard version
+//% "Initial save"
+qtTrId("edit.initialSave");
+//% "Provisioned from a file"
+qtTrId("edit.provisionedFromFile");
+//% "Restored from version %1"
+qtTrId("edit.restoredFromVersion");
 //% "Versions"
 qtTrId("edit.versions");
-//% "Show older ones"
+//% "Show older versions"
 qtTrId("edit.older");
 //% "Start with"
 qtTrId("edit.startWith");

@@ -13,67 +13,67 @@ qtTrId("login.user");
 qtTrId("login.password");
 //% "Sign in"
 qtTrId("login.submit");
-//% "Type your user name or e-mail address."
+//% "Enter your user name or e-mail address."
 qtTrId("login.userMissing");
-//% "Type your password."
+//% "Enter your password."
 qtTrId("login.passwordMissing");
-//% "Not signed in."
+//% "Sign-in failed."
 qtTrId("login.notSignedIn");
-//% "This sign-in link does not work any more. Sign in with your password, or make another link."
+//% "This sign-in link is no longer valid. Sign in with your password, or create a new link."
 qtTrId("login.codeUsed");
-//% "User name and password do not fit together."
+//% "Incorrect user name or password."
 qtTrId("login.wrong");
-//% "Signing in with a password is switched off here."
+//% "Password sign-in is disabled on this server."
 qtTrId("login.disabled");
-//% "Too many tries. Wait a moment, then try again."
+//% "Too many attempts. Wait a moment, then try again."
 qtTrId("login.throttled");
-//% "Too many tries. Wait %1 s, then try again."
+//% "Too many attempts. Wait %1 s, then try again."
 qtTrId("login.throttledFor");
 //% "The node cannot reach its database. Try again in a moment."
 qtTrId("login.noDatabase");
-//% "No node answers. Try again in a moment."
+//% "No node is responding. Try again in a moment."
 qtTrId("login.unreachable");
-//% "Something failed in the node. Try again."
+//% "Internal server error. Try again."
 qtTrId("login.broken");
-//% "Forgotten the password? An administrator can set a new one."
+//% "Forgot your password? An administrator can reset it."
 qtTrId("login.forgotten");
-//% "This node is up, sign-in works"
+//% "This node is up. You can sign in."
 qtTrId("login.stateUp");
-//% "%1 of %2 nodes are up, sign-in works"
+//% "%1 of %2 nodes are up. You can sign in."
 qtTrId("login.stateNodes");
-//% "Asking the node"
+//% "Checking node status"
 qtTrId("login.stateAsking");
-//% "No node answers"
+//% "No node is responding"
 qtTrId("login.stateAway");
-//% "The node waits for its database"
+//% "The node is waiting for its database"
 qtTrId("login.stateNoDatabase");
 
 // e-mails that let people in
 //% "Forgot your password?"
 qtTrId("reset.forgotten");
-//% "Send a link"
+//% "Send reset link"
 qtTrId("reset.send");
-//% "Asked for."
+//% "Link requested."
 qtTrId("reset.underWay");
-//% "If there is such a user with an e-mail address, a link is on its way. It works for 20 minutes."
+//% "If this user exists and has an e-mail address, a reset link is on its way. It is valid for 20 minutes."
 qtTrId("reset.sent");
 //% "Back to sign-in"
 qtTrId("reset.back");
 //% "Choose a new password"
 qtTrId("reset.title");
-//% "All browsers are signed out when the password changes."
+//% "Changing the password signs you out everywhere."
 qtTrId("reset.help");
-//% "Sign in with it."
+//% "Sign in with your new password."
 qtTrId("reset.done");
-//% "Not changed."
+//% "Password not changed."
 qtTrId("reset.unchanged");
-//% "This link does not work any more."
+//% "This link is no longer valid."
 qtTrId("reset.expired");
-//% "Ask for a new link"
+//% "Request a new link"
 qtTrId("reset.again");
 //% "Accept the invitation"
 qtTrId("invitation.title");
-//% "%1 invites you."
+//% "%1 invited you."
 qtTrId("invitation.by");
 //% "Your name"
 qtTrId("invitation.name");
@@ -81,21 +81,21 @@ qtTrId("invitation.name");
 qtTrId("invitation.login");
 //% "Accept and sign in"
 qtTrId("invitation.accept");
-//% "Not open."
+//% "Invitation unavailable."
 qtTrId("invitation.notOpen");
 //% "Not accepted."
 qtTrId("invitation.notAccepted");
-//% "This invitation does not work any more. Ask who sent it for another."
+//% "This invitation is no longer valid. Ask the sender for a new one."
 qtTrId("invitation.gone");
 
 // letting a desktop console in
-//% "Sign in the desktop console"
+//% "Sign in to the desktop console"
 qtTrId("console.title");
-//% "A program on this machine asks to act as %1, with all of your rights. Allow it only if you have just asked for this in the console."
+//% "A program on this computer requests access as %1, with all your permissions. Allow it only if you have just started this sign-in in the console."
 qtTrId("console.question");
 //% "Allow"
 qtTrId("console.allow");
-//% "Refuse"
+//% "Deny"
 qtTrId("console.deny");
-//% "This link was not made by a console, or is cut off. Begin again in the console."
+//% "This link is incomplete or was not created by the console. Start the sign-in again in the console."
 qtTrId("console.badLink");

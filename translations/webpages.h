@@ -2,23 +2,23 @@
 
 // home
 //: heading over what a new installation needs next
-//% "First steps"
+//% "Getting started"
 qtTrId("start.title");
 //% "Hide"
 qtTrId("start.hide");
-//% "See it work"
+//% "View a live dashboard"
 qtTrId("start.look");
-//% "This server measures itself: live figures, with no other program."
+//% "The bundled dashboard shows this server’s own metrics and needs no setup."
 qtTrId("start.lookText");
 //% "Open “This cluster”"
 qtTrId("start.lookDo");
 //% "Connect your data"
 qtTrId("start.connect");
-//% "Say where your Prometheus, Loki, database or other source answers. The address is tested at once."
+//% "Enter the URL of your Prometheus, Loki, database or other data source. The connection is tested immediately."
 qtTrId("start.connectText");
-//% "Bring your dashboards"
+//% "Import your dashboards"
 qtTrId("start.bring");
-//% "Import the JSON of dashboards that you have. You see beforehand what will be missing."
+//% "Import existing dashboards as JSON. A preview lists anything that is not supported."
 qtTrId("start.bringText");
 //% "Import a dashboard"
 qtTrId("start.bringDo");
@@ -26,13 +26,13 @@ qtTrId("start.bringDo");
 qtTrId("home.attention");
 //% "Nothing needs attention."
 qtTrId("home.quiet");
-//% "Data source “%1” does not work"
+//% "Data source “%1” is failing"
 qtTrId("home.sourceDown");
 //% "%n alert rule(s) firing"
 //~ one %n alert rule is firing
 //~ other %n alert rules are firing
 qtTrId("home.firing", n);
-//% "The other nodes do the work. Look at why one is gone."
+//% "The other nodes have taken over. Check why the node is down."
 qtTrId("home.nodesGone");
 //% "Recent dashboards"
 qtTrId("home.recent");
@@ -40,7 +40,7 @@ qtTrId("home.recent");
 qtTrId("home.dashboards");
 //% "All dashboards"
 qtTrId("home.all");
-//% "You opened"
+//% "Last viewed"
 qtTrId("home.opened");
 //% "Starred"
 qtTrId("home.starred");
@@ -68,7 +68,7 @@ qtTrId("browse.newFolder");
 qtTrId("browse.create");
 //% "Created %1"
 qtTrId("browse.created");
-//% "More for this folder"
+//% "Folder actions"
 qtTrId("browse.folderMenu");
 //% "Rename…"
 qtTrId("browse.rename");
@@ -78,7 +78,7 @@ qtTrId("browse.renameTitle");
 qtTrId("browse.renameAct");
 //% "Renamed to %1"
 qtTrId("browse.renamed");
-//% "A folder needs a name."
+//% "Enter a folder name."
 qtTrId("browse.nameMissing");
 //% "Move…"
 qtTrId("browse.move");
@@ -120,9 +120,9 @@ qtTrId("browse.deleteEffectFolders");
 //~ one Deleted %n item
 //~ other Deleted %n items
 qtTrId("browse.deleted", n);
-//% "%n were left as they are, first %1. %2"
-//~ one %n was left as it is: %1. %2
-//~ other %n were left as they are, first %1. %2
+//% "%n items were not changed. The first is %1. %2"
+//~ one %n item was not changed: %1. %2
+//~ other %n items were not changed. The first is %1. %2
 qtTrId("browse.someFailed", n);
 //% "Actions for the selected items"
 qtTrId("browse.bulk");
@@ -130,7 +130,7 @@ qtTrId("browse.bulk");
 //~ one %n selected
 //~ other %n selected
 qtTrId("browse.selected", n);
-//% "Select none"
+//% "Clear selection"
 qtTrId("browse.unselect");
 //% "Search here"
 qtTrId("browse.search");
@@ -140,7 +140,7 @@ qtTrId("browse.searchAll");
 qtTrId("browse.searchIn");
 //% "Clear the search"
 qtTrId("browse.clear");
-//% "Show everything"
+//% "Clear filters"
 qtTrId("browse.clearFilter");
 //% "Nothing found"
 qtTrId("browse.noneFound");
@@ -164,7 +164,7 @@ qtTrId("newDashboard.create");
 qtTrId("newDashboard.failed");
 //% "The dashboard starts with the panel that you added."
 qtTrId("newDashboard.panels");
-//% "Creating dashboards needs the role Editor."
+//% "You need the Editor role to create dashboards."
 qtTrId("newDashboard.notPermitted");
 
 // data sources
@@ -233,7 +233,7 @@ qtTrId("datasources.again");
 qtTrId("datasources.header");
 //% "Value"
 qtTrId("datasources.headerValue");
-//% "Expected the name of a header, such as X-Scope-OrgID."
+//% "Expected a header name, such as X-Scope-OrgID."
 qtTrId("datasources.headerExpected");
 //% "Add a header"
 qtTrId("datasources.addHeader");
@@ -259,7 +259,7 @@ qtTrId("datasources.serverName");
 qtTrId("datasources.pemExpected");
 //% "Scrape interval"
 qtTrId("datasources.interval");
-//% "How often the values are collected. The smallest step of a query."
+//% "How often the metrics are scraped. This is the minimum step of a query."
 qtTrId("datasources.intervalHelp");
 //% "Expected a duration like 15s or 1m."
 qtTrId("datasources.intervalExpected");
@@ -275,11 +275,11 @@ qtTrId("datasources.works");
 qtTrId("datasources.explore");
 //% "Build a dashboard"
 qtTrId("datasources.build");
-//% "Works."
+//% "Test passed."
 qtTrId("datasources.worksWord");
-//% "Does not work."
+//% "Test failed."
 qtTrId("datasources.failsWord");
-//% "Read only."
+//% "Read-only."
 qtTrId("datasources.readOnlyWord");
 //% "This data source is provisioned from a file. Change it there."
 qtTrId("datasources.readOnly");
@@ -293,11 +293,11 @@ qtTrId("datasources.deleteTitle");
 qtTrId("datasources.deleteEffect");
 //% "Deleted %1"
 qtTrId("datasources.deleted");
-//% "Metrics by PromQL, also from compatible servers"
+//% "Metrics with PromQL, also from compatible servers"
 qtTrId("kind.prometheus");
-//% "Logs by LogQL"
+//% "Logs with LogQL"
 qtTrId("kind.loki");
-//% "Series by InfluxQL or Flux"
+//% "Time series with InfluxQL or Flux"
 qtTrId("kind.influxdb");
 //% "Generated data for trying out panels"
 qtTrId("kind.testdata");
@@ -305,9 +305,9 @@ qtTrId("kind.testdata");
 // preferences
 //% "In this browser"
 qtTrId("preferences.here");
-//% "Wherever you sign in"
+//% "In all browsers"
 qtTrId("preferences.everywhere");
-//% "Lists"
+//% "List density"
 qtTrId("preferences.density");
 //% "Dashboards are always compact."
 qtTrId("preferences.densityHelp");
@@ -315,15 +315,15 @@ qtTrId("preferences.densityHelp");
 qtTrId("preferences.comfortable");
 //% "Compact"
 qtTrId("preferences.compact");
-//% "Theme of a new browser"
+//% "Default theme"
 qtTrId("preferences.theme");
-//% "A choice made in a browser wins there."
+//% "A theme that you choose in a browser overrides this default there."
 qtTrId("preferences.themeHelp");
 //% "Time zone"
 qtTrId("preferences.zone");
-//% "As the browser"
+//% "Browser default"
 qtTrId("preferences.zoneBrowser");
-//% "First day of the week"
+//% "Week start"
 qtTrId("preferences.week");
 //% "Default (Monday)"
 qtTrId("preferences.weekDefault");
@@ -337,23 +337,23 @@ qtTrId("preferences.sunday");
 qtTrId("preferences.home");
 //% "Language"
 qtTrId("preferences.language");
-//% "Of pages and e-mails. What people wrote, such as titles of dashboards, stays as it is."
+//% "Applies to pages and e-mails. Content such as dashboard titles is not translated."
 qtTrId("preferences.languageHelp");
 //% "Save"
 qtTrId("preferences.save");
 //% "Preferences saved"
 qtTrId("preferences.saved");
-//% "Present password"
+//% "Current password"
 qtTrId("password.old");
 //% "New password"
 qtTrId("password.new");
-//% "Your other sessions end when the password changes."
+//% "Changing the password signs you out of your other sessions."
 qtTrId("password.help");
 //% "Change password"
 qtTrId("password.change");
 //% "Password changed"
 qtTrId("password.changed");
-//% "This is not your present password."
+//% "The current password is incorrect."
 qtTrId("password.wrongOld");
 //% "Device"
 qtTrId("sessions.device");
@@ -361,25 +361,25 @@ qtTrId("sessions.device");
 qtTrId("sessions.browserOn");
 //% "Unknown device"
 qtTrId("sessions.unknownDevice");
-//% "This one"
+//% "This session"
 qtTrId("sessions.this");
-//% "Address"
+//% "IP address"
 qtTrId("sessions.address");
-//% "Seen"
+//% "Last seen"
 qtTrId("sessions.seen");
 //% "Signed in"
 qtTrId("sessions.created");
-//% "End session"
+//% "Revoke session"
 qtTrId("sessions.end");
-//% "End the session of %1"
+//% "Revoke the session of %1"
 qtTrId("sessions.endTitle");
-//% "End %n other sessions"
-//~ one End %n other session
-//~ other End %n other sessions
+//% "Revoke %n other sessions"
+//~ one Revoke %n other session
+//~ other Revoke %n other sessions
 qtTrId("sessions.endAllTitle", n);
-//% "Whoever uses it must sign in again."
+//% "Anyone who uses it must sign in again."
 qtTrId("sessions.endEffect");
-//% "End all others…"
+//% "Revoke all others…"
 qtTrId("sessions.endOthers");
 
 // import
@@ -397,27 +397,27 @@ qtTrId("import.idExpected");
 qtTrId("import.load");
 //% "The dashboard is loaded, but is too long to show here."
 qtTrId("import.notShown");
-//% "Or paste the JSON of a dashboard"
+//% "Or paste the dashboard JSON"
 qtTrId("import.paste");
-//% "This is not JSON: %1"
+//% "This is not valid JSON: %1"
 qtTrId("import.notJson");
-//% "This is not a dashboard: it has neither panels nor a title."
+//% "Not a valid dashboard: it has neither panels nor a title."
 qtTrId("import.notDashboard");
-//% "This cannot be read: %1"
+//% "Could not read the dashboard: %1"
 qtTrId("import.unreadable");
 //% "The file is larger than 16 MiB."
 qtTrId("import.tooLarge");
 //% "Import preview"
 qtTrId("import.report");
-//% "All %n panels and all that they use can be shown."
-//~ one The panel and all that it uses can be shown.
-//~ other All %n panels and all that they use can be shown.
+//% "All %n panels and their features are supported."
+//~ one The panel and its features are supported.
+//~ other All %n panels and their features are supported.
 qtTrId("import.allFine", n);
-//% "%n of %1 panels cannot be drawn; their data is shown as a table."
-//~ one %n of %1 panels cannot be drawn; its data is shown as a table.
-//~ other %n of %1 panels cannot be drawn; their data is shown as a table.
+//% "%n of %1 panels are not supported. Their data is shown as a table."
+//~ one %n of %1 panels is not supported. Its data is shown as a table.
+//~ other %n of %1 panels are not supported. Their data is shown as a table.
 qtTrId("import.panelsLost", n);
-//% "All panels can be drawn, but some parts that they use are left out."
+//% "All panels can be shown, but some of their features are not supported."
 qtTrId("import.partsLost");
 //% "Panels"
 qtTrId("import.panels");
@@ -437,9 +437,9 @@ qtTrId("import.title");
 qtTrId("import.choose");
 //% "No data source of type %1"
 qtTrId("import.noSource");
-//% "The data source “%1” is not here: %n panel(s) will show no data until another is chosen."
-//~ one The data source “%1” is not here: %n panel will show no data until another is chosen.
-//~ other The data source “%1” is not here: %n panels will show no data until another is chosen.
+//% "The data source “%1” does not exist. %n panels will show no data until you choose another."
+//~ one The data source “%1” does not exist. %n panel will show no data until you choose another.
+//~ other The data source “%1” does not exist. %n panels will show no data until you choose another.
 qtTrId("import.sourceLacks", n);
 //% "The file uses a legacy encoding such as Windows-1252. Save it as UTF-8."
 qtTrId("import.encoding");
@@ -455,11 +455,11 @@ qtTrId("import.done");
 qtTrId("import.failed");
 
 // explore
-//% "Explore needs the role Editor. An administrator can grant it."
+//% "You need the Editor role to use Explore. An administrator can grant it."
 qtTrId("explore.notPermitted");
 //% "Data source"
 qtTrId("explore.source");
-//% "Expected a time like now-6h before the end."
+//% "Expected a start time before the end, such as now-6h."
 qtTrId("explore.rangeExpected");
 //% "Zoom out"
 qtTrId("explore.zoomOut");

@@ -10,11 +10,11 @@ qtTrId("explore.chooseDashboard");
 qtTrId("explore.closeThisPane");
 //% "Comment"
 qtTrId("explore.comment");
-//% "Copy link with fixed time"
+//% "Copy link with absolute time"
 qtTrId("explore.copyFixed");
 //% "Copy link"
 qtTrId("explore.copyLink");
-//% "Copy short link with fixed time"
+//% "Copy short link with absolute time"
 qtTrId("explore.copyShortFixed");
 //% "Copy short link"
 qtTrId("explore.copyShortLink");
@@ -22,7 +22,7 @@ qtTrId("explore.copyShortLink");
 qtTrId("explore.dashboard");
 //% "Delete"
 qtTrId("explore.delete");
-//% "Find in lines"
+//% "Search log lines"
 qtTrId("explore.findInLines");
 //% "History"
 qtTrId("explore.history");
@@ -30,7 +30,7 @@ qtTrId("explore.history");
 qtTrId("explore.leftPane");
 //% "Level and labels"
 qtTrId("explore.levelAndLabels");
-//% "Lines over time"
+//% "Logs volume"
 qtTrId("explore.linesOverTime");
 //% "Lines: %1 of %2"
 qtTrId("explore.linesShown");
@@ -38,7 +38,7 @@ qtTrId("explore.linesShown");
 qtTrId("explore.linkBroken");
 //% "Link copied"
 qtTrId("explore.linkCopied");
-//% "Expected JSON in its parameter “%1”."
+//% "Expected JSON in the URL parameter “%1”."
 qtTrId("explore.linkExpected");
 //% "New dashboard"
 qtTrId("explore.newDashboard");
@@ -50,7 +50,7 @@ qtTrId("explore.noQueriesFound");
 qtTrId("explore.off");
 //% "Older"
 qtTrId("explore.older");
-//% "Older lines"
+//% "Older logs"
 qtTrId("explore.olderLines");
 //% "Open in the editor"
 qtTrId("explore.openInEditor");
@@ -62,7 +62,7 @@ qtTrId("explore.queries");
 qtTrId("explore.refresh");
 //% "Right pane"
 qtTrId("explore.rightPane");
-//% "Same time range"
+//% "Sync time ranges"
 qtTrId("explore.sameTimeRange");
 //% "Search"
 qtTrId("explore.search");
@@ -264,7 +264,7 @@ qtTrId("option.dashedAndAreas");
 qtTrId("option.dataLinks");
 //% "Decimals"
 qtTrId("option.decimals");
-//% "Decimals of the axis"
+//% "Axis decimals"
 qtTrId("option.decimalsOfAxis");
 //% "Degree"
 qtTrId("option.degree");
@@ -328,7 +328,7 @@ qtTrId("option.filterByQuery");
 qtTrId("option.filterFieldsBy");
 //% "Filter data by values"
 qtTrId("option.filterRowsBy");
-//% "Find an option"
+//% "Search options"
 qtTrId("option.findOption");
 //% "Firing"
 qtTrId("option.firing");
@@ -340,7 +340,7 @@ qtTrId("option.firstRows");
 qtTrId("option.firstValue");
 //% "Fit to data"
 qtTrId("option.fitToData");
-//% "Format text"
+//% "Format string"
 qtTrId("option.formatText");
 //% "Format time"
 qtTrId("option.formatTime");
@@ -348,7 +348,7 @@ qtTrId("option.formatTime");
 qtTrId("option.forward");
 //% "Frame"
 qtTrId("option.frame");
-//% "A frame per series"
+//% "One frame per series"
 qtTrId("option.framePerSeries");
 //% "From"
 qtTrId("option.from");
@@ -388,17 +388,17 @@ qtTrId("option.headings");
 qtTrId("option.height");
 //% "Hide from"
 qtTrId("option.hideFrom");
-//% "Hide in the visualization"
+//% "Hide in visualization"
 qtTrId("option.hideInDrawing");
-//% "Hide in the legend"
+//% "Hide in legend"
 qtTrId("option.hideInLegend");
-//% "Hide in the table"
+//% "Hide in table"
 qtTrId("option.hideInTable");
-//% "Hide in the tooltip"
+//% "Hide in tooltip"
 qtTrId("option.hideInTooltip");
 //% "Hide time info"
 qtTrId("option.hideTimeInfo");
-//% "Hide up to"
+//% "Hide values up to"
 qtTrId("option.hideUpTo");
 //% "High field"
 qtTrId("option.highField");
@@ -438,9 +438,9 @@ qtTrId("option.joinByLabels");
 qtTrId("option.keepFields");
 //% "Keep time"
 qtTrId("option.keepTime");
-//% "Keep the time range"
+//% "Include time range"
 qtTrId("option.keepTimeRange");
-//% "Keep the variables"
+//% "Include variables"
 qtTrId("option.keepVariables");
 //% "Keys and values"
 qtTrId("option.keysAndValues");
@@ -584,9 +584,9 @@ qtTrId("option.median");
 qtTrId("option.medium");
 //% "Merge equal values"
 qtTrId("option.mergeEqualValues");
-//% "Merge series and tables"
+//% "Merge series/tables"
 qtTrId("option.mergeSeriesAnd");
-//% "Min and max per field"
+//% "Field min/max"
 qtTrId("option.minAndMax");
 //% "Min interval"
 qtTrId("option.minInterval");
@@ -602,13 +602,13 @@ qtTrId("option.dragToReorder");
 qtTrId("option.moveUp");
 //% "Moving window"
 qtTrId("option.movingWindow");
-//% "Name of the first field"
+//% "First field name"
 qtTrId("option.nameOfFirst");
-//% "Name of the frame"
+//% "Frame name"
 qtTrId("option.nameOfFrame");
 //% "Name of the others"
 qtTrId("option.nameOfOthers");
-//% "Name of a place"
+//% "Place name"
 qtTrId("option.nameOfPlace");
 //% "Never"
 qtTrId("option.never");
@@ -626,7 +626,7 @@ qtTrId("option.northAmerica");
 qtTrId("option.number");
 //% "Oceania"
 qtTrId("option.oceania");
-//% "Of this dashboard only"
+//% "This dashboard only"
 qtTrId("option.ofThisDashboard");
 //% "One series"
 qtTrId("option.oneSeries");
@@ -772,9 +772,9 @@ qtTrId("option.rule");
 qtTrId("option.runQueries");
 //% "Scale"
 qtTrId("option.scale");
-//% "Secondary unit of edges"
+//% "Edge secondary unit"
 qtTrId("option.secondUnitOfEdges");
-//% "Secondary unit of nodes"
+//% "Node secondary unit"
 qtTrId("option.secondUnitOfNodes");
 //% "Segments"
 qtTrId("option.segments");
@@ -790,7 +790,7 @@ qtTrId("option.server");
 qtTrId("option.shadesOfColour");
 //% "Share of all rows"
 qtTrId("option.shareOfAll");
-//% "Show change in percent"
+//% "Show percent change"
 qtTrId("option.showChangeIn");
 //% "Show every row"
 qtTrId("option.showEveryRow");
@@ -868,7 +868,7 @@ qtTrId("option.standardOptions");
 qtTrId("option.star");
 //% "States"
 qtTrId("option.states");
-//% "States of the USA"
+//% "US states"
 qtTrId("option.statesOfUsa");
 //% "Step after"
 qtTrId("option.stepAfter");
@@ -876,7 +876,7 @@ qtTrId("option.stepAfter");
 qtTrId("option.stepBefore");
 //% "Disable %1"
 qtTrId("option.switchOff");
-//% "Symmetric logarithm"
+//% "Symlog"
 qtTrId("option.symmetricLogarithm");
 //% "Tags"
 qtTrId("option.tags");
@@ -936,17 +936,17 @@ qtTrId("option.transparentBackground");
 qtTrId("option.transpose");
 //% "Triangle"
 qtTrId("option.triangle");
-//% "Two operands"
+//% "Binary operation"
 qtTrId("option.twoOperands");
 //% "Folder UID"
 qtTrId("option.uidOfFolder");
 //% "Unit"
 qtTrId("option.unit");
-//% "Unit of the axis"
+//% "Axis unit"
 qtTrId("option.unitOfAxis");
-//% "Unit of edges"
+//% "Edge unit"
 qtTrId("option.unitOfEdges");
-//% "Unit of nodes"
+//% "Node unit"
 qtTrId("option.unitOfNodes");
 //% "URL"
 qtTrId("option.url");
@@ -988,7 +988,7 @@ qtTrId("option.world");
 qtTrId("option.xField");
 //% "Y field"
 qtTrId("option.yField");
-//% "Zero in the centre"
+//% "Centred zero"
 qtTrId("option.zeroInCentre");
 //% "Zoom"
 qtTrId("option.zoom");
@@ -1028,7 +1028,7 @@ qtTrId("query.beyondBuilder");
 qtTrId("query.both");
 //% "Builder"
 qtTrId("query.builder");
-//% "Choose a metric or the value of a label."
+//% "Choose a metric or a label value."
 qtTrId("query.chooseFirst");
 //% "Clear"
 qtTrId("query.clear");
@@ -1154,7 +1154,7 @@ qtTrId("query.min");
 qtTrId("query.minStep");
 //% "Name"
 qtTrId("query.name");
-//% "Expected an unused name."
+//% "This name is already in use."
 qtTrId("query.nameExpected");
 //% "Query %1"
 qtTrId("query.named");
@@ -1244,9 +1244,9 @@ qtTrId("query.standsIn");
 qtTrId("query.startValue");
 //% "Step"
 qtTrId("query.step");
-//% "Steps off"
+//% "Off count"
 qtTrId("query.stepsOff");
-//% "Steps on"
+//% "On count"
 qtTrId("query.stepsOn");
 //% "Switch to the builder"
 qtTrId("query.switchToBuilder");
@@ -1270,9 +1270,9 @@ qtTrId("query.useAsRate");
 qtTrId("query.useResultsOf");
 //% "Value"
 qtTrId("query.value");
-//% "Value off"
+//% "Off value"
 qtTrId("query.valueOff");
-//% "Value on"
+//% "On value"
 qtTrId("query.valueOn");
 //% "Values"
 qtTrId("query.values");

@@ -1,9 +1,9 @@
 // Ids and English texts of XY charts, maps, node graphs, canvases and nested tables, in the notation of lupdate; see web.h.
 
 //: spoken; points, places, nodes, edges or elements
-//% "%n items. The arrow keys lead from one to the next; Alt+T shows them as a table."
-//~ one %n item. An arrow key leads to it; Alt+T shows it as a table.
-//~ other %n items. The arrow keys lead from one to the next; Alt+T shows them as a table.
+//% "%n items. Use the arrow keys to move between them. Alt+T shows them as a table."
+//~ one %n item. Alt+T shows it as a table.
+//~ other %n items. Use the arrow keys to move between them. Alt+T shows them as a table.
 qtTrId("figure.summary", n);
 //: %1: title of a panel
 //% "Zoom into %1"

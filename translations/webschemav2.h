@@ -10,13 +10,13 @@ qtTrId("tab.empty");
 qtTrId("exportAs.open");
 //% "Export the dashboard"
 qtTrId("exportAs.title");
-//% "Form"
+//% "Schema"
 qtTrId("exportAs.form");
 //% "Schema v2"
 qtTrId("exportAs.v2");
 //% "Classic"
 qtTrId("exportAs.classic");
-//% "The file will differ."
+//% "The export is not an exact copy."
 qtTrId("exportAs.lost");
 //% "Download"
 qtTrId("exportAs.download");

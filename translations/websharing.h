@@ -1,6 +1,6 @@
 // Ids and English texts of sharing, playing playlists and annotations, in the notation of lupdate; see web.h.
 
-//% "Ways to share"
+//% "Sharing options"
 qtTrId("sharing.ways");
 //% "Embed"
 qtTrId("sharing.embed");
@@ -44,13 +44,13 @@ qtTrId("sharing.never");
 qtTrId("sharing.take");
 //% "Delete snapshot"
 qtTrId("sharing.deleteSnapshot");
-//% "The snapshot is deleted."
+//% "Snapshot deleted."
 qtTrId("sharing.snapshotDeleted");
 //% "Anyone with the public link sees this dashboard with live data, without signing in. Visitors run the saved queries with the saved values of variables, and do not see their text."
 qtTrId("sharing.publicIs");
 //% "Make public"
 qtTrId("sharing.publish");
-//% "Visitors may choose the time range"
+//% "Visitors can change the time range"
 qtTrId("sharing.selectsTime");
 //% "Visitors see annotations"
 qtTrId("sharing.showsAnnotations");
@@ -75,9 +75,9 @@ qtTrId("sharing.takenAt");
 qtTrId("sharing.pausedTitle");
 //% "Ask the person who gave you the link."
 qtTrId("sharing.askSender");
-//% "Nothing is shared under this link"
+//% "Link not found"
 qtTrId("sharing.goneTitle");
-//% "It has expired, was revoked, or is not complete."
+//% "The link has expired, was revoked, or is incomplete."
 qtTrId("sharing.gone");
 //% "This list is not shared"
 qtTrId("sharing.membersOnly");
@@ -125,9 +125,9 @@ qtTrId("annotations.toHelp");
 qtTrId("annotations.noTime");
 //% "Show it on all panels"
 qtTrId("annotations.ofAll");
-//% "The annotation is saved."
+//% "Annotation saved."
 qtTrId("annotations.saved");
-//% "The annotation is deleted."
+//% "Annotation deleted."
 qtTrId("annotations.deleted");
 //% "The annotation is removed from every dashboard that shows it."
 qtTrId("annotations.deleteEffect");

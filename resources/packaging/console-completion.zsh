@@ -1,9 +1,10 @@
 #compdef metrics-dashboard-console
 local pages="overview nodes users teams sessions service-accounts organisations dashboards data-sources reports alerting/rules alerting/instances"
 pages+=" alerting/silences alerting/contact-points alerting/policies alerting/ha licence live audit database settings"
-_arguments '(--connect)--profile[a cluster of the list]:name:' '(--profile)--connect[a node]:url:_urls' \
-    '--readonly[change nothing]' '--tray[only watch from the tray]' '--user[who signs in]:name:' \
-    {--password-file,--token-file,--code-file}'[its first line signs in]:file:_files' '--code[from standard input]:dash:(-)' \
-    "--page[the first one]:page:($pages)" '--picture[save the page and end]:file:_files' \
-    '--size[of the window]:size:' '--look[colours]:look:(light dark contrast)' '--language[of the texts]:tag:' --help --version \
-    '::address, such as mdash\://lab/users:'
+_arguments '(--connect)--profile[cluster profile to open]:name:' '(--profile)--connect[URL of a node]:url:_urls' \
+    '--readonly[open clusters read-only]' '--tray[monitor from the system tray]' '--user[username]:name:' \
+    {--password-file,--token-file,--code-file}'[read the credential from a file]:file:_files' '--code[read a sign-in code from standard input]:dash:(-)' \
+    "--page[page to open]:page:($pages)" '--screenshot[save a screenshot and exit]:file:_files' \
+    '--size[window size]:size:' '--theme[colour theme]:theme:(light dark contrast)' '--language[user interface language]:tag:' --help --version \
+    '--picture[older alias of --screenshot]:file:_files' '--look[older alias of --theme]:theme:(light dark contrast)' \
+    '::link, such as mdash\://lab/users:'

@@ -1,8 +1,8 @@
-# Dashboards that come with the product.
+# The bundled dashboards.
 apiVersion: 1
 providers:
   - name: ready
-    folder: Ready made
+    folder: Bundled dashboards
     folderUid: ready-made
     type: file
     allowUiUpdates: true

@@ -1,4 +1,4 @@
-# The Prometheus that the ready dashboards ask. Change the address here or in the browser.
+# The Prometheus that the bundled dashboards query. Change the URL here or in the browser.
 apiVersion: 1
 datasources:
   - name: Prometheus
